@@ -142,7 +142,8 @@ def judge(file: PropertyFile) -> Verdict:
     if foreign or client:
         is_named = _OF_A_BROKER in name and not file.text("listeners").startswith("http")
         can_start = _can_start(keys) or (is_named and "zookeeper.connect" in keys)
-        if can_start and not (foreign and _NAMED_FOR_OTHERS.search(name)):
+        is_for_another = foreign and _NAMED_FOR_OTHERS.search(name) and "process.roles" not in keys
+        if can_start and not is_for_another:
             return Verdict(True)
         if _has_brokers_keys(keys):
             program = f"{foreign or client} belongs to another program"

@@ -162,6 +162,11 @@ def test_a_line_that_kafka_disregards_hides_no_broker(read, content, line):
     assert reading.notices == []
 
 
+def test_the_name_of_another_program_hides_no_broker_with_roles(read):
+    reading = read({"registry-kafka.properties": f"spring.x=1\n{COMBINED}"})
+    assert names(reading) == ["registry-kafka.properties"]
+
+
 @pytest.mark.parametrize(
     ("name", "content", "reason"),
     [
