@@ -127,9 +127,9 @@ def render(
     Its values are `overrides`, or those for production.
     """
     files = below(folder)
-    if not any(_names_server(path, load) for path in files):
-        return RenderedChart(folder, {}, frozenset(), frozenset())
     paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
+    if not paths or not any(_names_server(path, load) for path in files):
+        return RenderedChart(folder, {}, frozenset(), frozenset())
     ignored = helm_ignore.ignored(folder, files, load)
 
     def packed(at: str) -> list[str]:

@@ -36,14 +36,14 @@ _FORMS = tuple(
         ),
         (
             r"\.ya?ml\Z",
-            (r"\bdocker_container:", r"\bimage:\s*[\"']?\{\{", _IMAGE),
+            (r"docker_container:", r"\bimage:\s*[\"']?\{\{", _IMAGE),
             "images in variables of Ansible",
         ),
         (r"(?:^|/)(?:defaults|(?:\w+_)?vars)/.+\.ya?ml\Z", (_IMAGE,), "Ansible files"),
-        (r"\.ya?ml\Z", (r"\bconfluent\.(?:platform\.)?kafka_broker\b",), "Ansible files"),
+        (r"\.ya?ml\Z", (r"confluent\.(?:platform\.)?kafka_broker\b",), "Ansible files"),
         (
             r"\.ya?ml\Z",
-            (r"\bkind[\"']?:\s*[\"']?ApplicationSet\b", rf"\bchart[\"']?:\s*{_CHART}"),
+            (r"kind[\"']?:\s*[\"']?ApplicationSet\b", rf"\bchart[\"']?:\s*{_CHART}"),
             "charts of Argo CD ApplicationSets",
         ),
         (

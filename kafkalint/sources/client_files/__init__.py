@@ -11,32 +11,33 @@ from kafkalint.source_interface import reader
 NAME = "client-files"
 
 _PROGRAMS = {
-    "redpandadata/console": rb"(?m)^kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+brokers:",
-    "deviceinsight/kafkactl": rb"(?m)^contexts:(?:.*\n){1,20}?[ \t]+brokers:",
-    "danielqsj/kafka-exporter": rb"(?m)^kafkaServer:",
-    "tchiotludo/akhq": rb"(?m)^akhq:",
-    "provectuslabs/kafka-ui": rb"(?m)^kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+clusters:",
-    "elastic/filebeat": rb"(?m)^(?:output\.kafka|filebeat\.inputs):",
-    "otel/opentelemetry-collector": rb"(?m)^(?:exporters|receivers):[ \t\r]*\n"
+    "redpandadata/console": rb"kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+brokers:",
+    "deviceinsight/kafkactl": rb"contexts:(?:.*\n){1,20}?[ \t]+brokers:",
+    "danielqsj/kafka-exporter": rb"kafkaServer:",
+    "tchiotludo/akhq": rb"akhq:",
+    "provectuslabs/kafka-ui": rb"kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+clusters:",
+    "elastic/filebeat": rb"(?:output\.kafka|filebeat\.inputs):",
+    "otel/opentelemetry-collector": rb"(?:exporters|receivers):[ \t\r]*\n"
     rb"(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka[\w/-]*:",
-    "grafana/promtail": rb"(?m)^scrape_configs:[ \t\r]*\n(?:(?:[ \t#-].*)?\n){0,200}?[ \t]+kafka:",
-    "telegraf": rb"(?m)^[ \t]*\[\[(?:in|out)puts\.kafka",
-    "timberio/vector": rb"(?m)^[ \t]*type[ \t]*[=:][ \t]*[\"']?kafka[\"']?[ \t]*$",
-    "logstash": rb"(?m)^[ \t]*kafka[ \t]*\{",
-    "spring": rb"(?m)^(?:spring\.kafka\.|spring:[ \t\r]*\n(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka:)",
-    "client": rb"(?m)^[ \t]*(?:(?:[\w-]+\.)?bootstrap\.servers|security\.protocol)[ \t]*[=:]",
+    "grafana/promtail": rb"scrape_configs:[ \t\r]*\n(?:(?:[ \t#-].*)?\n){0,200}?[ \t]+kafka:",
+    "telegraf": rb"[ \t]*\[\[(?:in|out)puts\.kafka",
+    "timberio/vector": rb"[ \t]*type[ \t]*[=:][ \t]*[\"']?kafka[\"']?[ \t]*$",
+    "logstash": rb"[ \t]*kafka[ \t]*\{",
+    "spring": rb"(?:spring\.kafka\.|spring:[ \t\r]*\n(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka:)",
+    "client": rb"[ \t]*(?:(?:[\w-]+\.)?bootstrap\.servers|security\.protocol)[ \t]*[=:]",
 }
-"""The image of a program, by what its configuration always has."""
-_SHAPES = {image: regex(shape) for image, shape in _PROGRAMS.items()}
+"""The image of a program, by how a line of its configuration always begins."""
+_SHAPES = {image: regex(rb"(?m)\n" + shape) for image, shape in _PROGRAMS.items()}
+"""A pattern that begins with a character is found ten times as fast as one that begins with ^."""
 _OF_JAVA = ("client", "spring")
 """Programs that are configured by property files."""
 _WORDS = (b"brokers", b"ootstrap", b"kafkaServer", b"security.protocol", b"output.kafka")
 _ENDINGS = (".yaml", ".yml", ".properties", ".conf", ".env", ".toml", ".ini", ".cfg")
 _REMOTE = regex(
-    rb"(?i)(?:bootstrap|broker|kafka)[\w.-]{0,40}[\"']?[ \t]{0,9}[=:]\s{0,40}"
+    rb"(?:bootstrap|broker|kafka)[\w.-]{0,40}[\"']?[ \t]{0,9}[=:]\s{0,40}"
     rb"[^\s#][^\n#]{0,99}\.[\w-]{1,63}:\d{4}"
 )
-"""An address that may be another machine's, behind a name for Kafka's."""
+"""An address that may be another machine's, behind a name for Kafka's, in lower case."""
 
 
 def image_of(path: str, content: bytes) -> str:
@@ -45,14 +46,15 @@ def image_of(path: str, content: bytes) -> str:
         return ""
     is_of_java = path.endswith(".properties")
     programs = _OF_JAVA if is_of_java else (image for image in _SHAPES if image != "client")
-    return next((image for image in programs if _SHAPES[image].search(content)), "")
+    lines = b"\n" + content
+    return next((image for image in programs if _SHAPES[image].search(lines)), "")
 
 
 def claims(path: str, content: bytes) -> bool:
     """Whether one of the programs reads this file, or any looks for Kafka elsewhere by it."""
     if not path.endswith(_ENDINGS):
         return False
-    return bool(image_of(path, content)) or _REMOTE.search(content) is not None
+    return bool(image_of(path, content)) or _REMOTE.search(content.lower()) is not None
 
 
 read = reader(f"{__name__}.program_files")
