@@ -28,13 +28,13 @@ Plan = Mapping[Change, Way]
 
 MOST_READS = 150
 """How often the same files are read again before the rest is left to people."""
-MOST_BYTES = 4_000_000
+MOST_BYTES = 2_000_000
 """How much one report reads again in all. Larger ones say the rest in words; `fix` has no limit."""
-_LEAST_BYTES = 10_000
+_LEAST_BYTES = 5_000
 """What reading anything counts for, where many small files describe a cluster each."""
 _MOST_WAYS = 8
 _FEW_CLUSTERS = 5
-_BYTES_A_CLUSTER = 20_000
+_BYTES_A_CLUSTER = 10_000
 """What reading a cluster counts for, where small files describe many."""
 
 
@@ -58,6 +58,7 @@ class Solver:
         self._is_unlimited = is_unlimited
         self._bytes = 0
         self._findings: tuple[Finding, ...] = ()
+        self._solutions: dict[str, Solution] = {}
         self._provers: dict[Sequence[str], EditProver] = {}
         self._sources: dict[str, SourceText | None] = {}
 
@@ -67,7 +68,12 @@ class Solver:
         return self._findings
 
     def solve(self, finding: Finding) -> Solution:
-        """How to cure a finding, as people may see it."""
+        """How to cure a finding, as people may see it; each format of a report asks again."""
+        if finding.identity not in self._solutions:
+            self._solutions[finding.identity] = self._solution(finding)
+        return self._solutions[finding.identity]
+
+    def _solution(self, finding: Finding) -> Solution:
         if finding.rule.fix_template.is_text:
             return Solution()
         if finding.cluster.running is not None:

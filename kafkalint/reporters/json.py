@@ -29,8 +29,7 @@ VERSION = 1
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the whole report, whatever `style` shows to people."""
-    json.dump(visible_texts(as_dict(report)), stream, ensure_ascii=False, indent=2)
-    stream.write("\n")
+    print(json.dumps(visible_texts(as_dict(report)), ensure_ascii=False, indent=2), file=stream)
 
 
 def as_dict(report: Report) -> dict[str, Any]:

@@ -27,7 +27,8 @@ def visible(text: str, keep: str = "") -> str:
     Those in `keep` stay. Text in any language, and emoji, are as they were. So is one character of
     what a CI job would take for a command (`#\x23[error]`).
     """
-    if text.isascii() and text.isprintable() and "##" not in text and "::" not in text:
+    rest = text.replace("\n", " ") if "\n" in keep else text
+    if rest.isascii() and rest.isprintable() and "##" not in text and "::" not in text:
         return text
     return _UNSEEN.sub(
         lambda match: match[0] if match[0] in keep else _escape(match[0]),

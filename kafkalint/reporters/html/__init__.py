@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from functools import partial
+from collections.abc import Callable
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, TextIO
 
@@ -31,7 +32,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.finalize = partial(_shown, report)
+    environment.finalize = partial(_shown, cache(report.hide))
     environment.filters |= {"paragraphs": parts, "where": where, "plural": plural, "say": say}
     environment.globals |= {"own": _language.of, "advice": _language.advice}
     environment.globals["solution"] = partial(_solution, report)
@@ -48,9 +49,9 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     stream.writelines(page)
 
 
-def _shown(report: Report, value: Any) -> Any:
+def _shown(hide: Callable[[str], str], value: Any) -> Any:
     """What a template prints: no secret, and nothing that hides or reorders what is beside it."""
-    return visible(report.hide(value), keep="\n\t") if type(value) is str else value
+    return visible(hide(value), keep="\n\t") if type(value) is str else value
 
 
 def _solution(report: Report, finding: Finding) -> list[str]:

@@ -22,5 +22,5 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     from kafkalint.reporters.sarif.run import run_of
 
     log = SarifLog(schema_uri=SCHEMA, version="2.1.0", runs=[run_of(report)])
-    json.dump(visible_texts(as_plain(log)), stream, ensure_ascii=False, separators=(",", ":"))
-    stream.write("\n")
+    plain = visible_texts(as_plain(log))
+    print(json.dumps(plain, ensure_ascii=False, separators=(",", ":")), file=stream)
