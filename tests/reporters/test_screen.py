@@ -10,6 +10,7 @@ import pytest
 
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style, load
+from kafkalint.reporters.text.screen import _advice
 
 SINGLE = """\
 services:
@@ -202,6 +203,21 @@ def test_advice_ends_with_a_clause_or_says_more_than_a_name(repository: Path) ->
     )
     lines = [line.strip() for line in screen()]
     assert "→ Give each pod its own volume." in lines
+
+
+@pytest.mark.parametrize(
+    ("advice", "shown"),
+    [
+        ("Remove the autoscaler: it takes partitions away.", "Remove the autoscaler."),
+        (
+            "Add a listener, move the clients, remove it.",
+            "Add a listener, move the clients, …",
+        ),
+        ("Use a block device (EBS; local disks) on each one.", "Use a block device (EBS; local …"),
+    ],
+)
+def test_advice_that_loses_a_step_does_not_look_whole(advice: str, shown: str) -> None:
+    assert _advice(advice, 36) == shown
 
 
 def test_of_a_fix_with_several_lines_the_one_of_the_finding_is_shown(repository: Path) -> None:

@@ -27,6 +27,7 @@ from kafkalint.reporters.text.paint import (
     JOINT,
     Paint,
     columns,
+    first_columns,
     fitted,
     padded,
     plural,
@@ -52,7 +53,8 @@ _MOST_PLACE = 32
 _MOST_NAME = 32
 _MOST_ENTRIES = 8
 _MOST_CLUSTERS = 5
-_CLAUSE = regex(r"[,;] ")
+_CLAUSE = regex(r"(?:[;:]|,(?= (?:which|because|so|with|for example)\b)) (?![^()]*\))")
+"""What an explanation follows. After other commas come further steps, or the rest of a list."""
 
 
 def lines(report: Report, style: Style) -> Iterator[str]:
@@ -217,11 +219,12 @@ def _detailed(entry: Entry, paint: Paint, place: str) -> Iterator[str]:
 
 
 def _advice(text: str, width: int) -> str:
-    """`text` in one line: a sentence ends with a clause that fits, anything else is cut off."""
-    ends = [match.start() for match in _CLAUSE.finditer(text) if match.start() < width]
-    if columns(text) > width and text.endswith(".") and ends:
-        return f"{text[: ends[-1]]}."
-    return fitted(text, width)
+    """`text` in one line: a sentence loses its explanation, and "…" shows any other cut."""
+    if columns(text) <= width or not text.endswith("."):
+        return fitted(text, width)
+    if ends := [match.start() for match in _CLAUSE.finditer(text) if match.start() < width]:
+        return fitted(f"{text[: ends[-1]]}.", width)
+    return f"{first_columns(text, width - 1).rpartition(' ')[0]} …"
 
 
 def _others(entry: Entry) -> str:
