@@ -491,3 +491,33 @@ class TestWhatGitTracks:
         assert "h-u-n-t-e-r" not in json.dumps(report)
         assert "not tracked by Git" in skipped(report)["own/server.properties"]
         assert {"own/server.properties", "compose.yml"} <= clusters(report)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
+@pytest.mark.parametrize("by_link", [False, True])
+def test_link_at_the_limit_of_a_path_leads_nowhere_outside(project: Path, by_link: bool) -> None:
+    """The system opens it from the working directory, but its absolute path is too long."""
+    write(project.parent, {"outside/type.txt": "of-the-runner"})
+    folder = "/".join(["a" * 250] * 16 + ["b" * 60])
+    Path(folder).mkdir(parents=True)
+    link(Path(), {f"{folder}/type.txt": f"{project.parent}/outside/type.txt", "short": folder})
+    path = f"{'short' if by_link else folder}/type.txt"
+    nodes = f'broker_node_group_info {{ instance_type = file("{path}") }}'
+    write(project, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+
+    report = check("--env", "production")
+
+    assert "of-the-runner" not in json.dumps(report)
+    assert any("too long" in each["message"] for each in report["notices"])
+    assert {each["kind"] for each in report["notices"]} == {"unreadable"}
+
+
+def test_configured_alerts_let_no_other_file_be_written(project: Path) -> None:
+    base = BROKER + "      KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE: 'true'\n"
+    extending = "services:\n  kafka:\n    extends: {file: ../other/base.yml, service: kafka}\n"
+    files = {"own/compose.yml": extending, "own/.kafkalint.yaml": "alerts: ['..']\n"}
+    write(project, {**files, "other/base.yml": base})
+
+    arguments = ["--env", "production", "--select", "unclean-leader-election-enabled"]
+    assert run(["fix", "--write", "--unsafe", *arguments, "own"]) == 2
+    assert (project / "other/base.yml").read_text() == base

@@ -60,7 +60,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
     fixed = rounds.fix(check, args.unsafe)
     if args.write:
-        _write(fixed.contents, (*args.paths, *chosen.configuration.alerts))
+        _write(fixed, args.paths, chosen.configuration.alerts)
     else:
         for line in _diff(fixed):
             click.echo(line)
@@ -70,7 +70,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     return outcome.status(left, args.fail_on, args.allow_incomplete)
 
 
-def _write(contents: Mapping[str, bytes], around: Sequence[str]) -> None:
+def _write(fixed: Outcome, around: Sequence[str], configured: Sequence[str]) -> None:
+    """Write the files in or beside the paths `around`, and alerts in the `configured` ones."""
     from pathlib import Path
 
     from kafkalint.errors import UsageError
@@ -78,9 +79,10 @@ def _write(contents: Mapping[str, bytes], around: Sequence[str]) -> None:
 
     # The files beside a checked one may describe the same cluster.
     around = [*around, *(str(Path(path).parent) for path in around if Path(path).is_file())]
-    for path, content in sorted(contents.items()):
+    alerts = {alert.anchor.path for cluster in fixed.first.clusters for alert in cluster.alerts}
+    for path, content in sorted(fixed.contents.items()):
         try:
-            disk.rewrite(path, content, around)
+            disk.rewrite(path, content, [*around, *configured] if path in alerts else around)
         except OSError as problem:
             raise UsageError(f"{visible(path)} cannot be written: {disk.say(problem)}") from None
         click.echo(f"fixed {visible(path)}")

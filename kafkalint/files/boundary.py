@@ -27,7 +27,8 @@ _UNTRACKED = (
     "not tracked by Git as it is now: another file of the pull request refers to it, and it can "
     "hold credentials of this machine"
 )
-_REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED)
+_TOO_LONG = "its path is too long to tell where it leads: shorten it"
+_REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _TOO_LONG)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
 """What steps of a job fill in, such as the tag of an image; they write secrets to other files."""
@@ -68,6 +69,8 @@ class Boundary:
     def objection(self, path: str) -> str:
         """Why `path` may not be read, "" where it may."""
         real = self._real_path(path)
+        if real.startswith(disk.UNRESOLVED):
+            return _TOO_LONG
         names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
         if not _GIT_FOLDERS.isdisjoint(names):
             return _GIT
@@ -151,7 +154,9 @@ class Boundary:
 
         Raises OSError or ValueError where the folder cannot be listed.
         """
-        if self.objection(folder):
+        if reason := self.objection(folder):
+            if reason == _TOO_LONG:  # which would hide what is below it
+                self.refusal(folder)
             return []
         return [
             disk.Entry(entry.name, is_folder=False, is_file=True, is_link=True)
@@ -183,7 +188,8 @@ class Boundary:
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
         """`others` with one notice for each refused path, whatever its readers said of it."""
         refused = {
-            Notice("skipped", visible(path), 0, reason) for path, reason in self._refused.items()
+            Notice("unreadable" if reason == _TOO_LONG else "skipped", visible(path), 0, reason)
+            for path, reason in self._refused.items()
         }
         return refused.union(notice for notice in others if notice.message not in _REASONS)
 

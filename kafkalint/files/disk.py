@@ -18,6 +18,10 @@ MAX_RECORD = 256_000_000
 _LONGEST_MATCH = 100
 """Bytes of a match that the blocks of a long text may cut in two."""
 
+UNRESOLVED = os.path.join(os.devnull, "unresolved")
+"""The real path of what cannot be followed to its end. No file is there, or can be."""
+_LONGEST_NAME = 255
+
 _RECORDS = (b'"terraform_version"', b'"deployment"')
 
 
@@ -105,8 +109,19 @@ def is_file(path: str) -> bool:
 
 
 def is_link(path: str) -> bool:
-    """Whether there is a link at `path`, even one to nothing."""
-    return os.path.islink(path)
+    """Whether there is a link at `path`, even one to nothing, or may be: it is too long to tell."""
+    try:
+        return stat.S_ISLNK(os.lstat(path).st_mode)
+    except (OSError, ValueError) as error:
+        return _is_too_long(error)
+
+
+def _is_too_long(error: Exception) -> bool:
+    """Whether the system refused a path that may exist, and that a shorter one may lead to."""
+    if not isinstance(error, OSError) or error.errno != errno.ENAMETOOLONG:
+        return False
+    names = os.fsencode(error.filename).split(os.sep.encode())
+    return all(len(name) <= _LONGEST_NAME for name in names)
 
 
 def exists(path: str) -> bool:
@@ -124,9 +139,15 @@ def links_on_the_way(path: str) -> list[str]:
 
 
 def real_path(path: str) -> str:
-    """`path` without links; as it is where no file can have that name."""
+    """`path` without links; as it is where no file can have that name.
+
+    UNRESOLVED where a part of the way is longer than the system's limit for paths: Python takes a
+    link there for a file, but the system follows it.
+    """
     try:
-        return os.path.realpath(path)
+        return os.path.realpath(os.path.join(os.getcwd(), path), strict=True)
+    except OSError as error:
+        return UNRESOLVED if _is_too_long(error) else os.path.realpath(path)
     except ValueError:
         return path
 
@@ -156,11 +177,11 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
     It has to lie in one of the files or folders `around`, and no link may be on the way from
     there: a stranger may have put it into the checkout. Raises OSError.
     """
-    real = os.path.realpath(path)
+    real = real_path(path)
     for root in around:
         below = os.path.relpath(os.path.abspath(path), os.path.abspath(root))
         if below.split(os.sep)[0] != ".." and real == os.path.normpath(
-            os.path.join(os.path.realpath(root), below)
+            os.path.join(real_path(root), below)
         ):
             break
     else:
