@@ -160,6 +160,7 @@ class Undecided(NamedTuple):
     subject: str
     reason: str
     locations: tuple[Origin, ...]
+    is_default: bool = False  # what is unknown is a platform's default, and nothing written
 
 
 class Passed(NamedTuple):

@@ -866,3 +866,67 @@ def test_a_changed_packed_chart_leaves_the_check_incomplete(
     told = [line for line in capsys.readouterr().out.splitlines() if "packed chart" in line]
     assert "packed chart" not in before
     assert len(told) == 1 and "charts/common-1.0.0.tgz" in told[0]
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("prod/eu.github/workflows/server.properties", BROKER),
+        (".github/workflows/compose.yml", COMPOSE),
+        (".github/workflows/compose.yml", COMPOSE.replace("services:", '"services":')),
+    ],
+)
+def test_only_services_of_jobs_are_spared_as_a_workflows(tree: Tree, path: str, text: str) -> None:
+    folder = tree({"old/server.properties": encrypted(BROKER)})
+    commit()
+    write(folder, {path: opened(text)})
+    git("add", "-A")
+    assert status(*BASE, "--env", "production") == 1
+
+
+def test_words_of_a_reason_excuse_no_undecided_check(tree: Tree) -> None:
+    folder = tree({"main.tf": encrypted(MSK)})
+    commit()
+    unknown = 'try(file("/MSK\'s default of x depends on y"), "PLAINTEXT")'
+    write(folder, {"main.tf": encrypted(MSK).replace("= var.encryption", f"= {unknown}")})
+    assert status(*BASE) == 3
+
+
+@pytest.mark.parametrize(("line", "expected"), [("compose.yml ident", 3), ("*.sh eol=lf", 0)])
+def test_new_attribute_does_not_discard_what_a_step_wrote(
+    tree: Tree, line: str, expected: int
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    write(folder, {".gitattributes": f"{line}\n"})
+    git("add", "-A")
+    assert status(*BASE) == expected
+
+
+@pytest.mark.parametrize(
+    ("path", "before", "text"),
+    [
+        ("compose.yml", COMPOSE, "      KAFKA_SUPER_USERS: User:eve # note:\n"),
+        ("server.properties", BROKER, "super.users=User:eve;User:\n"),
+        ("server.properties", BROKER, "\fsuper.users=User:eve\n"),
+    ],
+)
+def test_super_users_are_named_however_their_line_looks(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, before: str, text: str
+) -> None:
+    folder = tree({path: encrypted(before)})
+    commit()
+    write(folder, {path: encrypted(before) + text})
+    assert status(*BASE, "--format", "markdown") == 0
+    assert f"no rule judges: {path}:8" in capsys.readouterr().out
+
+
+def test_template_with_the_name_of_a_page_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"server.properties": encrypted(BROKER), "chart/Chart.yaml": "name: a\n"})
+    commit()
+    write(folder, {"chart/templates/kafka.md": opened(STRIMZI), "web/templates/a.md": "Kafka"})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert capsys.readouterr().out.endswith("no rule judges: chart/templates/kafka.md\n")

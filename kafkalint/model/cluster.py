@@ -165,6 +165,7 @@ class Cluster(Entity):
     managed: Managed | None = None  # how a cloud runs it, where one does
     ingress: tuple[Ingress, ...] = ()  # whom the firewall of its machines lets in
     mirrors: tuple[Mirror, ...] = ()  # what is copied here from other clusters of these files
+    is_job_service: bool = False  # a job of a GitHub workflow starts it, and ends it
     operator_checks: tuple[OperatorCheck, ...] = ()  # of the operator or cloud that runs it
     running: Running | None = None  # what it tells by running, where it was asked
     described: Cluster | None = None  # the same cluster, as files that it is held against say

@@ -47,7 +47,6 @@ _MISSING_ALERT = "alert-missing-"
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
 _KNOWN_CODE = ("org.apache.kafka.", "kafka.", "io.strimzi.", "io.confluent.", "DEFAULT")
-_DEFAULT = "'s default of "  # which a platform chooses: no file takes that away
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 
@@ -274,9 +273,9 @@ class Comparison(Record):
             check = (self.production.get(each.cluster), each.rule.id)
             severity = each.rule.severity.get(PRODUCTION)
             is_lost = check in decided and (*check, _PATH.sub("", each.reason)) not in known
-            is_lost = is_lost and _DEFAULT not in each.reason
-            if each.rule.impact == "broken" and each.cluster.managed is not None:
-                continue  # the platform refuses the change
+            is_refused = each.rule.impact == "broken" and each.cluster.managed is not None
+            if each.is_default or is_refused:
+                continue  # the platform chooses the value, or refuses the change
             if is_lost and severity and severity >= max(least, _least(each.rule.impact)):
                 lost[each.cluster].append(each)
         for checks in lost.values():

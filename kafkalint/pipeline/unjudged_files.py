@@ -19,6 +19,7 @@ from kafkalint.files import git
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import Notice, Report
+from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Image, Listener
 from kafkalint.pipeline.comparison import Comparison
@@ -30,7 +31,7 @@ from kafkalint.values import Origin, Value
 
 _HARMLESS = regex(
     r"(?i)\.(?:md|mdx|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css|lock|sum)\Z"
-    r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore|\.gitattributes)\Z"
+    r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore)\Z"
 )
 """Names of files that deploy and configure no server."""
 _PROGRAM = regex(
@@ -84,12 +85,15 @@ _SECURES = regex(r"(?i)protocol|auth|encrypt|ssl|tls|public|acl|unclean|client_?
 _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
 )
+_REWRITES = r"(?<!\S)(?:ident|working-tree-encoding)\b"
+"""Attributes with which the content that Git tracks is judged, whatever a step has written."""
+_REWRITTEN = "this makes Git write files with other content than it tracks"
 _EDITED = "this changes the configuration of a judged cluster, and is not evaluated"
 _SET = "this may set a variable that a judged cluster uses, and is not evaluated"
 _FORWARDED = "this may open a listener without TLS or authentication to others"
 _ALTERED = "this command changes running brokers, whatever their files say"
 _CONFIGURED = "this has settings of brokers, and it is not known of which"
-_EMPTY = regex(r"#|//|\W*+\Z|.*:\Z|(?:- )?(?:apiVersion|kind|metadata|namespace|labels)\b\W")
+_EMPTY = regex(r"#|//|\W*+\Z|[^#=]*:\Z|(?:- )?(?:apiVersion|kind|metadata|namespace|labels)\b\W")
 """Lines that do nothing by themselves, without the blanks around them."""
 _OUTSIDE = ("/", "~", "..")  # of the project: these folders are the host's own
 _TRUSTED = regex(
@@ -109,14 +113,15 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     clusters = (*report.clusters, *comparison.earlier.clusters)
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
-    described = _places(report.clusters) - _places(_powers(comparison))
+    described, powers = _places(report.clusters), _places(_powers(comparison))
     is_related = _mentions(clusters)
     collected, others = list[Notice](), list[tuple[bool, str]]()
     for path, earlier in sorted(changes.items()) if clusters else ():
         folder, charts, _ = path.rpartition("charts/")
         if charts and path.endswith(".tgz") and any(each.startswith(folder) for each in judged):
             collected.append(Notice("unreadable", path, 0, _PACKED))
-        if _HARMLESS.search(path):
+        is_attributes = path.endswith(".gitattributes")
+        if _HARMLESS.search(path) and "templates/" not in path:  # where Helm reads any name
             continue
         is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
@@ -126,7 +131,10 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             patterns = openings if is_elsewhere else effects | openings
             lines = _new_lines(content, known.decode("utf-8", "replace"))
             text = "\n".join(lines.values())
-            is_program = _PROGRAM.search(path)
+            if is_attributes:
+                collected += _dangers(path, lines, text, {_REWRITES: _REWRITTEN})
+                continue
+            is_program = _PROGRAM.search(path) or _HARMLESS.search(path)
             if is_program and not _SPEAKS.search(text if earlier == path else content):
                 continue
             if (not is_program or path.endswith(".txt")) and not _READ.search(path):
@@ -136,7 +144,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             elif rest := [
                 n
                 for n, line in lines.items()
-                if not _EMPTY.match(line.strip()) and (path, n) not in described
+                if (path, n) in powers or not (_EMPTY.match(line.strip()) or (path, n) in described)
             ]:
                 others.append((not is_related(text), f"{_short(path)}:{rest[0]}"))
     if others:
@@ -160,8 +168,8 @@ def _short(path: str) -> str:
 
 def _new_lines(text: str, earlier: str) -> dict[int, str]:
     """Those that `earlier` does not have, or not as often, by number."""
-    left, new = Counter(earlier.splitlines()), dict[int, str]()
-    for number, line in enumerate(text.splitlines(), 1):
+    left, new = Counter(split_lines(earlier)), dict[int, str]()
+    for number, line in enumerate(split_lines(text), 1):
         left[line] -= 1
         if left[line] < 0:
             new[number] = line

@@ -29,7 +29,7 @@ from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs, processor_time
 from kafkalint.sentences import in_files
-from kafkalint.values import Origin, Value
+from kafkalint.values import Origin, UnknownDefault, Value
 
 IsShown = Callable[[Cluster, Sequence[Origin]], bool]
 """Whether the report shows what is found in a cluster at these places."""
@@ -279,8 +279,9 @@ class _ClusterJudge:
                 cases[0].rule,
                 self._cluster,
                 _subjects(cases),
-                cases[0].reason,
+                str(cases[0].reason),
                 _locations(cases),
+                all(isinstance(case.reason, UnknownDefault) for case in cases),
             )
             for cases in self._shown(self._undecided)
         ]

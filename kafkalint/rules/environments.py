@@ -11,8 +11,6 @@ from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.hosts import DOCKER_HOST, is_loopback
 from kafkalint.rules.rule import Rule
 
-_OF_WORKFLOWS = ".github/workflows/"
-
 
 def choose(cluster: Cluster) -> Environment:
     """Development where the path or the advertised addresses say so, otherwise production."""
@@ -23,13 +21,13 @@ def choose(cluster: Cluster) -> Environment:
 
 def of_workflow(cluster: Cluster) -> Environment | None:
     """Development for what a workflow starts, whatever the user says of the others."""
-    is_own = _OF_WORKFLOWS in cluster.path
-    return Environment("development", "a workflow starts it for its tests") if is_own else None
+    reason = "a workflow starts it for its tests"
+    return Environment("development", reason) if cluster.is_job_service else None
 
 
 def matters(rule: Rule, cluster: Cluster) -> bool:
     """Whether it may: what a workflow starts for a few minutes only has to work."""
-    return rule.impact == "broken" or _OF_WORKFLOWS not in cluster.path
+    return rule.impact == "broken" or not cluster.is_job_service
 
 
 def _by_path(cluster: Cluster) -> Environment | None:

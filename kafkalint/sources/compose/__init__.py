@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from kafkalint.containers import container_clusters
 from kafkalint.containers.container_clusters import Deployment
 from kafkalint.model import Cluster
+from kafkalint.record import replace
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources.compose import described_services
 from kafkalint.sources.compose.projects import grouping, loading
@@ -54,4 +55,7 @@ def _clusters(project: Project) -> list[Cluster]:
         partial=project.partial,
         overlay=project.overlay,
     )
-    return container_clusters.clusters(deployment, members, project.documents.notices)
+    clusters = container_clusters.clusters(deployment, members, project.documents.notices)
+    if project.documents.workflows.issuperset(project.files):
+        return [replace(cluster, is_job_service=True) for cluster in clusters]
+    return clusters

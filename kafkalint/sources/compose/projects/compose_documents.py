@@ -45,6 +45,8 @@ class Documents:
         """The lines of a template that its conditions may leave out, by path."""
         self.playbooks: set[str] = set()
         """The files whose containers are started by Ansible."""
+        self.workflows: set[str] = set()
+        """Those whose containers are services of a GitHub workflow's jobs."""
         self._roots: dict[str, Mapping | None] = {}
         self._bases: dict[str, tuple[str, ...]] = {}
 
@@ -100,8 +102,10 @@ class Documents:
         joined = _joined(roots)
         if joined is None and (joined := ansible_containers.services(roots)) is not None:
             self.playbooks.add(text.path)
-        is_workflow = joined is None and WORKFLOWS in text.path
-        return workflow_services.services(roots) if is_workflow else joined
+        if joined is None and WORKFLOWS in text.path:
+            self.workflows.add(text.path)
+            return workflow_services.services(roots)
+        return joined
 
     def _parse_template(self, text: Text, problem: InputError) -> Mapping | None:
         if isinstance(problem, SyntaxProblem) and placeholders.placeholder(text.content):

@@ -40,8 +40,8 @@ def may_be_compose(path: str, content: bytes) -> bool:
     """
     if not is_named_compose(path):
         return False
-    if WORKFLOWS in path:
-        return b"services:" in content and b"kafka" in content
+    if WORKFLOWS in path and b"services:" in content and b"kafka" in content:
+        return True
     content = b"\n" + content.removeprefix(codecs.BOM_UTF8)
     has_sections = b"services" in content or b"include" in content
     if has_sections and _begins_a_section(content):
