@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import json
+import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
@@ -19,6 +20,7 @@ from kafkalint.errors import TimeExceeded
 from kafkalint.facts import SUBJECTS
 from kafkalint.facts.availability import failure_outcomes
 from kafkalint.facts.topics import topic_list
+from kafkalint.files import discovery, disk
 from kafkalint.fixes.solver import EditProver
 from kafkalint.live.snapshot import (
     Acl,
@@ -30,7 +32,9 @@ from kafkalint.live.snapshot import (
 )
 from kafkalint.live.snapshot_files import to_json
 from kafkalint.model import Cluster
+from kafkalint.pipeline import audit
 from kafkalint.safety import processor_time
+from kafkalint.safety.redaction import Redaction
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources import compose, terraform
 
@@ -193,6 +197,41 @@ class TestProcessorTime:
         monkeypatch.setattr(processor_time, "SECONDS_A_FILE", 0)
 
         assert Outcome(capsys).status == 3
+
+    def test_looking_for_files_ends_wherever_it_is(
+        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+    ) -> None:
+        monkeypatch.setattr(discovery, "_MOST_SECONDS", 0.1)
+        monkeypatch.setattr(disk, "entries", endless)
+
+        assert Outcome(capsys).status == 3
+
+    @pytest.mark.parametrize("step", ["__init__", "report"])
+    def test_nothing_is_shown_where_hiding_secrets_does_not_end(
+        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], step: str
+    ) -> None:
+        monkeypatch.setattr(audit, "_REDACTION_SECONDS", 0.5)
+        monkeypatch.setattr(Redaction, step, endless)
+        outcome = Outcome(capsys)
+
+        self.assert_incomplete(outcome, "")
+        assert (outcome.status, outcome.report["clusters"]) == (3, [])
+
+    @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such limit")
+    @pytest.mark.parametrize("command", ["check", "fix"])
+    def test_a_command_ends_that_no_other_limit_stops(self, command: str) -> None:
+        program = (
+            "from kafkalint import cli\n"
+            "from kafkalint.safety import process_limits\n"
+            "process_limits.MOST_SECONDS = 1\n"
+            "cli.run = lambda arguments: any(False for _ in range(10**10))\n"
+            "cli.main()\n"
+        )
+        words = [sys.executable, "-c", program, command]
+        done = subprocess.run(words, capture_output=True, text=True, check=False)
+
+        assert done.returncode == 3
+        assert "too much processor time" in done.stderr
 
     def test_time_that_other_threads_take_is_not_counted(self) -> None:
         processor_time.allow(files=1)

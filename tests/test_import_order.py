@@ -25,7 +25,7 @@ BASICS = {
     "regex",
     "safety.bounded_patterns",
     "safety.budget",
-    "safety.memory",
+    "safety.process_limits",
     "safety.visible",
     "sentences",
     "values",

@@ -178,6 +178,8 @@ def elsewhere(secret: str) -> Iterator[str]:
     yield f"reporter.url=https://metrics.example/push?region=eu&access_token={secret}&x=1"
     yield f"reporter.url=https://metrics.example/push?sig={secret}"
     yield f"reporter.url=https://{secret}@metrics.example/push"
+    yield f"audit.url=jdbc:oracle:thin:audit/{secret}@db:1521/audit"
+    yield f"audit.options=-Dzookeeper.DigestAuthenticationProvider.superDigest=super:{secret}"
     yield f"reporter.url=https://hooks.slack.com/services/T000/B000/{secret}"
     yield f"reporter.url=https://chat.example/hooks/{secret}x7K9"
     yield f"ssl.key.password=\n{secret}"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -62,6 +63,14 @@ def test_file_is_called_like_the_rule(rule: Rule) -> None:
 def test_fix_ends_in_a_full_stop_or_in_lines_to_write(rule: Rule) -> None:
     last = rule.fix.rstrip().rsplit("\n", 1)[-1]
     assert last.endswith((".", "```", "}")) or last.startswith("    ")
+
+
+@each_rule()
+def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
+    """Nothing quotes them for the shell. Only the user of an image is kafkalint's own."""
+    code = re.findall(r"`[^`]*`", rule.fix)
+    names = {name for each in code for name in re.findall(r"(?<!\$)\{([a-z][^}]*)", each)}
+    assert names <= {"directory.user_without_access"}
 
 
 @each_rule()

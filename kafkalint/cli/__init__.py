@@ -25,9 +25,11 @@ def main() -> NoReturn:
     """The console script."""
     import gc
 
-    from kafkalint.safety.memory import limited_memory
+    from kafkalint.safety.process_limits import limit_processor_time, limited_memory
 
     gc.disable()  # a short life with few cycles: collecting costs more than it frees
+    if {"check", "fix", "why", "init"}.intersection(sys.argv[1:2]):  # a stranger's files
+        limit_processor_time()
     with limited_memory():
         _end(run(sys.argv[1:]))
 

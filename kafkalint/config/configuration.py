@@ -79,6 +79,11 @@ class Configuration(Record):
 
         return checked_yaml.error(self.path, self.text, where, message, -len(name))
 
+    def _line(self, *where: str | int) -> int:
+        from kafkalint.formats import checked_yaml
+
+        return checked_yaml.line_of(self.path, self.text, where)
+
     def options(self, cluster: str = "") -> dict[str, Any]:
         """What the file sets of the command line's options, by the names of their parameters.
 
@@ -121,7 +126,7 @@ class Configuration(Record):
         """Clusters that it lists, of which no file is among `paths`."""
         for name, patterns in self.clusters.items():
             if not any(map(patterns.match, paths)):
-                line = self.error(("clusters", name), "").line
+                line = self._line("clusters", name)
                 message = f"no Kafka file here matches the patterns of cluster '{name}'"
                 yield Notice("suppression", self.path, line, message)
 
@@ -163,7 +168,7 @@ class Configuration(Record):
         reason = " ".join(
             [entry["reason"], *(f"until {day}" for day in [entry.get("until")] if day)]
         )
-        line = self.error(("suppress", index), "").line
+        line = self._line("suppress", index)
         return Entry(line, entry["rule"], entry.get("subject", "*"), files, reason)
 
     def _patterns(self, *where: str | int) -> PathPatterns:

@@ -11,7 +11,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
-from kafkalint.errors import InputError, LimitExceeded, UsageError
+from kafkalint.errors import InputError, LimitExceeded, TimeExceeded, UsageError
 from kafkalint.files import disk, exclusion
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.disk import is_binary, say
@@ -21,6 +21,7 @@ from kafkalint.files.workspace import as_utf8, report_path
 from kafkalint.findings import Notice
 from kafkalint.formats.text import MAX_BYTES
 from kafkalint.regex import regex
+from kafkalint.safety import processor_time
 from kafkalint.safety.visible import visible
 
 Claims = Callable[[str, bytes], tuple[str, ...]]
@@ -103,13 +104,17 @@ def discover(
     contents = {report_path(path): data for path, data in (contents or {}).items()}
     boundary = boundary or Boundary([*paths, *contents])
     search = _Search(claims, exclude or Excluded(), contents, gitignore, boundary, purpose)
-    search.look_at_contents()
-    for path in paths:
-        search.look(path)
-    search.drop_second_names()
-    if beside:
-        search.look_beside()
-    search.look_around(context)
+    try:
+        with processor_time.limited(_MOST_SECONDS):
+            search.look_at_contents()
+            for path in paths:
+                search.look(path)
+            search.drop_second_names()
+            if beside:
+                search.look_beside()
+            search.look_around(context)
+    except TimeExceeded:
+        search.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
     if not search.claimed:
         search.report_ignored()
     files = sorted(search.claimed.values())

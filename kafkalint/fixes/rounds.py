@@ -12,6 +12,9 @@ from kafkalint.fixes.solver import Solver, edited, parts
 Check = Callable[[Mapping[str, bytes]], Report]
 """The report on the files as some contents for them would make it."""
 
+MOST_ROUNDS = 20
+"""A project's own rule can ask for another change after each one."""
+
 _Place = tuple[str, ...]
 
 
@@ -32,7 +35,9 @@ def fix(check: Check, unsafe: bool) -> Outcome:
     contents: dict[str, bytes] = {}
     first = left = check(contents)
     written: dict[_Place, Severity] = {}
-    while edited := _round(left, unsafe, written):
+    for _ in range(MOST_ROUNDS):
+        if not (edited := _round(left, unsafe, written)):
+            break
         contents |= edited
         left = check(contents)
     return Outcome(contents, first, left)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from kafkalint.errors import FileError, InputError, did_you_mean
@@ -118,6 +119,12 @@ def error(
     return FileError(message + caret, path=path, line=line, column=column)
 
 
+def line_of(path: str, content: str, where: Path) -> int:
+    """The line of the value at `where`, from 1."""
+    return _place(_root(path, content), where, 0)[0]
+
+
+@lru_cache(maxsize=1)  # each entry of a file asks for its line
 def _root(path: str, content: str) -> Node | None:
     try:
         documents = yaml.read(Text(path, content))

@@ -28,7 +28,7 @@ from kafkalint.live.read_only_client import Reader
 from kafkalint.live.refused_calls import refusal
 from kafkalint.live.snapshot import Broker, Plain, Refusal, Snapshot
 from kafkalint.live.snapshot_files import storable
-from kafkalint.safety.memory import limited_memory
+from kafkalint.safety.process_limits import limited_memory
 
 THREADS = 12
 GRACE_SECONDS = 1.0

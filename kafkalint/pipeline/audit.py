@@ -25,6 +25,8 @@ from kafkalint.values import HIDDEN
 
 _MOST_NAMED = 10
 """How many of the files that a cluster was compared with are named."""
+_REDACTION_SECONDS = 30
+"""Where hiding secrets takes longer, nothing of the report is shown."""
 
 
 class Options(Record):
@@ -173,7 +175,11 @@ def _report(
     read: Read | None = None,
 ) -> Report:
     others = {**dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
-    redaction = Redaction(clusters, others, files.content, files.contents())
+    redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
+    with bugs.contained(cut_short.notices, "looking for secrets", seconds=_REDACTION_SECONDS):
+        redaction = Redaction(clusters, others, files.content, files.contents())
+    if redaction is None:
+        return cut_short
     text_of = files.content if options.suppressions else lambda path: None
     configuration = options.configuration
     suppressions = Suppressions(
@@ -217,7 +223,10 @@ def _report(
         rules=tuple(rule.id for rule in rules),
         texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
     )
-    report = redaction.report(report)
+    with bugs.contained(cut_short.notices, "hiding secrets", seconds=_REDACTION_SECONDS):
+        report = redaction.report(report)
+    if cut_short.notices:
+        return cut_short
     read = read or (lambda names, contents: clusters)
     solver = Solver(read, files.source, redaction.line, is_unlimited=options.writes)
     return replace(report, findings=solver.take(report.findings))

@@ -77,13 +77,16 @@ def _place(error: BaseException) -> str:
 
 
 @contextmanager
-def contained(notices: list[Notice], part: str, path: str = "") -> Iterator[None]:
+def contained(
+    notices: list[Notice], part: str, path: str = "", seconds: float = 0
+) -> Iterator[None]:
     """Turn a crash within the block into one of `notices`, and go on after the block.
 
-    UsageError passes: the user can correct that. So does an interrupt.
+    UsageError passes: the user can correct that. So does an interrupt. `seconds` are as for
+    `processor_time.limited`.
     """
     try:
-        with limited():
+        with limited(seconds):
             yield
     except _PASSED_ON:
         raise

@@ -46,8 +46,8 @@ def require() -> None:
 
 
 @contextmanager
-def limited() -> Iterator[None]:
-    """Raise TimeExceeded within the block where that takes more than its share.
+def limited(seconds: float = 0) -> Iterator[None]:
+    """Raise TimeExceeded within the block where that takes more than its share, or `seconds`.
 
     It takes what it needs where there is no such timer: on Windows, and in threads.
     """
@@ -59,13 +59,14 @@ def limited() -> Iterator[None]:
         yield
         return
     try:
-        _end = begun + max((around - begun if around else _left) / 2, _LEAST)
+        share = max((around - begun if around else _left) / 2, _LEAST)
+        _end = begun + (seconds if seconds and not around else share)
         signal.setitimer(signal.ITIMER_PROF, _end - begun)
         yield
     finally:
         _end, now = around, thread_time()
         signal.setitimer(signal.ITIMER_PROF, max(around - now, _LEAST) if around else 0)
-        _left -= 0 if around else now - begun
+        _left -= 0 if around or seconds else now - begun
 
 
 def _stop(signal_number: int, frame: FrameType | None) -> None:

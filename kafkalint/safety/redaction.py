@@ -36,6 +36,7 @@ _WORD = regex(r"\w{4,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
+_PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _LONGEST = 10_000  # characters of a message
 _LEAVES = frozenset({str, bool, int, type(None), Origin})
 """What most fields of the model hold, and no secret is in."""
@@ -105,9 +106,14 @@ class Redaction:
         return self._secrets.sub(lambda match: self._replacements[match[0]], text)
 
     def hide(self, text: str) -> str:
-        """`text` without known secrets, what keys of secrets are set to, and credentials."""
-        text = self._url_passwords.sub(HIDDEN, self._without_secrets(text))
-        return CREDENTIALS.sub(_hide_credential, _without_assigned(text))
+        """`text` without known secrets, what keys of secrets are set to, and credentials.
+
+        A command is shown whole or not at all: hiding a part could take a quote with it.
+        """
+        shown = self._url_passwords.sub(HIDDEN, self._without_secrets(text))
+        shown = CREDENTIALS.sub(_hide_credential, _without_assigned(shown))
+        prompt = _PROMPT.match(text) if shown != text else None
+        return f"{prompt[0]}{HIDDEN}" if prompt else shown
 
     def text(self, text: str) -> str:
         """A sentence or an advice without any secret, in characters that can be seen."""
@@ -209,11 +215,13 @@ class Redaction:
 
     def _notice(self, notice: Notice) -> Notice:
         """What is wrong with a line may be said in words of a secret on it."""
-        message = notice.message
+        words = set[str]()
         for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
             for match in _MASKED.finditer(shown):
-                for word in _WORD.findall(line[match.start() : match.end()]):
-                    message = message.replace(word, HIDDEN)
+                words.update(_WORD.findall(line[match.start() : match.end()]))
+        shown_words = (re.escape(word) for word in words if word in notice.message)
+        pattern = "|".join(sorted(shown_words, key=len, reverse=True))
+        message = re.sub(pattern, HIDDEN, notice.message) if pattern else notice.message
         return notice._replace(message=self._sentence(message))
 
     def _lines(self, path: str) -> list[tuple[str, str]]:

@@ -13,7 +13,7 @@ why: |
   if one is invalid. A node that still runs with an earlier version of the file fails at its next
   restart.
 fix:
-  summary: Write a value that Kafka accepts; `kafkalint explain {invalid_setting.key}` has its type and bounds
+  summary: Write a value that Kafka accepts; `kafkalint explain KEY` shows the type and bounds of a setting
   set:
     "{invalid_setting.key}": "{invalid_setting.intended_value}"
   effect: restart

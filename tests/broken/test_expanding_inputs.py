@@ -12,8 +12,13 @@ from pathlib import Path
 import pytest
 from effort import effort
 
+from kafkalint.cli import run
+from kafkalint.config import configuration
 from kafkalint.files import discovery
+from kafkalint.findings import Notice, Report
+from kafkalint.fixes import rounds
 from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.safety.redaction import Redaction
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -90,3 +95,49 @@ def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) 
     (notice,) = report["notices"]
     assert notice["path"] == "main.tf"
     assert "too much processor time or memory" in notice["message"]
+
+
+def test_many_entries_of_the_configuration_take_little_time(tree: Tree) -> None:
+    entries = "suppress: [&a {rule: image-unpinned, reason: x}" + ",*a" * 2000 + "]\n"
+    tree({"server.properties": BROKER, ".kafkalint.yaml": entries})
+
+    with effort() as spent:
+        assert len(configuration.find(["."]).suppressions) == 2001
+
+    assert spent.seconds < 4
+
+
+def test_secret_with_the_words_of_a_notice_takes_little_time() -> None:
+    line = "ssl.key.password=suppression " + "hidden " * 40_000
+    notice = Notice("suppression", "server.properties", 1, "suppression without effect")
+    redaction = Redaction((), {}, lambda path: line)
+
+    with effort() as spent:
+        (shown,) = redaction.report(Report("", "", notices=[notice])).notices
+
+    assert shown.message == "‹hidden› without effect"
+    assert spent.seconds < 4
+
+
+def test_fix_that_always_asks_for_another_change_ends(tree: Tree) -> None:
+    rule = {
+        "id": "never-content",
+        "title": "Never content",
+        "severity": dict.fromkeys(("production", "test", "development"), "high"),
+        "for": "broker",
+        "require": 'broker["num.partitions"] == 77',
+        "message": "another variable is missing",
+        "references": ["https://example.com/rules"],
+        "why": "It asks for one more variable each time that it is asked.",
+        "fix": {
+            "summary": "Add a variable",
+            "service": {"environment": {"X{size(broker.container.variables)}": "a"}},
+        },
+        "examples": [{kind: "a.yml", "text": "x"} for kind in ("bad", "good", "undecided")],
+    }
+    compose = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n      A: b\n"
+    folder = tree({"compose.yml": compose, "rules/never-content.yaml": json.dumps(rule)})
+
+    run(["fix", "--write", "--rules", "rules", "--select", "never-content", "--env", "production"])
+
+    assert (folder / "compose.yml").read_text().count("  X") == rounds.MOST_ROUNDS

@@ -2,25 +2,33 @@
 
 from __future__ import annotations
 
+import io
 import json
 import shlex
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
-from kafkalint.findings import Solution
+from kafkalint import reporters
+from kafkalint.findings import Report, Solution
 from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
 from kafkalint.live import model, snapshot, snapshot_files
 from kafkalint.pipeline import audit
+from kafkalint.record import replace
 
 
 def solved(rule: str, **cluster: Any) -> list[Solution]:
     """How the findings of a rule in a running cluster are cured."""
+    return [finding.solution for finding in audited(rule, **cluster).findings]
+
+
+def audited(rule: str, **cluster: Any) -> Report:
+    """The report of one rule on a running cluster."""
     plain = {"version": snapshot.VERSION, "complete": True, "bootstrap": ["b1:9092"], **cluster}
     taken = snapshot_files.from_json(json.dumps(plain).encode(), "snapshot.json")
     options = audit.Options(select=(rule,))
-    report = audit.audit_clusters([model.cluster(taken)], (), options)
-    return [finding.solution for finding in report.findings]
+    return audit.audit_clusters([model.cluster(taken)], (), options)
 
 
 def broker(number: int, **settings: str) -> dict[str, Any]:
@@ -104,6 +112,24 @@ def acl(principal: str, resource: str, **changed: str) -> dict[str, str]:
     plain = {"resource_type": "TOPIC", "pattern_type": "LITERAL", "operation": "READ"}
     who = {"principal": principal, "host": "*", "permission": "ALLOW"}
     return {**plain, "resource_name": resource, **who, **changed}
+
+
+@pytest.mark.parametrize("form", ["text", "html"])
+def test_loop_of_which_a_part_would_be_hidden_is_not_shown(form: str) -> None:
+    """Only together these names look like a password, and hiding that takes a quote with it."""
+    names = ["1.password", "=", 'A";do reboot;done;#', "z"]
+    acls = [acl("User:app", name, host="10.0.0.0/8", resource_type="GROUP") for name in names]
+    report = audited("acl-ineffective-host", authorizer=True, acls=acls)
+    (finding, *_) = report.findings
+    commands = tuple(each for finding in report.findings for each in finding.solution.commands)
+    solver = SimpleNamespace(solve=lambda finding: Solution(commands=commands))
+    stream = io.StringIO()
+
+    looped = replace(report, findings=(finding._replace(solver=solver),))
+    reporters.load(form).write(looped, stream, reporters.Style(full=True))
+
+    assert "$ ‹hidden›" in stream.getvalue()
+    assert "for name in" not in stream.getvalue()
 
 
 def test_acl_that_matches_no_client_is_removed_and_no_other() -> None:
