@@ -5,7 +5,7 @@ severity: {production: medium, test: medium, development: low}
 for: node
 when: node.software == "kafka"
 require: "!node.ignores_client_auth"
-message: "{node.name}: ssl.client.auth is ignored because there are only SASL_SSL listeners: clients need no certificate"
+message: "{node.name}: ssl.client.auth is ignored because there are only SASL_SSL listeners, so clients need no certificate"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.client.auth

@@ -8,7 +8,7 @@ escalate:
 for: broker
 when: broker.shows_authorizer && broker.enforces_acls
 require: broker.may_replicate
-message: "super.users does not include {broker.shown_principal}: other nodes reject {broker.name} unless an ACL allows access"
+message: "super.users on {broker.name} does not include {broker.shown_principal}: other nodes reject this broker unless an ACL allows access"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz

@@ -5,7 +5,7 @@ severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.discards_defaults
 require: node.missing_essentials == []
-message: "Kafka cannot start on {node.name}: your settings replace all of the image's defaults, and these are missing: {node.missing_essentials}"
+message: "Kafka cannot start on {node.name}: your settings replace all of the image's defaults, but do not include {node.missing_essentials}"
 references:
   - https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
   - https://kafka.apache.org/documentation/#brokerconfigs_process.roles

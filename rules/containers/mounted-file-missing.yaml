@@ -4,7 +4,7 @@ impact: broken
 severity: {production: high, test: high, development: high}
 for: mount
 require: mount.intended_source == ""
-message: "{mount.name} finds an empty folder at {mount.target_path}: {mount.source_name} does not exist here, but {mount.intended_source} does"
+message: "{mount.name} gets an empty folder at {mount.target_path}: the mount source {mount.source_name} does not exist, but {mount.intended_source} does"
 references:
   - https://docs.docker.com/engine/storage/bind-mounts/
 why: |

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: off}
 for: cluster
 when: cluster.has_dedicated_controllers && cluster.platform != "strimzi"
 require: size(cluster.mismatched_on_controllers) == 0
-message: "controllers and brokers differ in {join(cluster.mismatched_on_controllers, ', ')}: new topics get the controllers' values"
+message: "controllers and brokers have different values for {join(cluster.mismatched_on_controllers, ', ')}: new topics get the controllers' values"
 references:
   - https://kafka.apache.org/documentation/#kraft_role
   - https://kafka.apache.org/documentation/#security_authz

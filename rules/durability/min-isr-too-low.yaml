@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: off}
 for: topic
 when: topic.replication_factor >= 3
 require: topic.min_isr >= 2
-message: "{topic.name}: min.insync.replicas is {topic.min_isr} with {topic.replication_factor} replicas, so one lost disk can lose acknowledged records"
+message: "{topic.name}: min.insync.replicas is {topic.min_isr} with {topic.replication_factor} replicas, so acknowledged records can be lost if one disk fails"
 yields-to: [rf-exceeds-brokers, internal-topic-durability]
 guide: "6"
 references:

@@ -5,7 +5,7 @@ severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform == "kubernetes"
 require: node.unresolved_reference == ""
-message: "{node.name}: {node.unresolved_reference}: Kafka gets the literal text"
+message: "{node.name}: {node.unresolved_reference}, so Kafka gets the literal text"
 references:
   - https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/
 why: |

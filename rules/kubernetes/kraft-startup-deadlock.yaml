@@ -5,7 +5,7 @@ severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform == "kubernetes"
 require: node.startup_deadlock == ""
-message: "{node.name} never becomes ready on the first start: its probe needs an elected controller, but {node.startup_deadlock}"
+message: "{node.name} cannot become ready on the first start: the readiness probe needs an elected controller, but {node.startup_deadlock}"
 references:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
   - https://kubernetes.io/docs/reference/kubernetes-api/service-resources/service-v1/

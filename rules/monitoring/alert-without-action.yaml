@@ -4,7 +4,7 @@ impact: upkeep
 severity: {production: high, test: low, development: off}
 for: alert
 require: alert.notifies
-message: 'the {alert.system == "cloudwatch" ? "alarm" : "alert"} for {alert.watched} notifies no one: {alert.system == "cloudwatch" ? "it has no action" : "its receiver sends no message"}'
+message: 'the {alert.system == "cloudwatch" ? "alarm" : "alert"} for {alert.watched} sends no notification: {alert.system == "cloudwatch" ? "it has no action" : "its receiver sends no message"}'
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/AlarmThatSendsEmail.html

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.has_metrics_pipeline
-message: "no exporter, agent or metrics reporter: offline partitions and consumer lag go unnoticed"
+message: "no metrics exporter, agent or reporter is configured: offline partitions and consumer lag go unnoticed"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#monitoring

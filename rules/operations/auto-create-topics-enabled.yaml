@@ -8,7 +8,7 @@ escalate:
     impact: outage
 for: broker
 require: broker["auto.create.topics.enable"] == false
-message: "{broker.name}: auto.create.topics.enable is true, so a misspelled name creates a new topic"
+message: "{broker.name}: auto.create.topics.enable is true, so a misspelled topic name creates a new topic"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_auto.create.topics.enable
 peers: [conduktor/OPS-008, axonops/config.topics.auto_create, superstream/auto-topic-creation]

@@ -5,7 +5,7 @@ severity: {production: medium, test: off, development: off}
 for: related-service
 when: cluster.related_services.exists(each, has(each.settings["restarted"]))
 require: is_absent(related_service.settings["hosts"])
-message: "{related_service.name}: without serial, a changed setting restarts all brokers of {related_service.settings['hosts']} at the same time"
+message: "{related_service.name}: the play does not set serial, so a changed setting restarts all brokers of {related_service.settings['hosts']} at the same time"
 references:
   - https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_strategies.html
   - https://kafka.apache.org/documentation/#basic_ops_restarting

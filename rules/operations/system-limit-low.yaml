@@ -9,7 +9,7 @@ escalate:
     severity: {production: low}
 for: system-limit
 require: system_limit.value < 0 || system_limit.value >= system_limit.needed
-message: "{system_limit.owner.name}: the limit is {system_limit.value}, below the recommended {system_limit.needed} {system_limit.resource}"
+message: "{system_limit.owner.name}: the limit of {system_limit.value} is below the recommended {system_limit.needed} {system_limit.resource}"
 references:
   - https://kafka.apache.org/documentation/#os
 why: |

@@ -3,7 +3,7 @@ title: The controller quorum configuration prevents startup or leader election
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 escalate:
-  - when: node.quorum_problem.startsWith("it advertises")
+  - when: node.quorum_problem.startsWith("this controller advertises")
     severity: {production: high, test: high, development: medium}
   - when: node.quorum_problem.contains("is listed twice")
     severity: {production: high, test: medium, development: low}

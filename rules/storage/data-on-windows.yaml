@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: medium}
 for: directory
 when: directory.node.software == "kafka"
 require: '!directory.path.matches("^[A-Za-z]:[/\\\\]")'
-message: "{directory.node.name} runs on Windows, where Kafka can crash and stay down when it deletes a topic or an expired segment"
+message: "{directory.node.name}: on Windows, Kafka can crash and stay down when it deletes a topic or an expired segment"
 references:
   - https://issues.apache.org/jira/browse/KAFKA-1194
   - https://kafka.apache.org/documentation/#os

@@ -5,7 +5,7 @@ severity: {production: low, test: off, development: off}
 for: directory
 when: directory.node.software == "kafka"
 require: is_absent(directory.machine_disk)
-message: "{directory.node.name}: data is on local disks of the Kubernetes nodes (storage class {directory.machine_disk}): when a node is replaced, its broker's pod cannot start"
+message: "{directory.node.name}: data is on local disks of the Kubernetes nodes (storage class {directory.machine_disk}), so a broker's pod cannot start once its node is replaced"
 references:
   - https://kubernetes.io/docs/concepts/storage/volumes/#local
   - https://strimzi.io/docs/operators/latest/deploying

@@ -4,7 +4,7 @@ impact: outage
 severity: {production: medium, test: off, development: off}
 for: hardware
 require: hardware.burst == ""
-message: "{hardware.name}: {hardware.burst} is fast only until its burst credits are used up, then followers and clients fall behind"
+message: "{hardware.name}: {hardware.burst} is fast only until its burst credits are used up; after that, followers and clients fall behind"
 references:
   - https://docs.aws.amazon.com/ebs/latest/userguide/general-purpose.html
   - https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/burstable-performance-instances.html

@@ -5,7 +5,7 @@ severity: {production: high, test: high, development: medium}
 for: broker
 when: broker.is_kraft
 require: broker.log_directory_count == 1 || at_least(broker.version, "3.8")
-message: "{broker.name}: {broker.log_directory_count} log directories in KRaft need Kafka 3.8: in earlier releases, partitions can stay without a leader when one directory fails"
+message: "{broker.name}: {broker.log_directory_count} log directories in KRaft need Kafka 3.8; in earlier releases, partitions can stay without a leader when one directory fails"
 references:
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-858%3A+Handle+JBOD+broker+disk+failure+in+KRaft
 why: |

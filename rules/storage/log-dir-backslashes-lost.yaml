@@ -4,7 +4,7 @@ impact: broken
 severity: {production: high, test: high, development: high}
 for: directory
 require: '!directory.path.matches("^[A-Za-z]:[^/\\\\]")'
-message: "{directory.node.name} does not use the intended data directory: properties files drop single backslashes, leaving {directory.path}"
+message: "{directory.node.name}: the data directory becomes {directory.path}, because properties files drop single backslashes"
 references:
   - https://docs.oracle.com/en/java/javase/21/docs/api/java.base/java/util/Properties.html#load(java.io.Reader)
 why: |

@@ -4,7 +4,7 @@ impact: data-loss
 severity: {production: high, test: medium, development: low}
 for: directory
 require: directory.path.matches("^(/|[A-Za-z]:|$)")
-message: "{directory.node.name} creates its data directory under the current working directory: {directory.path} is a relative path"
+message: "{directory.node.name}: {directory.path} is a relative path, so the data directory is created under the current working directory"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
 why: |

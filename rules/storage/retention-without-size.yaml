@@ -5,7 +5,7 @@ severity: {production: low, test: off, development: off}
 for: topic
 when: topic.kind == "default" && cluster.platform == "compose" && "delete" in topic.cleanup_policy && topic.deletes_in_time && topic.retention_ms >= 86400000
 require: topic.size_limit != -1
-message: "records are kept for {topic.retention_time} without a size limit: if they fill the disk, other services on the host can fail too"
+message: "records are kept for {topic.retention_time} without a size limit: if Kafka fills the disk, other services on the host can fail too"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.retention.bytes
 why: |

@@ -5,7 +5,7 @@ severity: {production: critical, test: critical, development: high}
 for: cluster
 when: size(cluster.mirrors) > 0
 require: cluster.circling_mirror == ""
-message: "MirrorMaker copies records back to their source ({cluster.circling_mirror}): they loop until the disks are full"
+message: "MirrorMaker copies records back to their source ({cluster.circling_mirror}): the records loop until the disks are full"
 references:
   - https://kafka.apache.org/documentation/#georeplication-flow-secure
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-382%3A+MirrorMaker+2.0

@@ -71,9 +71,9 @@ def problem(node: Node) -> str:
     [
         ({"listeners": "PLAINTEXT://:9092"}, ""),
         ({"listeners": "PLAINTEXT://kafka1:9092"}, ""),
-        ({"listeners": "PLAINTEXT://localhost:9092"}, "advertises only localhost"),
-        ({"advertised.listeners": "PLAINTEXT://127.0.0.1:9092"}, "advertises only 127.0.0.1"),
-        ({"advertised.listeners": "PLAINTEXT://[::1]:9092"}, "advertises only ::1"),
+        ({"listeners": "PLAINTEXT://localhost:9092"}, "only localhost is advertised"),
+        ({"advertised.listeners": "PLAINTEXT://127.0.0.1:9092"}, "only 127.0.0.1 is advertised"),
+        ({"advertised.listeners": "PLAINTEXT://[::1]:9092"}, "only ::1 is advertised"),
         ({"advertised.listeners": "PLAINTEXT://${HOST}:9092"}, "?"),
         ({"listeners": "PLAINTEXT://0.0.0.0:9092"}, "Kafka refuses"),
         ({"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}, "Kafka refuses"),
@@ -99,7 +99,7 @@ def test_one_file(settings: dict[str, str], said: str) -> None:
 def test_before_3_0_a_host_has_a_key_of_its_own() -> None:
     node = kafka(version="2.8", zookeeper__connect="zk:2181", advertised__host__name="localhost")
     cluster(node)
-    assert "advertises only localhost" in problem(node)
+    assert "only localhost is advertised" in problem(node)
     newer = kafka(version="3.6", zookeeper__connect="zk:2181", advertised__host__name="localhost")
     cluster(newer)
     assert problem(newer) == ""
@@ -192,7 +192,7 @@ def test_two_brokers_at_one_address(first: str, second: str, shared: bool) -> No
 def test_the_same_localhost_on_machines_of_their_own() -> None:
     one, two = (kafka(name, advertised__listeners="PLAINTEXT://localhost:9092") for name in "ab")
     cluster(one, two)
-    assert "advertises only localhost" in problem(one)
+    assert "only localhost is advertised" in problem(one)
 
 
 def client(address: str, network: str = "") -> RelatedService:
@@ -259,7 +259,7 @@ def test_clients_are_left_with_localhost_where_the_other_listener_is_the_brokers
     compose(one, two)
     assert (
         problem(one)
-        == "clients on other machines connect to themselves (A is advertised as localhost)"
+        == "A is advertised as localhost, so clients on other machines try to connect to themselves"
     )
     assert is_advertised_locally(one)
 
@@ -311,7 +311,7 @@ def test_a_default_is_there_to_be_overridden() -> None:
 def test_a_value_from_an_env_file_is_no_default() -> None:
     node = in_container("kafka", "A://:9092", default_of_a_variable(".env"), ports=((9092, 9092),))
     compose(node)
-    assert "advertises only 127.0.0.1" in problem(node)
+    assert "only 127.0.0.1 is advertised" in problem(node)
 
 
 def test_a_network_that_is_not_known_may_be_the_machines() -> None:

@@ -117,7 +117,7 @@ def test_a_server_needs_a_keystore() -> None:
     missing = "ssl.keystore.password is not set, and Kafka needs it to open the keystore"
     assert tls_gap(tls(**store, ssl__key__password="secret")).data == missing
     assert tls_gap(tls(**store)).data == ""  # its installation gives it all passwords
-    other = "k.p12 is in the format PKCS12, and ssl.keystore.type is PEM"
+    other = "k.p12 is in the format PKCS12, but ssl.keystore.type is PEM"
     assert tls_gap(tls(**store, ssl__keystore__type="PEM")).data == other
     pem = {"ssl.keystore.location": "/k.pem", "ssl.keystore.type": "PEM"}
     assert tls_gap(tls(**pem)).data == ""

@@ -98,7 +98,7 @@ class TestKeysThatTheVersionDoesNotHave:
     def test_gone(self) -> None:
         gone = setting(log__message__timestamp__difference__max__ms="1")
         assert missing_reason(gone).data == "removed in Kafka 4.0"
-        assert "an hour ahead" in consequence(gone)
+        assert "an hour in the future" in consequence(gone)
         assert successor(gone).startswith("log.message.timestamp.before.max.ms and")
         assert not is_harmless_leftover(gone)
 

@@ -135,7 +135,7 @@ class TestRacks:
         topic = orders(WELL, Partition(1, 1, (1, 4, 2), (1, 4, 2)))
 
         assert partition_state.partitions_sharing_racks(topic).data == (1,)
-        assert partition_state.rack_overlap(topic) == "partition 1 has 2 of 3 replicas in a"
+        assert partition_state.rack_overlap(topic) == "partition 1 has 2 of 3 replicas in rack a"
 
     def test_what_a_reassignment_takes_away_does_not_count(self) -> None:
         part = Partition(0, 1, (1, 4, 2, 3), (1, 2, 3), removing=(4,))

@@ -21,7 +21,7 @@ def said(version: str = "4.1", **settings: str) -> Value[str]:
     [
         ({"retention__ms": "7d"}, "retention.ms=7d is not a whole number of at least -1"),
         ({"min__insync__replicas": "0"}, "min.insync.replicas=0 is not a whole number of at"),
-        ({"cleanup__policy": "compaction"}, "cleanup.policy=compaction has compaction"),
+        ({"cleanup__policy": "compaction"}, "cleanup.policy=compaction contains compaction"),
         (
             {"retention__msec": "1"},
             "topics have no setting retention.msec (probably intended: retention.ms)",

@@ -17,7 +17,12 @@ from kafkalint.kafka.definitions import validation
         ("auto.create.topics.enable", "yes", "4.1", "is not true or false"),
         ("log.cleaner.min.cleanable.ratio", "1.5", "4.1", "is not a number from 0 to 1"),
         ("compression.gzip.level", "0", "4.1", "is not a whole number from 1 to 9 (or -1)"),
-        ("log.cleanup.policy", "retain", "4.1", "has retain; Kafka accepts compact and delete"),
+        (
+            "log.cleanup.policy",
+            "retain",
+            "4.1",
+            "contains retain, but Kafka accepts only compact and delete",
+        ),
         ("ssl.client.auth", "Required", "4.1", "is not one of required, requested, none"),
         ("inter.broker.protocol.version", "9.9", "3.9", "is not a Kafka version up to"),
         ("principal.builder.class", "", "3.9", "is empty"),

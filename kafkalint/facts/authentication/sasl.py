@@ -177,8 +177,8 @@ def _without_first_user(listener: Listener) -> Problems:
         return
     shown = [each for each in listeners(node) if not each.is_controller.or_else(False)]
     if shown and all(map(_has_only_scram, shown)):
-        text = "a new cluster has no SCRAM users, and every listener needs one"
-        text = f"{text}: only kafka-storage format --add-scram creates the first"
+        text = "every listener needs a SCRAM user, but a new cluster has none"
+        text = f"{text} (only kafka-storage format --add-scram can create the first)"
         yield known(text, *mechanisms(listener).origins)
 
 

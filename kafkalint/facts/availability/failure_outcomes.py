@@ -118,8 +118,8 @@ def blocked_writes(topic: Topic) -> str:
     """The writes that fail because of too high min.insync.replicas, as the end of a sentence."""
     if is_writable(topic).or_else(True):
         return "losing one broker stops acks=all writes"
-    is_for_transactions = topic.name == "__transaction_state"
-    return f"{'transactions' if is_for_transactions else 'acks=all writes'} fail before Kafka 3.7"
+    writes = "transactions" if topic.name == "__transaction_state" else "acks=all writes"
+    return f"{writes} fail on Kafka versions older than 3.7"
 
 
 @fact
@@ -207,7 +207,7 @@ def _absent_voters(quorum: Quorum) -> Problems:
     are_ours = (has_pods or in_sight) and all(form.fullmatch(voter.host) for voter in gone)
     if gone and are_ours and here == failure.majority(total):
         hosts = ", ".join(voter.host for voter in gone)
-        text = f"any one voter, because {len(gone)} of its {total} are not in these files ({hosts})"
+        text = f"any one voter: these files lack {len(gone)} of its {total} voters ({hosts})"
         yield known(text, *(voter.origin for voter in gone))
 
 

@@ -39,7 +39,9 @@ def tier_problem(cluster: Cluster) -> Value[str]:
     """What is wrong with the type or size of the cluster; "" if nothing is."""
     kind, too_few = of(cluster).tier, has_too_few_units(cluster)
     if kind.is_known and kind.data == "basic":
-        text = "basic clusters are for development: they have the lowest limits and availability"
+        text = (
+            "Basic clusters are meant for development and have the lowest limits and availability"
+        )
         return known(text, *kind.origins)
     if too_few.or_else(False):
         text = "a dedicated cluster in several zones needs at least 2 CKUs (units of capacity)"

@@ -98,7 +98,7 @@ def _taken_ports(container: Container, text: str) -> Iterator[str]:
     for variable in container.variables if _TOOL.search(text) else ():
         port = opened_port(variable)
         if port and variable.name not in text:  # it would unset it there
-            yield f"{variable.name} makes the tool open port {port}, which the broker already uses"
+            yield f"{variable.name} makes the check open port {port}, which the broker already uses"
 
 
 def _forbidden_command(node: Node, container: Container, text: str) -> Iterator[str]:

@@ -165,10 +165,8 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 def consequence(auxiliary_topic: AuxiliaryTopic) -> str:
     """What follows from too few replicas, as the end of a sentence."""
     if takes_all_writes(auxiliary_topic).or_else(True):
-        return "losing one broker can make this internal topic unavailable or lose its records"
-    return (
-        "the brokers require more in-sync replicas than that and reject all writes of this service"
-    )
+        return "if one broker fails, this internal topic can go offline or lose records"
+    return "the brokers' min.insync.replicas is higher, so they reject all writes of this service"
 
 
 @fact

@@ -115,7 +115,7 @@ def tls_gap(listener: Listener) -> Problems:
     if store.data and not store.is_default and _lacks_mount(node, str(store.data)):
         yield known(f"no volume provides the keystore {store.data}", *store.origins)
     if _NO_KEYSTORE.search(str(store.data or "")):
-        text = f"{store.data} is named like a truststore, which has no private key for the broker"
+        text = f"{store.data} is named like a truststore, but the broker needs its private key"
         yield known(text, *store.origins)
     yield from misread_stores(listener)
     yield from _unread_truststore(listener)

@@ -40,13 +40,13 @@ def refused_provider(related_service: RelatedService) -> Failure | None:
     is_unprepared = tls.is_default and len(settings) == 2  # neither a certificate nor a login
     for address in servers(listed.data)[0]:
         if is_unprepared and address.port == "9092" and is_private(address.host):
-            reason = f" at {address.host}:{address.port}: it uses TLS unless tls_enabled is false"
+            reason = f" at {address.host}:{address.port}: TLS is on unless tls_enabled is false"
             return Failure(related_service.name, reason, listed.origins)
         if not _OF_MSK.search(address.host):
             continue
         mechanism, wanted = settings.get("sasl_mechanism"), _MECHANISMS.get(address.port[-2:], "")
         if (mechanism or wanted) and (mechanism or known("plain")).or_else(wanted) != wanted:
-            needs = f"needs sasl_mechanism {wanted}" if wanted else "takes no sasl_mechanism"
+            needs = f"needs sasl_mechanism {wanted}" if wanted else "accepts no sasl_mechanism"
             reason = f" at {address.host}:{address.port}: this port of Amazon MSK {needs}"
             return Failure(related_service.name, reason, listed.origins)
         is_plain = address.port == "9092"

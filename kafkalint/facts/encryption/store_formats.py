@@ -31,7 +31,7 @@ def misread_stores(listener: Listener) -> Problems:
             continue
         format_of_file = _FORMATS.get(name.lower().rpartition(".")[2], written)
         if (format_of_file == _PEM) != (written == _PEM):
-            text = f"{name} is in the format {format_of_file}, and {store}.type is {written}"
+            text = f"{name} is in the format {format_of_file}, but {store}.type is {written}"
             yield known(text, *all_origins([path] if kind.is_default else [kind, path]))
         elif written == _PEM and (password.data or _OF_IMAGE in password.reason):
             text = f"Kafka refuses {store}.password for a store in PEM"

@@ -75,12 +75,12 @@ def eviction_problem(node: Node) -> Value[str]:
         text += ", so" if has_others else " PodDisruptionBudget,"
         text += " draining nodes can evict several pods at once and stop the cluster"
         return known(text, node.anchor)
-    never = "its PodDisruptionBudget never allows an eviction: draining a node hangs"
+    never = "the PodDisruptionBudget never allows an eviction, so draining a node hangs"
     texts = {0: never, 1: ""}
     return node.pod.evictable.map(
         lambda count: texts.get(
             count,
-            f"its PodDisruptionBudget allows {count} evictions at once, which can stop the cluster",
+            f"the PodDisruptionBudget allows {count} evictions at once, which can stop the cluster",
         )
     )
 
@@ -100,7 +100,7 @@ def update_problem(node: Node) -> Problems:
     for mount in map(mount_of, directories(node)):
         if mount is not None and mount.kind == "volume":
             pod.update.get()
-            text = "a rolling update never ends: the new pod waits for the volume of the old one"
+            text = "a rolling update never ends, as the new pod waits for the old pod's volume"
             yield known(text, *pod.workload.origins, mount.origin)
             return
     is_awaited = not pod.ready_port.is_absent and pod.update.data != "Recreate"
@@ -159,17 +159,17 @@ def startup_deadlock(node: Node) -> Problems:
         if len(voters) > 1 and pod.starts_one_by_one.or_else(False):
             text = "each pod starts only after the previous one is ready"
             yield known(text, *places, *pod.starts_one_by_one.origins)
-        for name, service in _late_voters(node, is_alone=len(voters) == 1):
-            text = f"Service {service.data} does not resolve {name} before the pod is ready"
+        for service in _late_voters(node, is_alone=len(voters) == 1):
+            text = f"Service {service.data} does not resolve a pod's name before the pod is ready"
             yield known(text, *service.origins, *places)
 
 
-def _late_voters(node: Node, is_alone: bool) -> Iterator[tuple[str, Value[str]]]:
-    """The node's own names among the voters that lead nowhere before it is ready."""
+def _late_voters(node: Node, is_alone: bool) -> Iterator[Value[str]]:
+    """The Services that do not resolve the node's own voter names before it is ready."""
     late = node.pod.late_names if node.pod else {}
     own = f"{node.container.hostname.or_else('')}." if node.container else ""
     for key in QUORUM_KEYS:
         for address in addresses.voters(text_of(node, key).or_else("") or ""):
             in_hosts = is_alone and address.host.startswith(own) and ".svc." in address.host
             if address.host in late and not in_hosts:
-                yield address.host, late[address.host]
+                yield late[address.host]

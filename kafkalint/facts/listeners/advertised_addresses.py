@@ -36,6 +36,7 @@ _NO_CERTIFICATE = ", which no certificate covers: give the container a hostname"
 SWARM_REPLACES = "clients lose the broker when Swarm starts a new container"
 _DOCKER_BRIDGE = "172.17.0.1"  # of every Docker host
 DOCKER_MACHINE = "192.168.99.100"  # in many examples since Docker Toolbox, given up in 2020
+_TO_SELF = "so clients on other machines try to connect to themselves"
 _LINK_LOCAL = regex(r"(?i)169\.254\.|\[?fe[89ab][0-9a-f]:")
 _HOST_AND_PORT = regex(r"[^:]+:\d+")
 _FOR_BROKERS = regex(r"(?i)inter|repl|inside|private|^brokers?$")  # names of their listeners
@@ -284,10 +285,9 @@ def _only_local(node: Node) -> Value[str]:
         return unknown(reason, *places)
     address = str(shown[0].advertised_host.data)
     if _LINK_LOCAL.match(address):
-        text = f"advertises only {address}, a link-local address that clients in other networks"
-        return known(f"{text} cannot reach", *places)
-    text = f"advertises only {address}: clients on other machines"
-    return known(f"{text} connect to themselves", *places)
+        text = f"only the link-local address {address} is advertised"
+        return known(f"{text}, which clients in other networks cannot reach", *places)
+    return known(f"only {address} is advertised, {_TO_SELF}", *places)
 
 
 def _is_only_local(listener: Listener) -> bool:
@@ -318,7 +318,7 @@ def _clients_only_local(node: Node) -> Value[str]:
         return _no_problem(node)
     names = ", ".join(each.name for each in clients)
     host = clients[0].advertised_host
-    text = f"clients on other machines connect to themselves ({names} is advertised as {host.data})"
+    text = f"{names} {'is' if len(clients) == 1 else 'are'} advertised as {host.data}, {_TO_SELF}"
     return known(text, *all_origins(each.advertised_host for each in clients))
 
 
@@ -335,8 +335,7 @@ def _open_but_local(node: Node) -> Value[str]:
         hosts = [each.advertised_host for each in own]
         if all(host.is_known and is_loopback(host.data) for host in hosts):
             end = " by default" if is_overridable(hosts[0]) else ""
-            text = f"{own[0].name} is advertised as {hosts[0].data}{end}"
-            text = f"clients on other machines connect to themselves ({text})"
+            text = f"{own[0].name} is advertised as {hosts[0].data}{end}, {_TO_SELF}"
             return known(text, *all_origins(hosts))
     return _no_problem(node)
 

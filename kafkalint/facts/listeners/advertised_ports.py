@@ -87,10 +87,13 @@ def wrong_port(node: Node) -> Value[str]:
                 text = f"{text} is published only on {leading[0].host_ip.data}"
                 return known(text, *number.origins, *(port.origin for port in leading))
             continue
-        shown = ", ".join(str(port.published.data or "that Docker picks") for port in published)
+        shown = ", ".join(
+            f"port {port.published.data}" if port.published.data else "a random port"
+            for port in published
+        )
         shown_as = f"as {host.data}:{number.data}" if host.is_known else f"with port {number.data}"
         text = f"{listener.name} is advertised {shown_as}"
-        text = f"{text}, but container port {bound.data} is published as port {shown}"
+        text = f"{text}, but container port {bound.data} is published as {shown}"
         return known(text, *number.origins, *(port.origin for port in published))
     return known("", node.anchor)
 
@@ -187,8 +190,8 @@ def private_name(node: Node) -> Value[str]:
             and len(others) > 1
             and not any(map(is_private, others))
         ):
-            text = (
-                f"{listener.name} is advertised as {host.data}, which no other network can resolve"
+            text = f"{listener.name} is advertised as {host.data}, which other networks cannot"
+            return known(
+                f"{text} resolve (the other brokers advertise public names)", *host.origins
             )
-            return known(f"{text}, unlike the names of the other brokers", *host.origins)
     return known("", node.anchor)

@@ -109,7 +109,7 @@ def _at_home(client: RelatedService, container: Container) -> Failure | None:
             _LOOPBACK.search(str(variable.value.or_else("") or "")) if mark == "connector" else None
         )
         if url:
-            reason = f": {key.partition('.')[2]} leads to their own container"
+            reason = f": {key.partition('.')[2]} points to the Connect container itself"
             origins = variable.value.origins
             return Failure(f"connectors of {client}", reason, origins, server=url[0])
     return None
@@ -168,7 +168,7 @@ def _unread(client: RelatedService, container: Container) -> Failure | None:
         *_named_brokers(container),
     ):
         if role in missing:
-            reason = f": it reads {missing[role]}, and {variable.name} has no effect"
+            reason = f": {variable.name} has no effect, because the program reads {missing[role]}"
             origins, text = variable.value.origins, variable.value.data
             return Failure(client.name, reason, origins, missing[role], text, url[0], url[0])
     for other in client.cluster.related_services if client.role == "ksqldb" else ():

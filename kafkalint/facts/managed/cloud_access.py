@@ -136,15 +136,19 @@ def scram_problem(credential: Credential) -> Problems:
     """Why MSK does not accept the secret for SCRAM; "" if it does."""
     label, key = credential.label, credential.encryption_key
     if credential.rival.or_else(""):
-        text = f"{credential.rival.data} sets the cluster's whole list of secrets without this one"
+        text = (
+            f"{credential.rival.data} sets the cluster's whole list of secrets and omits this one"
+        )
         yield known(text, *credential.rival.origins)
     if not label.or_else("AmazonMSK_").startswith("AmazonMSK_"):
         yield known("the name does not start with AmazonMSK_", *label.origins)
     if credential.missing.or_else(""):
-        text = f"it has no key {credential.missing.data}: MSK requires username and password"
+        text = (
+            f"the key {credential.missing.data} is missing, but MSK requires username and password"
+        )
         yield known(text, *credential.missing.origins)
     if key.is_absent or key.or_else("") == "alias/aws/secretsmanager":
-        text = "it is not encrypted with a customer managed key (kms_key_id)"
+        text = "MSK requires encryption with a customer managed key (kms_key_id)"
         yield known(text, *(key.origins or (credential.anchor,)))
     if not label.is_known:
         raise Undecided(label.reason or "its name is not known", *label.origins)
@@ -192,7 +196,7 @@ def missing_permission(cluster: Cluster) -> Problems:
     for action, policy in idle.items():
         if not any(fnmatchcase(action.lower(), other) for other in usable):
             wanted = _KIND_OF_ACTION[action.lower().removeprefix("kafka-cluster:")]
-            text = f"{action} is allowed, but on no {wanted}"
+            text = f"{action} is allowed, but not on any {wanted}"
             yield known(text, *policy.resources.origins, *policy.actions.origins)
     if _READ in usable and not any(fnmatchcase(_JOIN, other) for other in usable):
         readers = [each for each in policies if _READ in map(str.lower, each.actions.need())]

@@ -71,14 +71,14 @@ def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, .
 
 @fact
 def worst_vulnerability(node: Node) -> str:
-    """The worst one and its effect: "CVE-2026-111115: one request …, without logging in"."""
+    """The worst one and its effect: "CVE-2026-111115: one request … (no login needed)"."""
     affecting = _affecting(node, known_vulnerabilities()).or_else(())
     worst = next(
         (each for each in affecting if each.before_login), affecting[0] if affecting else None
     )
     if worst is None:
         return ""
-    return f"{worst.id}: {worst.effect}{', without logging in' if worst.before_login else ''}"
+    return f"{worst.id}: {worst.effect}{' (no login needed)' if worst.before_login else ''}"
 
 
 @fact

@@ -263,13 +263,13 @@ def memory_problem(node: Node) -> Value[str]:
     shown = _human(heap.data)
     limit = _memory_limit(node)
     if limit.is_known and heap.data > limit.data * 8 // 10:
-        fits = "leaves too little of" if heap.data < limit.data else "does not fit into"
+        fits = "leaves too little room within" if heap.data < limit.data else "does not fit into"
         text = f"a heap of {shown} {fits} the memory limit of {_human(limit.data)}"
         return known(text, *all_origins([limit, heap]))
     check = node.container.healthcheck if node.container else absent()
     is_checked = limit.is_known and _TOOL.search(str(check.or_else("")))
     if is_checked and heap.data + _HEAP_OF_TOOL > limit.data * 8 // 10:
-        text = f"a heap of {shown} leaves too little of the memory limit of {_human(limit.data)}"
+        text = f"a heap of {shown} and a memory limit of {_human(limit.data)} leave too little room"
         text = f"{text} for the second Java process that each health check starts"
         return known(text, *all_origins([limit, check, heap]))
     buffer = effective(node, _OF_CLEANER)

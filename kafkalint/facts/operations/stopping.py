@@ -91,9 +91,9 @@ def shutdown_problem(node: Node) -> Problems:
         return
     is_single = broker_count(node.cluster).or_else(0) == 1
     lost = (
-        "its logs are closed, which slows the next start"
+        "it has closed its log segments, which slows the next start"
         if is_single
-        else "its leaders have moved, so partitions go offline for a while"
+        else "it has handed over leadership, so its partitions go offline for a while"
     )
     killed = "a stop timeout of {:g} seconds often kills the broker before " + lost
     yield seconds.map(lambda time: killed.format(time) if time < _LEAST else "")

@@ -70,7 +70,9 @@ def _limit(text: str) -> int:
 def resource(system_limit: SystemLimit) -> str:
     """What it limits, and what happens when there are no more."""
     if system_limit.name == "TimeoutStopSec":
-        return "seconds to stop: the broker is killed before its partitions have new leaders"
+        return (
+            "seconds for shutdown, so the broker is killed before its partitions have new leaders"
+        )
     if system_limit.name == "vm.max_map_count":
-        return "memory maps: each log segment needs two, and the broker crashes when none are left"
-    return "open files: the broker stops when log segments and connections use them up"
+        return "memory maps, so the broker crashes when its log segments (two each) use them up"
+    return "open files, so the broker stops when log segments and connections use them up"

@@ -20,7 +20,7 @@ def unfinished_upgrade(node: Node) -> Problems:
     old = versions.parts(str(spoken.or_else("")))
     if own is None or old is None or not is_set(node, _KEY) or old >= own:
         return
-    text = f"runs Kafka {node.version.data} with protocol version {'.'.join(map(str, old))}"
+    text = f"Kafka {node.version.data} still uses protocol version {'.'.join(map(str, old))}"
     if own == _FORGETS_OFFSETS:
         text += ", and can forget committed offsets when it restarts (KAFKA-8069)"
     else:

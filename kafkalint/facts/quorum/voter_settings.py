@@ -182,8 +182,8 @@ def _misled(node: Node, voters: int) -> Problems:
     shown = node.settings.get("advertised.listeners", absent())
     for point in endpoints(shown.or_else("") or "") if voters > 1 else ():
         if point.name in map(str.upper, names.or_else(())) and is_loopback(point.host):
-            text = f"it advertises {point.name} as {point.host}, so the other nodes connect"
-            yield known(f"{text} to themselves once it is the leader", *shown.origins)
+            text = f"this controller advertises {point.name} as {point.host}, so the other nodes"
+            yield known(f"{text} connect to themselves once it is the leader", *shown.origins)
 
 
 def _against_others(node: Node, voters: Value[Any]) -> Problems:
@@ -195,7 +195,7 @@ def _against_others(node: Node, voters: Value[Any]) -> Problems:
     own = lists.get(node.name, {})
     apart = next((name for name, each in lists.items() if own and not own.keys() & each.keys()), "")
     if apart:
-        text = f"it has no voter in common with {apart}, so they form separate clusters"
+        text = f"this node and {apart} have no voter in common, so they form separate clusters"
         yield known(text, *voters.origins)
     for number, address in own.items():
         other = usual.get(number, address)

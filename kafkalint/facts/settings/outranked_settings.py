@@ -36,7 +36,7 @@ def _outranked(node: Node) -> Iterator[Value[str]]:
         shown = "" if old.sensitive or new.sensitive else f"={new.data}"
         text = f"{key}{shown and f'={old.data}'} has no effect on {node}"
         yield known(
-            f"{text}: it is later set to {new.data}" if shown else text,
+            f"{text}: it is set again later, to {new.data}" if shown else text,
             *old.origins,
             *new.origins,
         )

@@ -287,8 +287,8 @@ def mount_problem(directory: Directory) -> str:
     """Why a volume for data does not contain its data."""
     target = misplaced_mount(directory).or_else("")
     if storage_kind(directory).or_else("") == "hidden":
-        return f"the image declares its own volume for that subfolder of the mount at {target}"
-    return f"the volume is mounted at {target}"
+        return f"an anonymous volume from the image hides this part of the mount at {target}"
+    return f"the volume is mounted at {target} instead"
 
 
 @once
@@ -339,14 +339,14 @@ def has_one_copy(node: Node) -> Value[bool]:
 def storage_problem(directory: Directory) -> str:
     """Why its data can be lost, after "data of kafka in /data"."""
     return {
-        "anonymous": "is lost with the container: only an anonymous volume is mounted",
-        "container": "is lost with the container: no volume is mounted",
-        "memory": "is lost when the container stops: it is in memory (tmpfs)",
-        "pod": "is lost when its pod is replaced: the storage is ephemeral",
-        "cleared": "can be deleted by the operating system: the directory is temporary",
-        "hidden": "is lost with the container: an anonymous volume hides the mount",
+        "anonymous": "is lost with the container, because only an anonymous volume is mounted",
+        "container": "is lost with the container, because no volume is mounted",
+        "memory": "is lost when the container stops, because it is in memory (tmpfs)",
+        "pod": "is lost when a pod is replaced, because the storage is ephemeral",
+        "cleared": "can be deleted by the operating system, as the directory is temporary",
+        "hidden": "is lost with the container, because an anonymous volume hides the mount",
         "emptied": "is deleted by the container's command before every start",
-        "renamed": "is not found by a new container: the folder is named after the old host name",
+        "renamed": "is not found by a new container, as the folder has the old host's name",
     }.get(storage_kind(directory).or_else(""), "may be lost")
 
 

@@ -56,7 +56,7 @@ def user_without_access(directory: Directory) -> Value[str]:
 def why_root_owns_it(directory: Directory) -> str:
     """The reason for which root owns such a folder, as the rest of a sentence."""
     if directory.node.pod is not None:
-        return " on a new disk: root owns it without fsGroup"
+        return " on a new disk: without fsGroup, root owns the volume"
     if _is_unknown_to_image(directory):
         return ": the image has no such folder, so root owns the volume"
     return ": on Linux, Docker creates a missing host folder as root"

@@ -75,21 +75,21 @@ def ensemble_problem(node: Node) -> Problems:
     names = node.container.names if node.container else (named,)
     is_alone = len(zookeepers(node.cluster)) == 1
     if mine.is_default and is_alone and named not in ("0.0.0.0", *names):
-        text = f"its ID is not set, so each of the {len(lines)} servers gets ID {mine.data}"
+        text = f"the server ID is not set, so each of the {len(lines)} servers gets ID {mine.data}"
         yield known(text, *mine.origins, *origins)
     if (mine.get() or next(iter(lines))).strip() not in lines:
         yield known(f"myid {mine.data} has no matching server.N line", *mine.origins, *origins)
     elif (own := lines.get(str(mine.data).strip())) and _is_elsewhere(own.data, node):
         host = own.data.partition(":")[0]
-        text = f"it listens for peers on {host}, but its container does not have this address"
+        text = f"the server listens for peers on {host}, but its container lacks this address"
         if is_balanced(node, host):
-            text = f"it listens for peers on {host}, which is its service's address, not its own"
+            text = f"the server listens for peers on {host}, its service's address, not its own"
         yield known(text, *own.origins)
     elif own and own.data.startswith("0.0.0.0") and image and _loses_members(image):
-        text = "it lists itself as 0.0.0.0, so other servers cannot rejoin it after a restart"
+        text = "the server lists itself as 0.0.0.0, so others cannot rejoin it after a restart"
         yield known(f"{text} (ZOOKEEPER-2164, fixed in 3.5.8 and 3.6.1)", *own.origins)
     elif own and own.data.startswith("0.0.0.0") and _commits_nothing(node, image):
-        text = "it lists itself as 0.0.0.0, so the ensemble refuses clients once it becomes leader"
+        text = "the server lists itself as 0.0.0.0, so clients are refused once it is the leader"
         yield known(text, *own.origins)
     yield from _misnumbered(node, lines)
 

@@ -162,7 +162,7 @@ def _unlisted(definition: settings.Definition, items: tuple[str, ...], version: 
         return "".join(f"has {item}, which is not a class name" for item in list(plain)[:1])
     for item in items:
         if allowed and item not in allowed:
-            return f"has {item or 'an empty entry'}; Kafka accepts {_either(allowed)}"
+            return f"contains {item or 'an empty entry'}, but Kafka accepts only {_either(allowed)}"
     return ""
 
 

@@ -61,7 +61,7 @@ def _tls(listener: StrimziListener) -> Iterator[Objection]:
         elif tls.data is False:
             text = f"listener {listener.name.or_else('?')} has {what}, which needs TLS"
             remedy = "Set tls: true on the listener; its clients then have to connect with TLS"
-            yield f"{text}, and tls: false", remedy, *all_origins((tls, value))
+            yield f"{text}, but sets tls: false", remedy, *all_origins((tls, value))
 
 
 def _misplaced_options(listener: StrimziListener, kind: str) -> Iterator[Objection]:

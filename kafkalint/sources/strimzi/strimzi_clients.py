@@ -98,9 +98,7 @@ def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]
             names = {each.resource.name for each in (client, other)}
             if apart or len(names) < 2 or not group.data or _group(other).data != group.data:
                 continue
-            fault = (
-                f"its workers join those of {other.resource.name}: both have group.id={group.data}"
-            )
+            fault = f"its workers join those of {other.resource.name} (same group.id={group.data})"
             mistakes = (*service.mistakes, Value(fault, group.origins))
             service = replace(service, mistakes=mistakes)
         yield service

@@ -103,7 +103,7 @@ def unresolved(resource: KubernetesObject, kafka: KubernetesObject, host: str) -
     """Why the pods of `resource` do not find the Service of `kafka`; "" if they do."""
     if "." in host or _share_namespace(resource, kafka):
         return ""
-    return f"namespace {resource.namespace} does not resolve {host}, which is in {kafka.namespace}"
+    return f"{host} is in namespace {kafka.namespace} and does not resolve in {resource.namespace}"
 
 
 def _owners(

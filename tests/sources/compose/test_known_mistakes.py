@@ -46,7 +46,7 @@ LIST = "akhq:\n  connections:\n    one:\n      connect:\n        - name: connect
         (CONSOLE.format("2.8.0"), INSIDE.replace("  schema", "schema"), "belongs under kafka"),
         (CONSOLE.format("3.1.0"), f"kafka:\n{BLANK}", ""),
         (AKHQ.format("yml"), LIST, ""),
-        (AKHQ.format("yaml"), LIST, "it reads /app/application.yml"),
+        (AKHQ.format("yaml"), LIST, "the program reads /app/application.yml"),
         (AKHQ.format("yml"), LIST.replace("- name: connect\n  ", ""), "connect must be a list"),
         (f"{UI}{MSK}:9092", "", ""),
         (f"{UI}{MSK}:9094", "", f"{MSK}:9094 needs TLS"),
