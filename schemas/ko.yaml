@@ -202,8 +202,8 @@ phrases:
   judged by {}: "{} 적용"
   Undecided: 판단 보류
   undecided: 판단 보류
-  ", because these files do not tell": " (파일만으로는 알 수 없는 항목)"
-  ", because the cluster does not tell": " (클러스터에서 확인할 수 없는 항목)"
+  ": these files do not say": " (파일만으로는 알 수 없는 항목)"
+  ": the cluster does not say": " (클러스터에서 확인할 수 없는 항목)"
   "      {}; --show undecided lists every one": "      {} (전체 목록은 --show undecided)"
   1 further reasons: 그 밖의 이유 {}개
   "{} has no value in these files": "이 파일들에는 {} 값이 없습니다"

@@ -140,9 +140,9 @@ class TestSources:
     @pytest.mark.parametrize(
         ("image", "reason"),
         [
-            ("apache/kafka:latest", "the tag latest does not say Kafka's version"),
+            ("apache/kafka:latest", "the tag latest does not identify a Kafka version"),
             ("apache/kafka", "the image has no tag"),
-            ("confluentinc/cp-kafka:7", "the tag 7 does not say Kafka's version"),
+            ("confluentinc/cp-kafka:7", "the tag 7 does not identify a Kafka version"),
             ("apache/kafka:${TAG}", "TAG"),
             ("acme/kafka:4.1.0", "the image is unknown"),
         ],

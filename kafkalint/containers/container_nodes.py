@@ -77,7 +77,7 @@ def build(
     login = _jaas(described, applied)
     partial, open_keys = described.missing or applied.partial or _edited(described), None
     if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
-        partial = f"{described.written_image or 'its image'} is not known, and may set it by itself"
+        partial = f"{described.written_image or 'its image'} is unknown and may set it"
         open_keys = _NEEDED_AT_START
     node = Node(
         described.name,
@@ -169,7 +169,7 @@ def _without_guesses(
     """
     family, key = described.family, "log.dirs" if described.role == "kafka" else "dataDir"
     if described.role == "kafka" and _is_guessed(family):
-        reason = "{} is no value that Kafka accepts, so the image may turn it into another"
+        reason = "{} has a value that Kafka rejects, but the image may replace it"
         settings = {
             name: unknown(reason.format(name), *value.origins)
             if value.is_known and not value.is_default and fault(name, value.data, versions.NEWEST)
@@ -216,7 +216,7 @@ def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfigu
     )
     if start.runs == "unknown" and not applied.partial:
         applied.partial = (
-            f"it is started by {start.script}, which is not in these files and may change settings"
+            f"the start script {start.script} is not in these files and may change settings"
         )
     return applied
 
@@ -288,7 +288,7 @@ def _version(described: DescribedContainer) -> Value[str]:
         return Value(version, origins)
     if image.tag.is_absent:
         return unknown("the image has no tag", *origins)
-    return unknown(f"the tag {image.tag.data} does not say Kafka's version", *origins)
+    return unknown(f"the tag {image.tag.data} does not identify a Kafka version", *origins)
 
 
 def _has_its_tags(image: Image | None, family: Family) -> bool:

@@ -32,7 +32,7 @@ def problem(text: Text, content: str, error: Exception) -> SyntaxProblem:
     elif "expected node content" in what:
         message, remedy = "missing value", "Write the value, and close its brackets."
     elif "mapping values are not allowed" in what:
-        message = "unexpected ': ': a second one in the line, or a key after plain text"
+        message = "unexpected colon (a second ': ' in the line, or a key after plain text)"
         remedy = "Quote the value, or fix the indentation."
     elif "could not find expected ':'" in what:
         mark = context_mark or mark

@@ -14,7 +14,7 @@ from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Value, absent, unknown
 
-_CONDITION = "a condition of the template decides"
+_CONDITION = "the value depends on a condition in the template"
 _QUANTITY = regex(r"([0-9]{1,18}(?:\.[0-9]{1,9})?)([kMGTP]|[KMGTP]i|)\Z")
 _UNITS = {unit: 1000**power for power, unit in enumerate(("", "k", "M", "G", "T", "P"))}
 _UNITS |= {f"{unit}i": 1024**power for power, unit in enumerate("KMGTP", 1)}
@@ -136,7 +136,7 @@ class Field(NamedTuple):
             return absent(self.place)
         data = convert(self.node) if isinstance(self.node, Scalar) else None
         if data is None:
-            return unknown(f"what is written is not {kind}", self.place)
+            return unknown(f"the value is not {kind}", self.place)
         return Value(data, (self.place,))
 
 

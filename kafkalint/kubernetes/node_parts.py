@@ -117,7 +117,7 @@ def kafka_version(image: Image) -> Value[str]:
     version = images.kafka_version(family, tag.or_else("latest")) if family else None
     if version is None:
         what = f"the tag {tag.data}" if tag.is_known else "the image"
-        return unknown(f"{what} does not say Kafka's version", *tag.origins)
+        return unknown(f"{what} does not identify a Kafka version", *tag.origins)
     return Value(version, tag.origins, tag.provenance, tag.reason)
 
 
@@ -176,7 +176,7 @@ def reserves_memory(resources: Field) -> Value[bool]:
 def counted(replicas: Value[int]) -> Value[int]:
     """The number of replicas, unknown where nothing says it."""
     if replicas.is_absent:
-        return unknown("the number of replicas is not written here", *replicas.origins)
+        return unknown("these files do not set the number of replicas", *replicas.origins)
     return replicas
 
 
@@ -186,7 +186,7 @@ def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[i
     text = written.or_else("0")
     number = whole_number(text.removesuffix("%"))
     if number is None:
-        return unknown("what is written is not a number of pods", *written.origins)
+        return unknown("the value is not a number of pods", *written.origins)
     if text.endswith("%"):  # Kubernetes rounds up
         number = -(-total.or_else(0) * number // 100)
     elif written is most:

@@ -158,7 +158,7 @@ class Cluster(Entity):
     quotas: dict[str, Value[float]] = field(default_factory=dict)
     """Bytes a second that clients may write or read: "producer_byte_rate of user app"."""
     alerts: tuple[Alert, ...] = ()
-    unknown_alerts_reason: str = "these files show no alerts"
+    unknown_alerts_reason: str = "these files define no alerts"
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     consumer_groups: tuple[ConsumerGroup, ...] = ()
     sought: tuple[Value[str], ...] = ()  # where programs on other machines look for Kafka

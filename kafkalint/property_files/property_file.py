@@ -75,8 +75,7 @@ class PropertyFile:
     def admit_more(self, line: int, key: str = "") -> None:
         """Something else fills in what `line` of the file sets, a key that begins like `key`."""
         self.partial = (
-            self.partial
-            or f"line {line} is a placeholder for settings that these files do not have"
+            self.partial or f"line {line} is a placeholder for settings that are not in these files"
         )
         unresolved = _HOLE_IN_KEY.search(key)
         prefix = key[: unresolved.start()] if unresolved is not None else ""

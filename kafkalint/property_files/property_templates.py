@@ -217,7 +217,7 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
         if has_placeholder_in_key(entry):
             file.admit_more(entry.line, entry.key)
         elif is_made:
-            file.doubt(entry.key, "statements of the template generate its value", entry)
+            file.doubt(entry.key, "template statements generate the value", entry)
         elif state is _State.WRITTEN:
             file.write(entry.key, _expanded(entry, variables))
         else:

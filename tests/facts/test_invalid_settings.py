@@ -174,7 +174,7 @@ class TestKeysThatNobodyHas:
     def test_a_plug_in_may_read_it(self) -> None:
         house = setting(house__rules="x", authorizer__class__name="com.example.Authorizer")
         assert may_be_read_elsewhere(house).reason == (
-            "com.example.Authorizer (authorizer.class.name) may read it"
+            "the plug-in com.example.Authorizer (authorizer.class.name) may read this setting"
         )
         own = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
         assert (

@@ -13,7 +13,7 @@ from .deployments import cluster, kafka
 
 load()
 
-UNKNOWN = "its image is unknown and may set more by itself"
+UNKNOWN = "its image is unknown and may add settings of its own"
 VOTERS = "1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093"
 
 

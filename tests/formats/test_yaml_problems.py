@@ -15,8 +15,8 @@ from kafkalint.formats.text import Text
         ("a: 1\nb: 'x\nc: 2\n", "missing closing quote", 2, 4),
         ('a: "x\n', "missing closing quote", 1, 4),
         ("a:\n\tb: 1\n", "this line is indented with a tab", 2, 1),
-        ("a: b: c\n", "unexpected ': '", 1, 5),
-        ("a: 1\n b: 2\n", "unexpected ': '", 2, 3),
+        ("a: b: c\n", "unexpected colon", 1, 5),
+        ("a: 1\n b: 2\n", "unexpected colon", 2, 3),
         ("a: 1\ntext\nb: 2\n", "expected 'key: value' here", 2, 1),
         ("a: @host\n", "a value cannot start with '@'", 1, 4),
         ("a: %HOST%\n", "a value cannot start with '%'", 1, 4),
@@ -33,7 +33,7 @@ from kafkalint.formats.text import Text
         ("a: *b\n", r"\*b refers to &b, which is not defined above it", 1, 4),
         ("a: 1\n{{- if .Values.x }}\nb: 2\n", "a template: {{- if .Values.x }}", 2, 1),
         ("a: {{ x }}:9092\n", "a template: {{ x }}", 1, 11),
-        ("<<<<<<< HEAD\na: 1\n=======\n", "unexpected ': '", 2, 2),
+        ("<<<<<<< HEAD\na: 1\n=======\n", "unexpected colon", 2, 2),
     ],
 )
 def test_what_is_wrong_is_said_and_where(

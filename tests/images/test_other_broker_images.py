@@ -276,7 +276,7 @@ def test_a_broker_nobody_knows_may_set_more_by_itself(run: Run) -> None:
         "min.insync.replicas": "2",
         "node.id": "1",
     }
-    assert applied.partial == "the image acme/kafka is unknown and may set more by itself"
+    assert applied.partial == "the image acme/kafka is unknown and may add settings of its own"
     assert applied.settings["node.id"].origins == (line(3),)
 
 

@@ -35,7 +35,7 @@ def of(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> dict[
         for part in _parts(resource)
         if _watches(part, named, cluster, alone)
     )
-    reason = stack.partial or ("" if alerts else "these files show no alarms")
+    reason = stack.partial or ("" if alerts else "these files define no alarms")
     return {"alerts": alerts, "unknown_alerts_reason": reason}
 
 

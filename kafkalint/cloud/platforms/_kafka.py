@@ -42,7 +42,7 @@ def topic(
         settings=config.settings,
         partial=config.partial,
         is_protected=protection(resource),
-        unnamed="" if known_name.is_known else known_name.reason or "its name is not known",
+        unnamed="" if known_name.is_known else known_name.reason or "the name is not known",
     )
 
 

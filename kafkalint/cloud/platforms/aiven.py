@@ -57,7 +57,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
     node = _kafka.all_brokers(resource.anchor, settings)
     version = text(resource.value("kafka_user_config", "kafka_version"))
     set_field(node, "version", version.map(versions.minor))
-    set_field(node, "partial", "Aiven's own defaults are not known here")
+    set_field(node, "partial", "Aiven's defaults are not known")
     set_field(node, "open_keys", platforms.described(_SERVICE).keys | {_REMOTE})
     cluster = Cluster(
         name=str(text(resource.value("service_name")).or_else(resource.address)),

@@ -146,7 +146,7 @@ def is_named_by_acl(topic: Topic) -> Value[bool]:
     names = [("literal", "*"), ("literal", topic.name)]
     names += [("prefixed", topic.name[:length]) for length in range(len(topic.name[:249]) + 1)]
     if topic.unnamed and acls and names[0] not in acls:
-        return unknown(f"its name is not known: {topic.unnamed}", topic.anchor)
+        return unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
     for acl in filter(None, map(acls.get, names)):
         return known(True, acl.anchor)
     if unclear is not None:

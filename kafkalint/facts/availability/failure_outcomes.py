@@ -185,7 +185,7 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
     hosts = Counter(voter.host.lower() for voter in quorum.voters)
     is_filled_in = any(count > 1 and placeholder(host) for host, count in hosts.items())
     if is_filled_in or len(quorum.voters) != quorum.size.or_else(None):
-        return unknown("the voters' machines are not all written here", quorum.anchor)
+        return unknown("these files do not say which machine runs each voter", quorum.anchor)
     return known(dict(hosts), *dict.fromkeys(voter.origin for voter in quorum.voters))
 
 

@@ -113,7 +113,7 @@ def host_count(cluster: Cluster) -> Value[int]:
         return absent(cluster.anchor)
     for node in members:
         if not node.host.is_known:
-            reason = node.host.reason or "the machine is not written here"
+            reason = node.host.reason or "these files do not say which machine runs each broker"
             return unknown(reason, *node.host.origins)
     hosts = [node.host for node in members]
     if cluster.unknown_nodes_reason and not is_confined(cluster):

@@ -136,7 +136,7 @@ def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int
     nodes = related_service.cluster.nodes
     if first is None or any(leads_to(address, node) for address in addresses for node in nodes):
         return count
-    return unknown("the address of its brokers is not described here", *first.origins)
+    return unknown("the service's bootstrap address may belong to another cluster", *first.origins)
 
 
 @fact

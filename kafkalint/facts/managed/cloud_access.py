@@ -151,7 +151,7 @@ def scram_problem(credential: Credential) -> Problems:
         text = "MSK requires encryption with a customer managed key (kms_key_id)"
         yield known(text, *(key.origins or (credential.anchor,)))
     if not label.is_known:
-        raise Undecided(label.reason or "its name is not known", *label.origins)
+        raise Undecided(label.reason or "the name is not known", *label.origins)
     key.need()
 
 

@@ -39,7 +39,9 @@ def is_in_support(cluster: Cluster, version: Value[str]) -> Value[bool] | None:
     if not version.is_known:
         return unknown(version.reason or "the Kafka version is not known", *version.origins)
     if not platform.end_of_support:
-        return unknown("the platform's end of support for it is not known", *version.origins)
+        return unknown(
+            "the platform's end of support for this version is not known", *version.origins
+        )
     return version.map(lambda text: _is_current(platform.end_of_support.get(text, "")))
 
 

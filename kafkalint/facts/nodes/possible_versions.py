@@ -46,4 +46,6 @@ def agree(texts: Sequence[str], node: Node) -> Value[str]:
     """
     if not any(texts) or all(texts):
         return known(texts[-1], *node.version.origins)
-    return unknown("it depends on the version of Kafka, which is not known", *node.version.origins)
+    return unknown(
+        "the result depends on the Kafka version, which is not known", *node.version.origins
+    )

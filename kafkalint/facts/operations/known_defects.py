@@ -23,7 +23,9 @@ def release(node: Node) -> Value[str]:
     Unknown for the builds of vendors, who fix vulnerabilities under version numbers of their own.
     """
     if is_built_by_vendor(node):
-        return unknown("Confluent publishes fixes for its own builds of Kafka", node.anchor)
+        return unknown(
+            "Confluent builds are patched separately from Apache Kafka releases", node.anchor
+        )
     image = node.container.image if node.container else None
     family = images.recognise(image.repository) if image and image.repository else None
     if image is not None and family is not None and image.tag.is_known:
@@ -65,7 +67,7 @@ def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, .
     answers = [each.affects(own.data) for each in defects]
     affecting = tuple(each for each, answer in zip(defects, answers, strict=True) if answer)
     if not affecting and None in answers:
-        return unknown(f"it depends on the patch level of Kafka {own.data}", *own.origins)
+        return unknown(f"the result depends on the patch level of Kafka {own.data}", *own.origins)
     return own.map(lambda _: affecting)
 
 

@@ -72,7 +72,7 @@ def reading_plugin(node: Node) -> str:
         if key.endswith(_PLUGIN_ENDS):
             for name in map(str.strip, (value.or_else("") or "").split(",")):
                 if "." in name and not name.startswith(_KAFKAS_OWN):
-                    return f"{name} ({key}) may read it"
+                    return f"the plug-in {name} ({key}) may read this setting"
     return "Confluent Server has settings of its own" if is_of_confluent(node) else ""
 
 

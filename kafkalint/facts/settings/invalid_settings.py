@@ -255,7 +255,7 @@ def rejection_reason(setting: Setting) -> Value[str]:
     text = str(value.data)
     is_token = _TOKEN.fullmatch(text) and kafka_settings.type_of(key) in _NUMBERS
     if is_token or _TO_BE_REPLACED.search(text):  # as in broker.id=BROKER_ID
-        reason = f"{text} is a placeholder for a value that has no value in these files"
+        reason = f"{text} is a placeholder whose value is not in these files"
         return unknown(reason, *value.origins)
     if slip := _slip(key, text)[0]:
         return known(f"{_shown(setting)} {slip}", setting.anchor)

@@ -257,5 +257,5 @@ def problem(topic: Topic) -> Value[str]:
         return known(f"the number of {what}s must be at least 1", topic.anchor)
     invalid_setting = settings_problem(topic)
     if topic.unnamed and not invalid_setting.or_else(""):
-        return unknown(f"its name is not known: {topic.unnamed}", topic.anchor)
+        return unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
     return invalid_setting

@@ -61,7 +61,7 @@ def _problem(key: str, value: Value[str], possible: tuple[str, ...]) -> Value[st
         ):
             return unknown(value.reason or f"{key} has no value in these files", *value.origins)
         return known(problems[-1], *value.origins)
-    return unknown("it depends on the version of Kafka, which is not known", *value.origins)
+    return unknown("the result depends on the Kafka version, which is not known", *value.origins)
 
 
 def _version_problem(key: str, text: str | None, version: str) -> str:

@@ -231,4 +231,4 @@ def unreached(address: Address, node: Node) -> Value[str]:
         if not zookeepers(node.cluster) and "," in str(text_of(node, "zookeeper.connect").data):
             return unknown("the whole ensemble may run on other machines")
         return known(f'no container in its networks has the host name "{address.host}"')
-    return unknown("it is described elsewhere")
+    return unknown("ZooKeeper is described elsewhere")

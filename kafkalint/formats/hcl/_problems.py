@@ -10,7 +10,7 @@ def problem(text: Text, index: int, what: str) -> SyntaxProblem:
     """The problem at the character `index`. What stands there may be a secret, and is not shown."""
     span = Lines(text).span(index, index)
     if not what:
-        what = "syntax error" if text.content[index:].strip() else "unexpected end"
+        what = "not valid HCL syntax" if text.content[index:].strip() else "unexpected end"
     return SyntaxProblem(
         what,
         path=text.path,

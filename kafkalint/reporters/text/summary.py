@@ -72,7 +72,7 @@ def _undecided(report: Report, paint: Paint) -> Iterator[str]:
     if not groups:
         return
     yield ""
-    yield paint(say("Undecided"), "bold") + say(f", because {_source_phrase(report)} not tell")
+    yield paint(say("Undecided"), "bold") + say(f": {_source_phrase(report)} not say")
     ordered = sorted(groups.items(), key=lambda item: -len(item[1]))
     for reason, members in ordered[:GROUPS]:
         yield from paint.wrap(f"{len(members):>3} × {say(reason)}{_first_place(members)}", 2, 8)

@@ -57,7 +57,7 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
         [DirectorySpec(f"/mnt/data/data0/{software}", size.place, kept_by, size.quantity(), kind)],
         software=software,
         settings=settings,
-        partial="the operator completes the configuration",
+        partial="the operator adds settings of its own",
         supplied=_SUPPLIED,
         version=node_parts.kafka_version(parse_image(spec.get("image", "application").text())),
         replicas=node_parts.counted(replicas.integer()),
@@ -83,7 +83,8 @@ def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec
     if tls.is_absent and name == "replication":  # that of clients inside may hold for it, too
         inside = others["internal"].get("tls", "enabled").boolean()
         is_plaintext = inside.is_absent or inside.data is False
-        tls = inside if is_plaintext else unknown("the operator chooses it", field.place)
+        reason = "the operator decides whether the replication listener uses TLS"
+        tls = inside if is_plaintext else unknown(reason, field.place)
     if tls.is_absent:
         tls = known(False, field.place)
     is_sasl = field.get("authentication", "type").word in _MECHANISMS

@@ -31,8 +31,8 @@ from kafkalint.sources.compose.service_options import Reader
 from kafkalint.sources.compose.volumes import ProjectFiles
 from kafkalint.values import Value, unknown
 
-OVERLAY = "an override file without its base file"
-_GUESSED = "its image is assumed to be built by the Dockerfile of the same name"
+OVERLAY = "this is an override file, and its base file was not read"
+_GUESSED = "the image is only assumed to come from the Dockerfile of the same name"
 
 
 def read(project: Project) -> list[ContainerMember]:

@@ -21,7 +21,7 @@ from kafkalint.values import Value
 _LEAST = 2
 """So many settings that only brokers have are no accident."""
 _COUNTS = ("replicaCount", "replicas", "brokers")
-_ELSEWHERE = "the templates of its chart are not in these files"
+_ELSEWHERE = "the chart's templates are not in these files"
 _OTHERS = ("topic", "producer", "consumer", "connect-worker")
 _SUPPLIED = frozenset({"broker.id", "node.id"})
 

@@ -129,7 +129,7 @@ def _image(values: ChartValues) -> Image:
     repository, chart = values.text("image.repository"), values.chart
     if not values.text("image.tag").is_absent:
         return values.image("image.repository", "image.tag")
-    reason = f"the tag is that of {chart.title}"
+    reason = f"the image tag is the default of {chart.title}"
     own: Value[str] = unknown(reason, *repository.origins)
     if chart.kafka:
         own = supplied(chart.kafka, repository.origins[0], reason)

@@ -22,7 +22,7 @@ def nodes(values: ChartValues, path: str, count: str, directory: str) -> Iterato
             None,
             [values.directory(f"{path}.", directory)],
             software="zookeeper",
-            partial="its own chart writes zoo.cfg",
+            partial="ZooKeeper's own chart writes zoo.cfg",
             replicas=replicas,
             files=values.files,
         )

@@ -50,7 +50,7 @@ def written_text(field: Field) -> Value[str]:
     if not isinstance(node, Scalar) or node.is_null:
         return field.text()
     if node.span.line in field.owner.conditional:
-        return unknown("a condition of the template decides it", field.place)
+        return unknown("the value depends on a condition in the template", field.place)
     return Value(node.text, (field.place,))
 
 

@@ -98,7 +98,9 @@ def kafka_version(kafka: Field) -> Value[str]:
     """The version of Kafka that the operator is configured to run."""
     written = kafka.get("version").text()
     if written.is_absent:
-        return unknown("spec.kafka.version is not set: the operator chooses it", kafka.place)
+        return unknown(
+            "spec.kafka.version is not set: the operator chooses the version", kafka.place
+        )
     if written.is_known and not versions.minor(written.data):
         return unknown(f"{written.data} is not a Kafka version", *written.origins)
     return written.map(versions.minor)

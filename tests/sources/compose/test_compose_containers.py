@@ -139,7 +139,7 @@ class TestImage:
     def test_an_open_image_is_a_broker_where_its_variables_are(self, broker):
         node = broker("environment: {KAFKA_PROCESS_ROLES: broker}", image="${IMAGE}")
         assert node.settings["process.roles"].data == "broker"
-        assert node.partial == "the image ${IMAGE} is unknown and may set more by itself"
+        assert node.partial == "the image ${IMAGE} is unknown and may add settings of its own"
 
     def test_the_version_comes_from_the_tag(self, broker):
         assert broker(image="confluentinc/cp-kafka:7.6.1").version.data == "3.6"

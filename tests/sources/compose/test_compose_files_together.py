@@ -173,8 +173,11 @@ class TestOverlay:
     def test_without_a_base_what_it_does_not_set_is_open(self, read):
         cluster = only(read({"docker-compose.prod.yml": self.PROD}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
-        assert kafka(cluster).partial == "an override file without its base file"
-        assert cluster.unknown_nodes_reason == "an override file without its base file"
+        assert kafka(cluster).partial == "this is an override file, and its base file was not read"
+        assert (
+            cluster.unknown_nodes_reason
+            == "this is an override file, and its base file was not read"
+        )
 
     def test_two_possible_bases_are_none(self, read):
         files = {"one.yml": BROKER, "two.yml": BROKER, "prod.yml": self.PROD}
@@ -207,7 +210,10 @@ class TestOverlay:
             "    environment:", "    depends_on:\n      ldap: {}\n    environment:"
         )
         cluster = only(read({"kafka.yml": text}))
-        assert cluster.unknown_nodes_reason == "an override file without its base file"
+        assert (
+            cluster.unknown_nodes_reason
+            == "this is an override file, and its base file was not read"
+        )
         assert kafka(cluster).partial == ""
 
     def test_an_overlay_of_other_services_says_nothing_new_of_the_cluster(self, read):

@@ -85,7 +85,7 @@ class TestUnknownServers:
         (cluster,) = read({"compose.yml": text}).clusters
         assert cluster.nodes[0].software == "kafka"
         assert cluster.nodes[0].partial == (
-            "the image registry.example.com/streams:3 is unknown and may set more by itself"
+            "the image registry.example.com/streams:3 is unknown and may add settings of its own"
         )
 
     def test_plainly_a_zookeepers(self, read):
@@ -102,7 +102,7 @@ class TestUnknownServers:
         text = f"services: {{k: {{build: ./k, environment: {environment}}}}}"
         (cluster,) = read({"compose.yml": text}).clusters
         assert cluster.nodes[0].settings["node.id"].data == "1"
-        assert cluster.nodes[0].partial == "its image is not known, and may set it by itself"
+        assert cluster.nodes[0].partial == "its image is unknown and may set it"
 
 
 CP = "image: confluentinc/cp-kafka:7.6.1\n"
@@ -210,7 +210,7 @@ class TestCommandsThatStillStartTheBroker:
     def test_one_that_is_not_here_may_set_more(self, read_one):
         text = KAFKA + "    command: /scripts/run-it\n    volumes: ['/opt/scripts:/scripts']\n"
         assert read_one(text).nodes[0].partial == (
-            "it is started by /scripts/run-it, which is not in these files and may change settings"
+            "the start script /scripts/run-it is not in these files and may change settings"
         )
 
     def test_a_variable_that_the_command_exports(self, read_one):

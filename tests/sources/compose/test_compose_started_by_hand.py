@@ -222,7 +222,7 @@ class TestBuilds:
         (node,) = read_one(text, {"k/Dockerfile": dockerfile, "k/start.sh": "./elsewhere\n"}).nodes
         assert (
             node.partial
-            == "it is started by /start.sh, which is not in these files and may change settings"
+            == "the start script /start.sh is not in these files and may change settings"
         )
 
     @pytest.mark.parametrize("target", ["/usr/bin", "/usr/local/bin/", "/usr/bin/start-kafka.sh"])
@@ -263,7 +263,9 @@ class TestBuilds:
         }
         (node,) = read_one(text, files).nodes
         assert data(node, "listeners") == "A://:9092"
-        assert node.partial == ("the image example/broker:1 is unknown and may set more by itself")
+        assert node.partial == (
+            "the image example/broker:1 is unknown and may add settings of its own"
+        )
         files["k/run.sh"] = "echo $KAFKA_CFG_LISTENERS\nexec bin/kafka-server-start.sh /tmp/k\n"
         (node,) = read_one(text, files).nodes
         assert node.partial == "its configuration /tmp/k is not in these files"
@@ -307,7 +309,9 @@ class TestImagesOfTheSameNameAsAFolder:
         assert data(node, "min.insync.replicas") == "2"
         assert data(node, "log.dirs") == "/var/lib/kafka/data"
         assert node.container.image.repository == "example/kafka-broker"
-        assert node.partial == "its image is assumed to be built by the Dockerfile of the same name"
+        assert (
+            node.partial == "the image is only assumed to come from the Dockerfile of the same name"
+        )
 
     def test_with_the_files_that_it_copies(self, read_one):
         files = {

@@ -92,7 +92,7 @@ def test_a_principal_mapping_is_no_placeholder(read):
 
 def test_a_line_that_is_filled_in_may_set_anything(read):
     node = only_node(read({"s.properties": "broker.id=1\nlog.dirs=/a\n${EXTRA_SETTINGS}\n"}))
-    assert node.partial == "line 3 is a placeholder for settings that these files do not have"
+    assert node.partial == "line 3 is a placeholder for settings that are not in these files"
 
 
 def test_settings_that_a_script_uncomments_are_unknown(read):

@@ -138,7 +138,7 @@ def test_ansible_drops_the_line_end_behind_a_statement(read):
     assert node.settings["port"].data == "1"
     assert node.partial == ""
     elsewhere = only_node(read({"server.properties.jinja": CERTAIN + template}))
-    assert elsewhere.partial == "line 4 is a placeholder for settings that these files do not have"
+    assert elsewhere.partial == "line 4 is a placeholder for settings that are not in these files"
 
 
 def test_whitespace_control_between_statements_glues_nothing(read):

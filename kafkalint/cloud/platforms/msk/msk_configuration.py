@@ -46,9 +46,9 @@ def read(
     own = known(True, *blocks.origins) if blocks.is_known else blocks
     resource = stack.find(arn, "aws_msk_configuration")
     if resource is None:
-        reason = arn.reason if arn.is_unknown and arn.reason else "it is not in these files"
+        state = f"unknown ({arn.reason})" if arn.is_unknown and arn.reason else "not in these files"
         fixed = platforms.fixed_settings(platform, *arn.origins[:1])
-        return Configuration(fixed, f"MSK configuration: {reason}", own)
+        return Configuration(fixed, f"the MSK configuration is {state}", own)
     text = resource.value("server_properties")
     written, partial = _written(text)
     places = dict.fromkeys((*(text.origins[:1] or (resource.anchor,)), *resource.related))

@@ -142,7 +142,7 @@ def _write_variables(draft: ImageConfiguration) -> None:
     for name, key in _COMMANDS.items():
         command = draft.first_set(name)
         if command is not None:
-            draft.obscure(key, f"{name} computes it when the container starts", *command.origins)
+            draft.obscure(key, f"{name} computes the value at container start", *command.origins)
 
 
 def _identify(draft: ImageConfiguration) -> None:

@@ -52,5 +52,5 @@ def apply(draft: ImageConfiguration) -> None:
     for variable, text in draft.family.defaults.items():
         draft.default(draft.property_of(variable) or variable, text)
     what = "" if draft.family.name else "is unknown and "
-    draft.partial = f"{draft.family.title} {what}may set more by itself"
+    draft.partial = f"{draft.family.title} {what}may add settings of its own"
     jvm.read(draft, "KAFKA_JMX_PORT")

@@ -51,7 +51,7 @@ def apply(draft: ImageConfiguration) -> None:
         distribution.start_from(draft, "server.properties")
         draft.supply("listeners", listener)
         _advertise(draft, number)
-        draft.partial = f"{draft.family.title} of this version sets more by itself"
+        draft.partial = f"{draft.family.title} of this version adds settings of its own"
     else:
         _write(draft, listener, number)
     _read_options(draft)

@@ -59,7 +59,7 @@ def _find_out(draft: ImageConfiguration) -> None:
     ):
         value = draft.first_set(command)
         if value is not None and draft.first_set(variable) is None:
-            draft.obscure(key, f"{command} computes it when the container starts", *value.origins)
+            draft.obscure(key, f"{command} computes the value at container start", *value.origins)
     protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
     if protocol is not None and not draft.at_least("1.1").or_else(True):
         for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
@@ -70,7 +70,7 @@ def _find_out(draft: ImageConfiguration) -> None:
     ):
         draft.obscure(
             "advertised.host.name",
-            "HOSTNAME_COMMAND computes it when the container starts",
+            "HOSTNAME_COMMAND computes the value at container start",
             *command_value.origins,
         )
 
