@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import re
 from pathlib import Path
 
@@ -15,6 +16,7 @@ from kafkalint.rules import catalogue, rule_file
 from kafkalint.rules.rule import Example, Rule
 
 KEYS = list(checked_yaml.schema("rule")["properties"])
+SEARCH = re.compile(r"""\.(?:contains|startsWith)\((["'])(.*?)\1\)""")
 RULES = catalogue.built_in()
 EXAMPLES = [
     pytest.param(rule, example, id=f"{rule.id}-{number}-{example.verdict}")
@@ -97,5 +99,35 @@ def test_no_file_in_the_catalogue_is_overlooked() -> None:
     assert {path for path in files if path.suffix in (".yaml", ".yml")} == rules
 
 
+def test_phrases_that_rules_look_for_are_still_written(checkout: Path) -> None:
+    """Rules choose severities and fixes by words of a message: rewording it must not undo that."""
+    modules = (checkout / "kafkalint").rglob("*.py")
+    schemas = (path for path in data_dir("schemas").rglob("*") if path.is_file())
+    texts = [literal for path in modules for literal in string_literals(path)]
+    written = "\n".join([*texts, *(path.read_text(encoding="utf-8") for path in schemas)])
+    sought = {(rule.id, phrase) for rule in RULES for phrase in sought_phrases(rule)}
+
+    assert sought
+    assert {(name, phrase) for name, phrase in sought if phrase not in written} == set()
+
+
 def source(rule: Rule) -> str:
     return (data_dir("rules") / rule.group / Path(rule.path).name).read_text(encoding="utf-8")
+
+
+def sought_phrases(rule: Rule) -> set[str]:
+    """The literals of several words that its expressions look for in a text.
+
+    A variable's name at their start is left out: messages get it from the deployment.
+    """
+    text = " ".join(source(rule).partition("\nexamples:")[0].split())
+    phrases = (match[2] for match in SEARCH.finditer(text) if " " in match[2].strip())
+    return {re.sub(r"^[A-Z_]+ ", "", phrase) for phrase in phrases}
+
+
+def string_literals(path: Path) -> list[str]:
+    """Those of a module, without docstrings."""
+    nodes = list(ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
+    docstrings = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
+    constants = (node for node in nodes if isinstance(node, ast.Constant))
+    return [str(node.value) for node in constants if id(node) not in docstrings]

@@ -8,7 +8,7 @@ escalate:
 for: secret
 when: '!lower(secret.name).contains("truststore")'
 require: "!secret.is_well_known"
-message: 'default or easily guessed password{secret.name == "password" ? "" : " in "}{secret.name == "password" ? "" : secret.name} of {secret.owner.name}: attackers try such passwords first'
+message: 'default or easily guessed password{secret.name == "password" ? "" : " in " + secret.name} of {secret.owner.name}: attackers try such passwords first'
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain

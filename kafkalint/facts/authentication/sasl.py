@@ -111,7 +111,8 @@ def unknown_user(client: Iterable[LoginModule], server: Iterable[LoginModule]) -
             and expected != password
             and not any(map(placeholder, (name, password, *users.values())))
         ):
-            return f"{'has a different password for' if expected else 'does not know'} user {name}"
+            fault = "has a different password for user" if expected else "does not know user"
+            return f"{fault} {name}"
     return ""
 
 
