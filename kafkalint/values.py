@@ -68,7 +68,7 @@ _DERIVED = Provenance.DERIVED
 class UnknownDefault(str):
     """The reason for a value that no file sets, where the platform's default is not known.
 
-    Reasons quote files, so their words do not tell it from others.
+    Reasons quote files, so their words cannot identify it.
     """
 
 

@@ -7,13 +7,14 @@ import json
 import random
 import string
 from base64 import b64encode
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
 import pytest
 from effort import effort
 
 from kafkalint import reporters
+from kafkalint.cli import run
 from kafkalint.files.workspace import Files
 from kafkalint.findings import Report
 from kafkalint.kafka.definitions import settings
@@ -21,6 +22,8 @@ from kafkalint.kafka.secrets import CREDENTIALS, is_secret, is_sensitive
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style
 from kafkalint.safety.redaction import Redaction
+
+Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = """\
 process.roles=broker,controller
@@ -550,3 +553,46 @@ def test_a_sensitive_value_of_a_plan_is_in_no_report() -> None:
 def test_a_harmless_value_stays(line: str) -> None:
     key, _, value = line.partition("=")
     assert not is_secret(key, value)
+
+
+@pytest.mark.parametrize("separator", [": ", ":", " "])
+@pytest.mark.parametrize("form", ["json", "sarif", "text"])
+def test_secret_in_the_name_of_a_variable_is_hidden(
+    tree: Tree, capsys: pytest.CaptureFixture[str], separator: str, form: str
+) -> None:
+    variable = f"KAFKA_SSL_KEY_PASSWORD{separator}Zq1xK9vTw77"
+    service = {"image": "confluentinc/cp-kafka:7.6.0", "environment": ["KAFKA_NODE_ID=1", variable]}
+    tree({"compose.yml": json.dumps({"services": {"kafka": service}})})
+
+    assert run(["check", "--format", form, "--show", "passed,undecided", "--full"]) == 1
+    assert "zq1xk9vtw77" not in capsys.readouterr().out.lower()
+
+
+LIVE = "live --bootstrap 127.0.0.1:1 --command-config c"
+
+
+@pytest.mark.parametrize(
+    ("files", "command"),
+    [
+        ({"c": "security.protocol=SASL_SSL sasl.password=Zq1xK9vTw77"}, LIVE),
+        ({"c": "security.protocol=SASL_SSL\nsasl.mechanism=A \\\nx=Zq1xK9vTw77"}, LIVE),
+        ({}, "live --bootstrap SASL_SSL://app:Zq1xK9vTw77@127.0.0.1:1"),
+        ({}, "live --bootstrap 127.0.0.1:1 -X sasl.password:Zq1xK9vTw77"),
+        ({".kafkalint.yaml": "password: Zq1xK9vTw77\n"}, "check"),
+    ],
+)
+def test_errors_repeat_no_secret(
+    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str], command: str
+) -> None:
+    tree(files)
+
+    assert run(command.split()) == 2
+    assert "zq1xk9vtw77" not in capsys.readouterr().err.lower()
+
+
+def test_why_repeats_no_secret_of_a_log(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+    tree({})
+
+    run(["why", "Invalid url in bootstrap.servers: kafka://app:Zq1xK9vTw77@broker"])
+
+    assert "kafka://app:‹hidden›@broker" in capsys.readouterr().out

@@ -71,7 +71,9 @@ def run(arguments: Sequence[str]) -> int:
         click.echo(visible(output.getvalue(), keep="\n"), nl=False, err=True)
         return problem.exit_code
     except KafkalintError as problem:
-        click.echo(f"kafkalint: {problem}", err=True)
+        from kafkalint.safety.redaction import shown_error
+
+        click.echo(f"kafkalint: {shown_error(problem)}", err=True)
         return problem.exit_status
     except (KeyboardInterrupt, click.Abort):
         click.echo("kafkalint: interrupted", err=True)

@@ -7,6 +7,7 @@ has of it.
 from __future__ import annotations
 
 import asyncio
+import gc
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
@@ -50,6 +51,7 @@ def command() -> None:
         server = _server()
     except ImportError:
         raise UsageError("the language server needs pygls", remedy="pip install pygls") from None
+    gc.enable()  # which other commands, with their short lives, do without
     server.start_io()
 
 
@@ -195,7 +197,7 @@ def _is_curable(finding: Finding) -> bool:
 def _title(finding: Finding) -> str:
     own = _language.of(finding.rule.id).get("fix") or first_sentence(finding.fix)
     mark = "Unsafe: " if finding.rule.fix_template.is_unsafe else ""  # as for `fix --unsafe`
-    return f"{mark}{own.rstrip('.')} ({finding.rule.id})"
+    return f"{mark}{own.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
 
 
 def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, Any]:

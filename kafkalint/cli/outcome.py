@@ -62,7 +62,9 @@ def deliver(report: Report, args: Arguments) -> int:
 def unreachable(problem: InputError, nothing: Report, args: Arguments) -> int:
     """Say why there is no cluster to judge: to people in words, to programs as a report."""
     _write_each(nothing, [output for output in args.outputs if output != TO_READ], args)
-    click.echo(f"kafkalint: {problem}", err=True)
+    from kafkalint.safety.redaction import shown_error
+
+    click.echo(f"kafkalint: {shown_error(problem)}", err=True)
     return 0 if args.allow_incomplete else problem.exit_status
 
 

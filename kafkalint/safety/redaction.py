@@ -36,6 +36,8 @@ _WORD = regex(r"\w{4,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
+_JOINED = regex(r"([\w.-]++)[\s:=]+(.+)")
+_EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _LONGEST = 10_000  # characters of a message
 _LEAVES = frozenset({str, bool, int, type(None), Origin})
@@ -193,10 +195,7 @@ class Redaction:
 
     def _finding(self, finding: Finding) -> Finding:
         return finding._replace(
-            locations=tuple(
-                place._replace(logical=self._without_secrets(place.logical))
-                for place in finding.locations
-            ),
+            locations=self._places(finding.locations),
             subject=self._sentence(finding.subject),
             message=self._sentence(finding.message),
             fix=self._sentence(_COMMAND.sub(self._whole_command, finding.fix)),
@@ -210,8 +209,13 @@ class Redaction:
 
     def _undecided(self, undecided: Undecided) -> Undecided:
         return undecided._replace(
-            subject=self._sentence(undecided.subject), reason=self._sentence(undecided.reason)
+            locations=self._places(undecided.locations),
+            subject=self._sentence(undecided.subject),
+            reason=self._sentence(undecided.reason),
         )
+
+    def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
+        return tuple([each._replace(logical=self.hide(each.logical)) for each in places])
 
     def _notice(self, notice: Notice) -> Notice:
         """What is wrong with a line may be said in words of a secret on it."""
@@ -332,9 +336,30 @@ def _records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
                 yield item
         elif kind is dict:
             pending += item.values()
+            yield from _secrets_in_names(item)
         elif isinstance(item, (tuple, list)):
             pending += item
         elif isinstance(item, Record) and id(item) not in seen:
             seen.add(id(item))
             yield item
+            yield from _secrets_in_names([vars(item).get("name")])
             pending += [value for name, value in vars(item).items() if name != "memo"]
+
+
+def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
+    """Secrets that a wrong separator makes a part of a name: `- KAFKA_SSL_KEY_PASSWORD: text`."""
+    for name in names:
+        if isinstance(name, str) and (parts := _JOINED.match(name)) and is_sensitive(parts[1]):
+            yield Value(parts[2], sensitive=True)
+
+
+def without_credentials(text: str) -> str:
+    """A text from outside of any report without what looks like a secret."""
+    return Redaction((), {}).hide(text)
+
+
+def shown_error(error: Exception) -> str:
+    """An error without secrets. It may quote values, and show a line of a file above a caret."""
+    redaction = Redaction((), {})
+    text = _EXCERPT.sub(lambda match: redaction.line("", match[0]), str(error))
+    return redaction.hide(text)

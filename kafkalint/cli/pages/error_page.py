@@ -14,6 +14,7 @@ from kafkalint.reporters._language import say
 from kafkalint.reporters.text.entries import change, entries, written
 from kafkalint.reporters.text.paint import Paint, fitted, plural
 from kafkalint.rules.known_errors import KnownError, PossibleCause, Text
+from kafkalint.safety.redaction import without_credentials
 from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN
 
@@ -107,7 +108,7 @@ def _quoted(error: KnownError, line: str, paint: Paint) -> str:
     """The line that shows the error; where it is long, the part around the phrase."""
     if any(is_sensitive(word) for word in _WORD.findall(_OF_KAFKA.sub("", line))):
         line = f"{HIDDEN} (the line names a secret)"
-    text = visible(line.strip())
+    text = visible(without_credentials(line.strip()))
     start = error.place_in(Text(text)) - paint.page // 3 if len(text) > paint.page - 2 else 0
     return paint(fitted(f"  …{text[start:]}" if start > 0 else f"  {text}", paint.page), "dim")
 

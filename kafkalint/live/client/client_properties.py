@@ -63,6 +63,8 @@ UNDERSTOOD = (
 )
 """The settings that say how to connect; clients have many more, which are not needed here."""
 
+_REST = regex(r"(?s)(?<=[\s:=]).+")
+"""What follows the first word of a text: it may be a secret."""
 _ALMOST = 0.85  # how much of a name has to be right
 _REFERENCE = regex(r"\$\{(env|file|directory):([^}]*)\}")
 
@@ -113,6 +115,10 @@ class Properties:
         path, line = (entry.path, entry.line) if entry else (self.file, 0)
         if entry and entry.written != entry.value:
             message = re.sub(re.escape(entry.value), lambda _: entry.written, message, flags=re.I)
+        elif entry and "=" in entry.value and not is_sensitive(key):  # lines that were joined
+            first = _REST.sub("…", entry.value)
+            message = re.sub(re.escape(entry.value), lambda _: first, message, flags=re.I)
+            remedy = remedy or "Write each setting on a line of its own."
         return UsageError(f"{key}: {message}", path=path, line=line, remedy=remedy)
 
 
@@ -151,7 +157,7 @@ def _of_option(option: str) -> tuple[str, Entry]:
     key, equals, value = option.partition("=")
     key = key.strip()
     if not equals or not key:
-        raise UsageError(f"-X takes key=value, not '{key}'")
+        raise UsageError(f"-X takes key=value, not '{_REST.sub('…', key)}'")
     if key not in UNDERSTOOD and (close := get_close_matches(key, UNDERSTOOD, 1, _ALMOST)):
         raise UsageError(f"-X {key}: unknown client setting", remedy=f"Did you mean {close[0]}?")
     if is_sensitive(key) and value and not _REFERENCE.fullmatch(value.strip()):
