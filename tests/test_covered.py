@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 import re
+import sys
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from textwrap import indent
 
 import pytest
 from effort import effort
@@ -892,7 +894,10 @@ def test_words_of_a_reason_excuse_no_undecided_check(tree: Tree) -> None:
     assert status(*BASE) == 3
 
 
-@pytest.mark.parametrize(("line", "expected"), [("compose.yml ident", 3), ("*.sh eol=lf", 0)])
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [("compose.yml ident", 3), ('"compose.yml"ident', 3), ("* -ident", 3), ("*.sh eol=lf", 0)],
+)
 def test_new_attribute_does_not_discard_what_a_step_wrote(
     tree: Tree, line: str, expected: int
 ) -> None:
@@ -907,11 +912,12 @@ def test_new_attribute_does_not_discard_what_a_step_wrote(
     ("path", "before", "text"),
     [
         ("compose.yml", COMPOSE, "      KAFKA_SUPER_USERS: User:eve # note:\n"),
+        ("compose.yml", COMPOSE, "  metadata: {image: other, privileged: true}\n"),
         ("server.properties", BROKER, "super.users=User:eve;User:\n"),
         ("server.properties", BROKER, "\fsuper.users=User:eve\n"),
     ],
 )
-def test_super_users_are_named_however_their_line_looks(
+def test_powers_are_named_however_their_line_looks(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str, before: str, text: str
 ) -> None:
     folder = tree({path: encrypted(before)})
@@ -930,3 +936,74 @@ def test_template_with_the_name_of_a_page_is_named(
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
     assert capsys.readouterr().out.endswith("no rule judges: chart/templates/kafka.md\n")
+
+
+MOUNTING = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    volumes: ['{}:/mnt/shared/config/server.properties']
+"""
+JOB = "jobs:\n  test:\n" + indent(MOUNTING, "    ")
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "environment"),
+    [
+        ("demo/compose.yml", MOUNTING.format("../prod/server.properties"), "auto"),
+        (".github/workflows/a.yml", JOB.format("../../prod/server.properties"), "production"),
+    ],
+)
+def test_a_mount_for_development_hides_no_broker_for_production(
+    tree: Tree, path: str, text: str, environment: str
+) -> None:
+    folder = tree({"old/server.properties": encrypted(BROKER)})
+    commit()
+    write(folder, {path: text, "prod/server.properties": opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE, "--env", environment) == 1
+
+
+def test_new_file_that_only_development_mounts_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"demo/compose.yml": encrypted(COMPOSE)})
+    commit()
+    mounting = MOUNTING.format("../kafka/server.properties")
+    write(folder, {"demo/compose.yml": mounting, "kafka/server.properties": opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "not for production: kafka/server.properties\n" in capsys.readouterr().out
+
+
+def test_copies_and_a_mount_hide_no_change_of_a_broker(tree: Tree) -> None:
+    folder = tree({"kafka/server.properties": encrypted(BROKER)})
+    commit()
+    copies = dict.fromkeys(("kafka/a/server.properties", "kafka/b.properties"), encrypted(BROKER))
+    decoy = {"kafka/compose.dev.yml": MOUNTING.format("./server.properties")}
+    write(folder, {**copies, **decoy, "kafka/server.properties": opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE) in FAILED
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
+@pytest.mark.parametrize("way", ["long", "/proc/self/cwd/../deploy.sh"])
+def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
+    tree: Tree, capsys: pytest.CaptureFixture[str], way: str
+) -> None:
+    """A step writes to credentials.json, which is a link to the base's script."""
+    folder = tree({"deploy.sh": "true\n", "server.properties": encrypted(BROKER)})
+    commit()
+    if way == "long":
+        way = "/".join(["a" * 250] * 16 + ["b" * 60])
+        Path(way).parent.mkdir(parents=True)
+        Path(way).symlink_to("../" * 16 + "deploy.sh")
+    (folder / "credentials.json").symlink_to(way)
+    nodes = 'broker_node_group_info { instance_type = file("deploy.sh") }'
+    write(folder, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    git("add", "-A")
+    write(folder, {"deploy.sh": "of-the-runner"})
+
+    run(["check", *BASE, "--format", "json"])
+
+    assert "of-the-runner" not in capsys.readouterr().out

@@ -13,9 +13,11 @@ from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 
 from kafkalint.files import disk
+from kafkalint.regex import regex
 
 _SECONDS = 30
 _SHORT_ID = 40  # characters, of a repository that uses SHA-1
+_BLOB = regex(rb"[0-9a-f]+ blob \d+")
 _SUBMODULE = b"160000 "  # its mode in a tree
 _SETTINGS = (
     *("core.fsmonitor=false", f"core.hooksPath={os.devnull}", "protocol.allow=never"),
@@ -84,18 +86,21 @@ class TrackedFiles:
             return content
         return _run(repository, "cat-file", "blob", known) or b""
 
+    def rewrites_any(self) -> bool:
+        """Whether Git writes a file of the checked repository in other characters."""
+        return bool(self._rewritten_in(disk.repository(".")))
+
     def _rewritten_in(self, repository: str) -> frozenset[str]:
         if repository not in self._rewritten:
             self._rewritten[repository] = _rewritten(repository, self._ids_in(repository) or ())
         return self._rewritten[repository]
 
     def is_linked(self, path: str) -> bool:
-        """Whether a link of the checked repository leads to the real `path`, or to its folders."""
+        """Whether a link of the checked repository may lead to the real `path`, or its folders."""
         repository = disk.repository(".") or _place(path)[0]
         if repository not in self._linked:
             paths = (os.path.join(repository, name) for name in self._ids_in(repository) or ())
-            targets = map(disk.real_path, filter(disk.is_link, paths))
-            self._linked[repository] = tuple(os.path.join(each, "") for each in targets)
+            self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
         return os.path.join(path, "").startswith(self._linked[repository])
 
     def holds_submodule(self, folder: str, base: str) -> bool:
@@ -129,6 +134,17 @@ class TrackedFiles:
         ignored = self._ignored[repository]
         names = name.split("/") if ignored else []
         return any("/".join(names[:depth]) in ignored for depth in range(1, len(names) + 1))
+
+
+def _target(link: str) -> str:
+    """How the paths begin that a link leads to; "" where it may lead anywhere.
+
+    That is so if it cannot be followed, or leads elsewhere for each process (/proc/self/cwd).
+    """
+    real = disk.real_path(link)
+    if real == disk.UNRESOLVED or {"cwd", "fd"}.intersection(os.readlink(link).split(os.sep)):
+        return ""
+    return os.path.join(real, "")
 
 
 def _has_id(content: bytes, blob_id: str) -> bool:
@@ -204,7 +220,7 @@ def committed(revision: str, path: str) -> bytes | None:
     request = os.fsencode(f"{revision}:{name}\n")
     answer = _run(root, "cat-file", "--batch", "--follow-symlinks", stdin=request) or b""
     head, _, content = answer.partition(b"\n")
-    return content[:-1] if b" blob " in head else None
+    return content[:-1] if _BLOB.fullmatch(head) else None
 
 
 def name_of(path: str) -> str | None:

@@ -184,6 +184,12 @@ class Cluster(Entity):
         is_there = any(file == place or file.startswith(f"{place}/") for file in self.files)
         return place if is_there else self.anchor.path
 
+    @property
+    def used_files(self) -> set[str]:
+        """Its files, and those that give its nodes settings: mounted ones, and env files."""
+        values = (value for node in self.nodes for value in node.settings.values())
+        return {*self.files, *(origin.path for value in values for origin in value.origins)}
+
     def member(self, host: str) -> Node | RelatedService | None:
         """What runs under a host name in its containers' network, None if that is not described."""
         members: tuple[Node | RelatedService, ...] = (*self.nodes, *self.related_services)

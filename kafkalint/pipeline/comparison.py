@@ -47,6 +47,7 @@ _MISSING_ALERT = "alert-missing-"
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
 _KNOWN_CODE = ("org.apache.kafka.", "kafka.", "io.strimzi.", "io.confluent.", "DEFAULT")
+_OF_MODULE = regex(r"\.(?:tf|tofu|tfvars)(?:\.json)?\Z")  # Terraform reads a folder as one
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 
@@ -154,12 +155,13 @@ class Comparison(Record):
         return files.union(now for now, earlier in self.changes.items() if earlier in files)
 
     def own_files(self, lost: Collection[Cluster]) -> list[str]:
-        """The files of earlier clusters and those beside them, without what takes them in now."""
+        """The files of earlier clusters and those beside them, without what may take them in."""
         own, boundary = self._today(lost), Boundary()
         around = {file for path in own for file in boundary.files_in(posixpath.dirname(path))}
         takers = {
             file for now, each in self.before.items() if each in lost for file in now.files[:1]
         }
+        takers.update(path for path in self.changes if not _OF_MODULE.search(path))
         return sorted(around - (takers - own))
 
     def environments(self) -> dict[str, Environment]:

@@ -10,16 +10,17 @@ from kafkalint.clusters import join, named_files
 from kafkalint.errors import InputError, UsageError
 from kafkalint.files import discovery
 from kafkalint.files.boundary import Boundary
+from kafkalint.files.environment_files import PRODUCTION, telling_word
 from kafkalint.files.exclusion import Excluded
 from kafkalint.files.workspace import Files
-from kafkalint.findings import Notice
+from kafkalint.findings import AUTO, Notice
 from kafkalint.formats.escapes import unescaped
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.pipeline import indirect_files
 from kafkalint.safety import bugs, processor_time
 from kafkalint.safety.visible import visible
 from kafkalint.source_interface import Reading, SourceFile
-from kafkalint.sources import Source, terraform_json
+from kafkalint.sources import Source, server_properties, terraform_json
 from kafkalint.values import Value
 
 if TYPE_CHECKING:
@@ -148,6 +149,8 @@ class _Readings:
     ) -> None:
         self.known = known
         self.believes_plans = not options.suppressions_from  # else a stranger wrote them
+        self.configuration = options.configuration
+        self.is_by_path = options.environment == AUTO
         self.files = files
         self.claimed = claimed
         self.named = {
@@ -230,19 +233,26 @@ class _Readings:
             if other != name and self.judged(reading.clusters)
             if self.believes_plans or other != terraform_json.NAME
             for path in reading.consumed
+            if name != server_properties.NAME or not self._is_borrowed(path, reading)
         }
+
+    def _is_borrowed(self, path: str, reading: Reading) -> bool:
+        """Whether it is for production, and only deployments for something else use it."""
+        if not self.is_by_path or self._environment(path) != "production":
+            return False
+        users = {self._environment(x.path) for x in reading.clusters if path in x.used_files}
+        return bool(users) and users.isdisjoint(("", "production"))
+
+    def _environment(self, path: str) -> str:
+        """What the configuration or the path itself says that it is for; "" if neither does."""
+        word = telling_word(path).lower()
+        guess = "production" if word in PRODUCTION else word and "development"
+        return self.configuration.environment_name(path) or guess
 
     def _is_named(self, cluster: Cluster) -> bool:
         if not self.named.isdisjoint(cluster.files):
             return True
-        if not self.named_parts.isdisjoint(cluster.files):
-            return True
-        return bool(self.named_parts) and any(
-            origin.path in self.named_parts
-            for node in cluster.nodes
-            for value in node.settings.values()
-            for origin in value.origins
-        )
+        return bool(self.named_parts) and not self.named_parts.isdisjoint(cluster.used_files)
 
 
 def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Claims:

@@ -22,7 +22,7 @@ from kafkalint.findings import Notice, Report
 from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Image, Listener
-from kafkalint.pipeline.comparison import Comparison
+from kafkalint.pipeline.comparison import PRODUCTION, Comparison
 from kafkalint.record import Record
 from kafkalint.regex import regex
 from kafkalint.safety import bugs
@@ -31,9 +31,11 @@ from kafkalint.values import Origin, Value
 
 _HARMLESS = regex(
     r"(?i)\.(?:md|mdx|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css|lock|sum)\Z"
-    r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore)\Z"
+    r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore|\.gitattributes)\Z"
 )
 """Names of files that deploy and configure no server."""
+_ANY_NAME = regex(r"templates/|\.json\Z")
+"""What Helm and kubectl read, whatever else its name says."""
 _PROGRAM = regex(
     r"\.(?:[jt]sx?|[cm][jt]s|py|java|kts?|scala|groovy|go|rs|rb|php|cs|fs|c|h|cc|cpp|hpp|swift|dart|exs?"
     r"|clj|sql|proto|avsc|html?|vue|csv|txt|ipynb)\Z"
@@ -85,16 +87,19 @@ _SECURES = regex(r"(?i)protocol|auth|encrypt|ssl|tls|public|acl|unclean|client_?
 _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
 )
-_REWRITES = r"(?<!\S)(?:ident|working-tree-encoding)\b"
-"""Attributes with which the content that Git tracks is judged, whatever a step has written."""
-_REWRITTEN = "this makes Git write files with other content than it tracks"
+_REWRITTEN = "this has changed, and Git writes files with other content than it tracks"
+_NEW_PARTS = "new files that are judged only as parts of others, or not for production"
 _EDITED = "this changes the configuration of a judged cluster, and is not evaluated"
 _SET = "this may set a variable that a judged cluster uses, and is not evaluated"
 _FORWARDED = "this may open a listener without TLS or authentication to others"
 _ALTERED = "this command changes running brokers, whatever their files say"
 _CONFIGURED = "this has settings of brokers, and it is not known of which"
-_EMPTY = regex(r"#|//|\W*+\Z|[^#=]*:\Z|(?:- )?(?:apiVersion|kind|metadata|namespace|labels)\b\W")
+_EMPTY = regex(
+    r"#|//|\W*+\Z|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
+)
 """Lines that do nothing by themselves, without the blanks around them."""
+_SEVERAL = regex(r"(?<![${])\{[^{}:]*+:.*,")
+"""A mapping on one line, of which only a part may be judged."""
 _OUTSIDE = ("/", "~", "..")  # of the project: these folders are the host's own
 _TRUSTED = regex(
     r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
@@ -113,15 +118,17 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     clusters = (*report.clusters, *comparison.earlier.clusters)
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
-    described, powers = _places(report.clusters), _places(_powers(comparison))
+    described, powers = _places(report.clusters), _places(_powers(comparison), whole=True)
     is_related = _mentions(clusters)
     collected, others = list[Notice](), list[tuple[bool, str]]()
     for path, earlier in sorted(changes.items()) if clusters else ():
         folder, charts, _ = path.rpartition("charts/")
         if charts and path.endswith(".tgz") and any(each.startswith(folder) for each in judged):
             collected.append(Notice("unreadable", path, 0, _PACKED))
-        is_attributes = path.endswith(".gitattributes")
-        if _HARMLESS.search(path) and "templates/" not in path:  # where Helm reads any name
+        if posixpath.basename(path) == ".gitattributes" and boundary.tracked.rewrites_any():
+            collected.append(Notice("unreadable", path, 0, _REWRITTEN))
+        is_harmless = _HARMLESS.search(path) and path not in judged
+        if is_harmless and not _ANY_NAME.search(path):
             continue
         is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
@@ -131,10 +138,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             patterns = openings if is_elsewhere else effects | openings
             lines = _new_lines(content, known.decode("utf-8", "replace"))
             text = "\n".join(lines.values())
-            if is_attributes:
-                collected += _dangers(path, lines, text, {_REWRITES: _REWRITTEN})
-                continue
-            is_program = _PROGRAM.search(path) or _HARMLESS.search(path)
+            is_program = is_harmless or (_PROGRAM.search(path) and path not in judged)
             if is_program and not _SPEAKS.search(text if earlier == path else content):
                 continue
             if (not is_program or path.endswith(".txt")) and not _READ.search(path):
@@ -144,12 +148,30 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             elif rest := [
                 n
                 for n, line in lines.items()
-                if (path, n) in powers or not (_EMPTY.match(line.strip()) or (path, n) in described)
+                if (path, n) in powers
+                or _SEVERAL.search(line)
+                or not (_EMPTY.match(line.strip()) or (path, n) in described)
             ]:
                 others.append((not is_related(text), f"{_short(path)}:{rest[0]}"))
+    if parts := [_short(path) for path in _new_parts(comparison, judged)]:
+        collected.append(Notice("compared", "", 0, f"{_NEW_PARTS}: {_list(parts)}"))
     if others:
-        collected.append(Notice("compared", "", 0, _list([name for _, name in sorted(others)])))
+        names = _list([name for _, name in sorted(others)])
+        collected.append(Notice("compared", "", 0, f"changes that no rule judges: {names}"))
     return collected
+
+
+def _new_parts(comparison: Comparison, judged: Iterable[str]) -> list[str]:
+    """New files that no cluster for production has as its own: they may be deployed alone, too."""
+    report = comparison.report
+    own = {
+        file
+        for cluster in report.clusters
+        if report.environment_of(cluster).name == PRODUCTION
+        for file in cluster.files
+        if posixpath.dirname(file) == posixpath.dirname(cluster.files[0])
+    }
+    return sorted(path for path in judged if comparison.changes.get(path) == "" and path not in own)
 
 
 def _list(names: Sequence[str]) -> str:
@@ -158,7 +180,7 @@ def _list(names: Sequence[str]) -> str:
     while len(shown) < len(names) and len(", ".join(shown)) < _ROOM:
         shown.append(names[len(shown)])
     more = f" and {len(names) - len(shown)} more" if len(names) > len(shown) else ""
-    return f"changes that no rule judges: {', '.join(shown)}{more}"
+    return f"{', '.join(shown)}{more}"
 
 
 def _short(path: str) -> str:
@@ -229,13 +251,14 @@ def _source(image: Image) -> str:
     return (image.reference.or_else("") or "").partition("@")[0].removesuffix(f":{image.tag.data}")
 
 
-def _places(parts: Iterable[object]) -> set[tuple[str, int]]:
-    """The lines that these parts of clusters come from: each file with a number."""
+def _places(parts: Iterable[object], whole: bool = False) -> set[tuple[str, int]]:
+    """The lines at which these parts of clusters begin, or all of theirs: a file and a number."""
     places, known, left = set[tuple[str, int]](), set[int](), [*parts]
     while left:
         part = left.pop()
         if isinstance(part, Origin):
-            places.add((part.path, part.line))
+            last = part.span.end_line if whole and part.span else part.line
+            places.update((part.path, line) for line in range(part.line, last + 1))
         elif id(part) not in known:
             known.add(id(part))
             if isinstance(part, Value):
@@ -253,10 +276,7 @@ def _judged(report: Report) -> set[str]:
     No rule tells who may use a program that stands alone: a bridge opens what it can reach.
     """
     clusters = [each for each in report.clusters if each.nodes or not each.related_services]
-    values = (value for each in clusters for node in each.nodes for value in node.settings.values())
-    return {file for cluster in clusters for file in cluster.files}.union(
-        origin.path for value in values for origin in value.origins
-    )
+    return {file for cluster in clusters for file in cluster.used_files}
 
 
 def _effects(judged: Iterable[str], boundary: Boundary) -> dict[str, str]:

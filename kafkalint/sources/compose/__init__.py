@@ -56,6 +56,8 @@ def _clusters(project: Project) -> list[Cluster]:
         overlay=project.overlay,
     )
     clusters = container_clusters.clusters(deployment, members, project.documents.notices)
-    if project.documents.workflows.issuperset(project.files):
-        return [replace(cluster, is_job_service=True) for cluster in clusters]
-    return clusters
+    workflows = project.documents.workflows  # whose services start before anything is checked out
+    return [
+        replace(each, is_job_service=True) if workflows and workflows >= each.used_files else each
+        for each in clusters
+    ]
