@@ -181,10 +181,6 @@ class Boundary:
             if (entry.is_folder if or_folders else entry.is_file)
         ]
 
-    def is_file(self, path: str) -> bool:
-        """Whether there is a file at `path` that may be read."""
-        return disk.is_file(path) and not self.objection(path)
-
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
         """`others` with one notice for each refused path, whatever its readers said of it."""
         refused = {

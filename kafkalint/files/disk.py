@@ -103,11 +103,6 @@ def is_folder(path: str) -> bool:
     return stat.S_ISDIR(os.stat(path).st_mode)
 
 
-def is_file(path: str) -> bool:
-    """Whether there is a file at `path`, or a link that leads to one."""
-    return os.path.isfile(path)
-
-
 def is_link(path: str) -> bool:
     """Whether there is a link at `path`, even one to nothing, or may be: it is too long to tell."""
     try:

@@ -89,10 +89,6 @@ class Rule:
         self.severity = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
         self.escalations, self.may_escalate = (), False
 
-    def compile(self) -> None:
-        """Prepare to judge: done anyway where a rule is first used, so callers may do it early."""
-        _ = self.when, self.require
-
     @cached_property
     def variable(self) -> str:
         """The name of the subject in expressions."""

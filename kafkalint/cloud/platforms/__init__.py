@@ -69,8 +69,3 @@ def clusters(stack: Stack) -> Reading:
 
         reading.alerts.extend(alerts(stack))
     return reading
-
-
-def types() -> frozenset[str]:
-    """All resource types that any platform reads."""
-    return frozenset().union(*(platform.TYPES for platform in load()))
