@@ -1,12 +1,15 @@
-"""How names stand in sentences."""
+"""How names and reasons stand in sentences."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
 
 from kafkalint.regex import regex
 
 _WORD = regex(r"(pool |user |[A-Z]\w+ |)(?!kafka$|zookeeper$)([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
+_DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
 
 
 def quoted_name(name: str) -> str:
@@ -18,3 +21,12 @@ def quoted_name(name: str) -> str:
 def in_files(sentence: str) -> str:
     """The sentence with "in" before a node that goes by the name of its file, instead of "on"."""
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
+
+
+def joined_reasons(reasons: Iterable[str]) -> str:
+    """Each reason once, and defaults of one origin together: "Kafka defaults to a=1 and b=2"."""
+    ends: dict[str, list[str]] = {}
+    for reason in dict.fromkeys(reasons):
+        start, end = match.groups() if (match := _DEFAULT.fullmatch(reason)) else (reason, "")
+        ends.setdefault(start, []).append(end)
+    return "; ".join(start + " and ".join(each) for start, each in ends.items())

@@ -31,6 +31,8 @@ _AFTER_SEVERAL = {
 """Verbs by which a sentence goes on after one subject, and after several."""
 _NAMES = ("name", "owner", "service")
 """Fields with the name of something that a user has named."""
+_PHRASE = regex(r"[a-z]+(?: [a-z]{2,})+")
+"""Words of a sentence rather than a name: "transactions fail"."""
 _NOUNS = ("listener ", "topic ", "group ", "connector ")
 """What may stand before a name, and before several with an s."""
 
@@ -116,7 +118,8 @@ class Template:
             more = f" and {len(texts) - _SHOWN_OF_MANY} more"
             texts = texts[:_SHOWN_OF_MANY]
         if margin is None:
-            return ", ".join(texts) + more
+            is_pair = len(texts) == 2 and all(map(_PHRASE.fullmatch, texts))
+            return (" and " if is_pair else ", ").join(texts) + more
         return f"\n{margin}".join([*texts, f"#{more}"] if more else texts)
 
 

@@ -28,7 +28,7 @@ from kafkalint.rules.platform_fixes import fix_for
 from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs, processor_time
-from kafkalint.sentences import in_files
+from kafkalint.sentences import in_files, joined_reasons
 from kafkalint.values import Origin, UnknownDefault, Value
 
 IsShown = Callable[[Cluster, Sequence[Origin]], bool]
@@ -297,8 +297,8 @@ class _ClusterJudge:
             message = in_files(rule.message.render(environments))
             template = fix_for(self._cluster.platform, rule.id) or rule.fix_template
             fix = template.render(environments).strip()
-        if reasons := _reasons(cases):
-            message = f"{message} ({'; '.join(reasons)})"
+        if reasons := [reason for case in cases for reason in case.evidence.reasons]:
+            message = f"{message} ({joined_reasons(reasons)})"
         mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
         ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
         comment = None
@@ -384,9 +384,3 @@ def _locations(cases: Sequence[_Outcome]) -> tuple[Origin, ...]:
     if len(cases) == 1:
         return cases[0].locations
     return tuple(dict.fromkeys(origin for case in cases for origin in case.locations))
-
-
-def _reasons(cases: Sequence[_Outcome]) -> dict[str, None]:
-    if len(cases) == 1:
-        return cases[0].evidence.reasons
-    return dict.fromkeys(reason for case in cases for reason in case.evidence.reasons)

@@ -10,6 +10,7 @@ from at import unresolved, unset, written
 from kafkalint.expression import ExpressionError, Template
 from kafkalint.expression.expression import environment
 from kafkalint.expression.general import in_general
+from kafkalint.sentences import joined_reasons
 
 
 def filled(text: str, *each: dict[str, Any]) -> str:
@@ -52,6 +53,16 @@ def test_several_subjects_are_listed_once_each() -> None:
     each = [{"name": f"kafka{number}", "rack": "a"} for number in (1, 2)]
     assert filled("{name} in {rack}", *each) == "kafka1, kafka2 in a"
     assert filled("in {rack}", {"rack": ""}, *each, {"rack": "b"}) == "in a, b"
+
+
+def test_two_phrases_are_joined_as_in_a_sentence() -> None:
+    each = [{"name": "committed offsets"}, {"name": "open transactions"}]
+    assert filled("loses {name}", *each) == "loses committed offsets and open transactions"
+
+
+def test_defaults_of_one_origin_are_named_together() -> None:
+    reasons = ["Kafka defaults to a=1", "no volume", "Kafka defaults to b=2", "no volume"]
+    assert joined_reasons(reasons) == "Kafka defaults to a=1 and b=2; no volume"
 
 
 def test_many_subjects_are_counted() -> None:

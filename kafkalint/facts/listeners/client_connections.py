@@ -31,6 +31,7 @@ from kafkalint.facts.nodes.node_roles import is_broker
 from kafkalint.formats.numbers import whole_number
 from kafkalint.model import Cluster, Container, Listener, Node, Port, RelatedService
 from kafkalint.model.hosts import DOCKER_HOST, is_loopback, misspelt
+from kafkalint.sentences import quoted_name
 from kafkalint.values import Provenance, Value, absent, all_origins, known, unknown
 
 _OF_CONFLUENT = frozenset(
@@ -71,7 +72,8 @@ def connection_problem(related_service: RelatedService) -> Value[str]:
     failure = _failure(related_service)
     if failure is None:
         return known("", related_service.anchor)
-    return known(f"{failure.server}{failure.reason}", *failure.origins)
+    server = quoted_name(failure.server) if failure.server.islower() else failure.server
+    return known(f"{server}{failure.reason}", *failure.origins)
 
 
 @fact

@@ -117,7 +117,7 @@ def identify(draft: ImageConfiguration) -> None:
         draft.metadata["cluster.id"] = written
     elif draft.family.default_cluster_id:
         text = draft.family.default_cluster_id
-        reason = f"{draft.family.title} uses a fixed cluster id if CLUSTER_ID is not set"
+        reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
         draft.metadata["cluster.id"] = draft.own(text, reason)
 
 

@@ -103,7 +103,7 @@ def _convert_voters(draft: ImageConfiguration) -> None:
 
 def _identify(draft: ImageConfiguration) -> None:
     written = draft.first_set("CLUSTER_ID")
-    reason = f"{draft.family.title} uses a fixed cluster id if CLUSTER_ID is not set"
+    reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
     draft.metadata["cluster.id"] = written or draft.own(_CLUSTER_ID, reason)
 
 
