@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !has(cluster.managed) && (cluster.broker_count >= 2 || cluster.described_brokers >= 2) && (cluster.platform != "compose" || cluster.brokers_with_rack > 0)
 require: cluster.brokers_with_rack == cluster.described_brokers
-message: "broker.rack is set on {cluster.brokers_with_rack} of {cluster.described_brokers} brokers: all replicas of a partition can land in one zone and fail together"
+message: "broker.rack is missing on {cluster.described_brokers - cluster.brokers_with_rack} of {cluster.described_brokers} brokers: all replicas of a partition can land in one zone and fail together"
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks

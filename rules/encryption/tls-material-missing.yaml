@@ -16,7 +16,7 @@ why: |
   Without a certificate, a listener cannot complete a TLS handshake. If brokers use the listener,
   the node fails at startup. Otherwise, every client connection fails.
 fix:
-  summary: '{listener.tls_gap.contains("do not trust") ? "Set KAFKA_SSL_CLIENT_AUTH to requested, or name the file in KAFKA_SSL_TRUSTSTORE_LOCATION and set KAFKA_SSL_TRUSTSTORE_PASSWORD" : listener.tls_gap.contains("the format") || listener.tls_gap.contains("in PEM") ? "Set the type to PEM for files in PEM, without a password of the store, and to JKS or PKCS12 for others" : "Configure a keystore that has the broker''s certificate, and a truststore if clients need certificates"}'
+  summary: '{listener.tls_gap.contains("has no truststore") ? "Set KAFKA_SSL_CLIENT_AUTH to requested, or name the file in KAFKA_SSL_TRUSTSTORE_LOCATION and set KAFKA_SSL_TRUSTSTORE_PASSWORD" : listener.tls_gap.contains("the format") || listener.tls_gap.contains("in PEM") ? "Set the type to PEM for files in PEM, without a password of the store, and to JKS or PKCS12 for others" : "Configure a keystore that has the broker''s certificate, and a truststore if clients need certificates"}'
   effect: restart
   by-hand: a certificate has to be issued
 examples:

@@ -8,7 +8,7 @@ escalate:
 for: node
 when: has(node.separation) && node.pod_count >= 2
 require: node.separation == "required"
-message: "{node.name}: the {node.pod_count} pods can be scheduled on the same Kubernetes node, so one node failure can stop several pods, and possibly the cluster"
+message: "{node.name}: the {node.pod_count} pods can be scheduled on the same Kubernetes node, so one node failure can stop the cluster"
 references:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
   - https://strimzi.io/docs/operators/latest/deploying.html

@@ -4,7 +4,7 @@ impact: outage
 severity: {production: high, test: off, development: off}
 for: node
 require: node.why_image_is_for_development == ""
-message: "{node.image_reference} on {node.name} is for development only: {node.why_image_is_for_development}"
+message: "{node.name}: {node.shown_image} is for development only ({node.why_image_is_for_development})"
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#docker
@@ -14,10 +14,10 @@ why: |
   Such images start a small Kafka with one command. Their makers advise against them in production:
   heaps and caches are small, and a fault of one program can stop all others in the container.
 fix:
-  summary: '{node.image_reference.contains("kafka-native") ? "Use apache/kafka with the same tag: it takes the same variables" : "Run Kafka from apache/kafka or confluentinc/cp-kafka, and each other program in a container of its own"}'
+  summary: '{node.shown_image.contains("kafka-native") ? "Use apache/kafka with the same tag: it takes the same variables" : "Run Kafka from apache/kafka or confluentinc/cp-kafka, and each other program in a container of its own"}'
   stages:
-    - '{node.image_reference.contains("kafka-native") ? "" : "Start a second cluster with the new image, with three brokers and data on volumes."}'
-    - '{node.image_reference.contains("kafka-native") ? "" : "Copy the topics with MirrorMaker 2, move the clients over, and stop the old container."}'
+    - '{node.shown_image.contains("kafka-native") ? "" : "Start a second cluster with the new image, with three brokers and data on volumes."}'
+    - '{node.shown_image.contains("kafka-native") ? "" : "Copy the topics with MirrorMaker 2, move the clients over, and stop the old container."}'
 examples:
   - bad: compose
     environment: production

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: node
 when: node.is_containerised
 require: node.image_is_maintained
-message: "{node.image_reference} on {node.name} is no longer maintained: {node.image_note}"
+message: "{node.name}: {node.shown_image} is no longer maintained ({node.image_note})"
 references:
   - https://hub.docker.com/r/apache/kafka
 why: |

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: node
 when: node.is_containerised
 require: node.image_is_pinned
-message: "{node.image_reference} on {node.name} is not pinned to a version: the next pull can bring a different version"
+message: "{node.name}: {node.shown_image} is not pinned, so the next pull can bring a different version"
 references:
   - https://docs.docker.com/reference/compose-file/services/#image
 peers: [compose-lint/CL-0004, kube-linter/latest-tag]

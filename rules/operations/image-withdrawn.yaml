@@ -5,7 +5,7 @@ severity: {production: high, test: high, development: high}
 for: node
 when: node.is_containerised
 require: node.moved_image == ""
-message: "{node.image_reference} on {node.name} was removed from Docker Hub: hosts without a cached copy of the image cannot start it"
+message: "{node.name}: {node.shown_image} was removed from Docker Hub, so hosts without a cached copy cannot start it"
 yields-to: [latest-without-zookeeper]
 references:
   - https://github.com/bitnami/containers/issues/83267

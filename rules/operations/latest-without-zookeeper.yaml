@@ -8,7 +8,7 @@ escalate:
 for: node
 when: node.is_containerised && node.follows_latest
 require: "!node.is_past_zookeeper"
-message: "{node.name} is configured for ZooKeeper, but {node.image_reference} is Kafka 4 or later, which only runs in KRaft mode"
+message: "{node.name} is configured for ZooKeeper, but {node.shown_image} has Kafka 4 or later, which only runs in KRaft mode"
 references:
   - https://kafka.apache.org/documentation/#zk2kraft
   - https://docs.confluent.io/platform/current/release-notes/index.html

@@ -5,7 +5,7 @@ severity: {production: medium, test: low, development: off}
 for: node
 when: has(node.restarts)
 require: node.restarts
-message: "{node.name} stays down after a crash{node.is_containerised ? ' or a host reboot' : ''}"
+message: "{node.name} is not restarted automatically after a crash{node.is_containerised ? ' or a host reboot' : ''}"
 guide: "3"
 references:
   - https://docs.docker.com/reference/compose-file/services/#restart

@@ -4,7 +4,7 @@ impact: data-loss
 severity: {production: critical, test: high, development: medium}
 for: directory
 require: directory.misplaced_mount == ""
-message: "{directory.node.name}: data in {directory.path} is lost with the container, because {directory.mount_problem}"
+message: "{directory.node.name}: data in {directory.path} is lost when the container is removed, because {directory.mount_problem}"
 guide: "3"
 references:
   - https://docs.docker.com/engine/storage/volumes/

@@ -18,8 +18,8 @@ class TestTheMetadata:
         found = cluster(*servers, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
         assert protects_metadata(found).data is False
         assert metadata_exposure(found) == (
-            "zk-2 does not authenticate clients, so any program that reaches ZooKeeper can change"
-            " Kafka's metadata"
+            "zk-2: ZooKeeper does not authenticate clients, so any program that reaches it can"
+            " change Kafka's metadata"
         )
 
     def test_a_default_of_the_brokers_is_no_reason_then(self) -> None:

@@ -173,7 +173,7 @@ def test_the_worst_finding_speaks_for_its_cause(repository: Path) -> None:
     (repository / "demo" / "compose.yml").write_text(f"{broker}volumes: {{data: }}\n")
     (repository / "compose.yml").write_text(SINGLE)
     text = " ".join(" ".join(screen(width=100)).split())
-    assert "DATA LOSS kafka: data in /tmp/kafka-logs is lost with the container, because" in text
+    assert "DATA LOSS kafka: data in /tmp/kafka-logs is lost when the container is removed" in text
 
 
 def test_a_port_that_leads_nowhere_does_not_make_a_cluster_broken(repository: Path) -> None:

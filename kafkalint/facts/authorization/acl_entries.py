@@ -297,7 +297,7 @@ def permitted_action(acl: Acl) -> str:
     """What it permits, as a verb phrase: "read all topics", "write to topic orders"."""
     operation, kind = acl.operation.or_else("all"), acl.resource_type.or_else("resource")
     verb = _VERBS.get(operation, operation.replace("_", " "))
-    noun = kind.replace("_", " ")
+    noun = "consumer group" if kind == "group" else kind.replace("_", " ")
     if kind == "cluster":
         return f"{verb} the cluster"
     if not acl.resource_name.is_known:

@@ -38,7 +38,7 @@ def jmx_detour(port: PublishedPort) -> Value[str]:
     for variable in container.variables:
         host = _RMI_HOST.search(f"{variable.name}={variable.value.or_else('x')}")
         if host and host[1] in container.names:
-            text = f"{host[1]}, a name that only containers resolve"
+            text = f"the host name {host[1]}, which only containers resolve"
             return known(text, *places, *variable.value.origins)
         hosts += [host] if host else []
     shown = {each.published.or_else(None) for each in container.ports}

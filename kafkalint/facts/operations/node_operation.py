@@ -78,10 +78,10 @@ def image_is_pinned(node: Node) -> Value[bool]:
 
 
 @fact
-def image_reference(node: Node) -> str:
-    """The image reference as written, or "the image" if it is unknown."""
+def shown_image(node: Node) -> str:
+    """The image as a sentence names it: "the image apache/kafka:4.1.0", or just "the image"."""
     image = node.container.image if node.container else None
-    return (image.reference.or_else("") if image else "") or "the image"
+    return f"the image {image.reference.or_else('') if image else ''}".rstrip()
 
 
 @fact
@@ -376,7 +376,7 @@ def log_rotation(node: Node) -> Value[bool]:
 def log_problem(node: Node) -> str:
     """The problem of a log without rotation or destination."""
     if node.container is None:
-        text = "broker log files (application logs) are not delivered anywhere"
+        text = "the application logs are not delivered anywhere"
         return f"{text}, so failures cannot be investigated"
     if node.container.log_driver.or_else("") == "none":
         return 'the log driver "none" discards all logs'

@@ -339,12 +339,12 @@ def has_one_copy(node: Node) -> Value[bool]:
 def storage_problem(directory: Directory) -> str:
     """Why its data can be lost, after "data of kafka in /data"."""
     return {
-        "anonymous": "is lost with the container, because only an anonymous volume is mounted",
-        "container": "is lost with the container, because no volume is mounted",
+        "anonymous": "is lost when the container is removed, because its volume is anonymous",
+        "container": "is lost when the container is removed, because no volume is mounted",
         "memory": "is lost when the container stops, because it is in memory (tmpfs)",
         "pod": "is lost when a pod is replaced, because the storage is ephemeral",
         "cleared": "can be deleted by the operating system, as the directory is temporary",
-        "hidden": "is lost with the container, because an anonymous volume hides the mount",
+        "hidden": "is lost when the container is removed, as an anonymous volume hides the mount",
         "emptied": "is deleted by the container's command before every start",
         "renamed": "is not found by a new container, as the folder has the old host's name",
     }.get(storage_kind(directory).or_else(""), "may be lost")

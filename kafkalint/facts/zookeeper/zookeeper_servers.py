@@ -149,9 +149,8 @@ def metadata_exposure(cluster: Cluster) -> str:
     """Why the metadata is not protected: no authentication, or no ACLs."""
     names = [node.name for node in zookeepers(cluster) if authenticates(node).data is False]
     if names:
-        verb = "does" if len(names) == 1 else "do"
-        text = f"{', '.join(names)} {verb} not authenticate clients"
-        return f"{text}, so any program that reaches ZooKeeper can change Kafka's metadata"
+        text = f"{', '.join(names)}: ZooKeeper does not authenticate clients"
+        return f"{text}, so any program that reaches it can change Kafka's metadata"
     text = "zookeeper.set.acl is false"
     return f"{text}, so any program that reaches ZooKeeper can change Kafka's metadata"
 

@@ -74,7 +74,7 @@ def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
     """The machine that a service runs on; Docker Compose has just one for all."""
     if not project.stack:
         place = project.headings.get(anchor.path, anchor)
-        return known(THE_HOST, place, reason="`docker compose` runs everything on one machine")
+        return known(THE_HOST, place, reason="Docker Compose uses a single host")
     for constraint in container.constraints:
         match = _MACHINE.match(constraint.data) if constraint.is_known else None
         if match:
