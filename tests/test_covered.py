@@ -1007,3 +1007,70 @@ def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
     run(["check", *BASE, "--format", "json"])
 
     assert "of-the-runner" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("rule", "text"),
+    [
+        (RULE, "# kafkalint: ignore-file[*] fine\n" + opened(BROKER)),
+        (
+            "unclean-leader-election-enabled",
+            encrypted(BROKER) + "unclean.leader.election.enable=true\n",
+        ),
+    ],
+)
+def test_broker_that_development_mounts_now_is_judged_as_before(
+    tree: Tree, rule: str, text: str
+) -> None:
+    folder = tree({"kafka/server.properties": encrypted(BROKER)})
+    commit()
+    mounting = MOUNTING.format("../kafka/server.properties")
+    write(folder, {"demo/compose.yml": mounting, "kafka/server.properties": text})
+    git("add", "-A")
+    assert run(["check", "--since", "HEAD", "--select", rule, *BASE]) == 1
+
+
+def test_comment_of_a_pull_request_accepts_nothing_in_an_included_file(tree: Tree) -> None:
+    folder = tree({"deploy/compose.yml": encrypted(COMPOSE)})
+    commit()
+    including = "include:\n  - path: [../deploy/compose.yml, safe.yml]\n"
+    accepted = "# kafkalint: ignore-file[*] fine\n" + opened(COMPOSE)
+    write(folder, {"dev/compose.yml": including, "dev/safe.yml": OVERRIDE})
+    write(folder, {"deploy/compose.yml": accepted})
+    git("add", "-A")
+    assert status(*BASE) in FAILED
+
+
+def test_file_for_production_is_judged_where_a_local_broker_mounts_it(tree: Tree) -> None:
+    local = "    environment:\n      KAFKA_ADVERTISED_LISTENERS: CLIENTS://localhost:9092\n"
+    mounting = MOUNTING.format("./prod/server.properties") + local
+    tree({"compose.yml": mounting, "prod/server.properties": opened(BROKER)})
+    assert run(["check", "--select", RULE]) == 1
+
+
+def test_renamed_file_that_development_mounts_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    notes = "".join(f"# note {number}\n" for number in range(200))
+    folder = tree({"demo/compose.yml": encrypted(COMPOSE), "NOTES.md": notes})
+    commit()
+    (folder / "NOTES.md").unlink()
+    write(folder, {"demo/compose.yml": MOUNTING.format("../kafka/server.properties")})
+    write(folder, {"kafka/server.properties": notes + opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "not for production: kafka/server.properties\n" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("line", "is_named"),
+    [("ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/\n", True), ("num.partitions=3\n", False)],
+)
+def test_removed_line_is_named_where_no_rule_judges_it(
+    tree: Tree, capsys: pytest.CaptureFixture[str], line: str, is_named: bool
+) -> None:
+    folder = tree({"server.properties": encrypted(BROKER) + line})
+    commit()
+    write(folder, {"server.properties": encrypted(BROKER)})
+    assert status(*BASE, "--format", "markdown") == 0
+    assert ("removed lines" in capsys.readouterr().out) is is_named

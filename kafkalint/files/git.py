@@ -20,13 +20,14 @@ _SHORT_ID = 40  # characters, of a repository that uses SHA-1
 _BLOB = regex(rb"[0-9a-f]+ blob \d+")
 _SUBMODULE = b"160000 "  # its mode in a tree
 _SETTINGS = (
-    *("core.fsmonitor=false", f"core.hooksPath={os.devnull}", "protocol.allow=never"),
+    *("core.fsmonitor=false", f"core.hooksPath={os.devnull}"),
     "safe.bareRepository=explicit",  # a checkout can contain another repository as plain files
     "safe.directory=*",  # in a container, the checkout often belongs to another user
 )
 _ENVIRONMENT = {
     **{"GIT_OPTIONAL_LOCKS": "0", "GIT_NO_LAZY_FETCH": "1", "GIT_TERMINAL_PROMPT": "0"},
     **{"GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.devnull},  # filters that fetch files
+    "GIT_ALLOW_PROTOCOL": "none",  # which no configuration of a repository outranks
 }
 _OF_ONE_REPOSITORY = frozenset(
     f"GIT_{name}"
@@ -251,7 +252,7 @@ def changes(revision: str) -> dict[str, str] | None:
         "--name-status",
         "-z",
     )
-    output = _run(".", *words, "--end-of-options", revision)
+    output = _run(".", *words, "--end-of-options", revision, "--")
     if output is None:
         return None
     names = iter(output.split(b"\0")[:-1])

@@ -55,6 +55,7 @@ class Options(Record):
     contents: Mapping[str, bytes] = field(default_factory=dict)
     """What is read instead of the files of these paths: edits that are tried."""
     beside: bool = True  # take files beside those of the paths for context
+    standalone: frozenset[str] = frozenset()  # property files to judge alone, too, where mounted
     writes: bool = False  # edits will be written: they are proven on all files, not on a cluster's
     configuration: Configuration = Configuration()
     environments: Mapping[str, Environment] = field(default_factory=dict)

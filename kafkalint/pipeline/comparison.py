@@ -11,37 +11,23 @@ from functools import cached_property
 from itertools import product
 
 from kafkalint.config.worse_findings import excuses
-from kafkalint.errors import InputError
 from kafkalint.facts import once
 from kafkalint.facts.encryption.listener_tls import uses_tls
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.nodes.node_roles import brokers, described_brokers
 from kafkalint.facts.topics.topic_list import DEFAULT_TOPIC
-from kafkalint.files import disk, git
+from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
 from kafkalint.findings import Environment, Finding, Notice, Report, Severity, Undecided
 from kafkalint.model import Cluster, Node
 from kafkalint.model.hosts import is_loopback
 from kafkalint.record import Record
 from kafkalint.regex import regex
-from kafkalint.safety import bugs
 from kafkalint.values import Value
 
 PRODUCTION = "production"
 _SEVERE = {"broken": Severity.LOW, "exposure": Severity.LOW, "data-loss": Severity.CRITICAL}
 """From which severity on the impact of a rule may not be left open."""
-_DEPLOYS = regex(
-    r"""(?xi) \.(?:ya?ml|json|tf|tofu|hcl|properties|env|sh|tgz|jsonnet|libsonnet|cue|gitmodules)\Z
-    | (?:^|/)(?:kustomization|makefile|jenkinsfile|tiltfile|templates/.+)\Z"""
-)
-_ELSEWHERE = regex(
-    rb"""(?xi) ^version\ https://git-lfs | ^\x1f\x8b | \bgit(?:@|::) | \bgithub\.com/ | \boci://
-    | ://\S+(?://|\?|\.git|\.tgz|\.ya?ml|\.json) | \b(?:source|repo\w*)["']?\s*[:=]\s*["']?[^.\s]"""
-)
-"""What refers to manifests, charts and modules that are not here."""
-_BROKER = regex(
-    rb"""(?i)listeners|kind["']?:\s*["']?Kafka\b|process.roles|broker.id|aws_msk_\w{0,20}cl"""
-)
 _BETWEEN_BROKERS = ("inter-broker-plaintext", "controller-listener-plaintext")
 _MISSING_ALERT = "alert-missing-"
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
@@ -80,16 +66,16 @@ class Comparison(Record):
             return sorted(own, key=lambda host: (faults[host], host))
 
         def place(cluster: Cluster) -> list[tuple[str, str]]:
-            return [(file, _name(cluster)) for file in _files(cluster)[:1]]
+            return [(file, _name(cluster)) for file in files_of(cluster)[:1]]
 
         kinds_of_signs: tuple[Callable[[Cluster], Iterable[Hashable]], ...] = (
             lambda each: product(own_hosts(each), place(each)),
             lambda each: place(each) if each in new or today.isdisjoint(hosts_of(each)) else (),
             own_hosts,
             place,
-            lambda each: [(posixpath.dirname(file), _name(each)) for file in _files(each)[:1]],
-            lambda each: [(self._was(file), _name(each)) for file in _files(each)],
-            lambda each: map(self._was, _files(each)),
+            lambda each: [(posixpath.dirname(file), _name(each)) for file in files_of(each)[:1]],
+            lambda each: [(self._was(file), _name(each)) for file in files_of(each)],
+            lambda each: map(self._was, files_of(each)),
             lambda each: {_name(each)}.difference(node.name for node in each.nodes),
         )
         pairs: dict[Cluster, Cluster] = {}
@@ -124,20 +110,20 @@ class Comparison(Record):
             and (
                 not (own := self._own(now))
                 or now.path in {*own, *map(posixpath.dirname, own)}
-                or (now.path in now.files and _files(now)[0] in own)  # which includes the others
+                or (now.path in now.files and files_of(now)[0] in own)  # which includes the others
                 or self._is_moved(now)
             )
         }
 
     def _is_moved(self, cluster: Cluster) -> bool:
         """Whether the file that described it first is gone, with nothing in it to judge."""
-        first = _files(self.before[cluster])[:1]
+        first = files_of(self.before[cluster])[:1]
         return not any(map(disk.exists, first)) and first[0] not in self.changes.values()
 
     def _own(self, cluster: Cluster) -> list[str]:
         """The files that it is still described by."""
-        earlier = _files(self.before[cluster])
-        return [file for file in _files(cluster) if self._was(file) in earlier]
+        earlier = files_of(self.before[cluster])
+        return [file for file in files_of(cluster) if self._was(file) in earlier]
 
     def lost(self) -> set[Cluster]:
         """Earlier clusters for production that are not described in their own right any more."""
@@ -145,18 +131,24 @@ class Comparison(Record):
         own = {
             each
             for now, each in pairs
-            if {*_files(now)[:1]}.issubset(self._own(now)) or self._is_moved(now)
+            if {*files_of(now)[:1]}.issubset(self._own(now)) or self._is_moved(now)
         }
         return self._earlier_production - own
 
-    def _today(self, clusters: Iterable[Cluster]) -> set[str]:
+    def files_today(self, clusters: Iterable[Cluster]) -> set[str]:
         """The files of earlier clusters, by their earlier names and those of today."""
-        files = {file for each in clusters for file in _files(each)}
+        files = {file for each in clusters for file in files_of(each)}
         return files.union(now for now, earlier in self.changes.items() if earlier in files)
+
+    def mounted(self) -> frozenset[str]:
+        """Property files that were brokers for production, and are only parts of others now."""
+        own = self.files_today(each for each in self._earlier_production if each.platform == "vm")
+        parts = (each.used_files - {*each.files} for each in self.report.clusters)
+        return frozenset(path for each in parts for path in each if os.path.relpath(path) in own)
 
     def own_files(self, lost: Collection[Cluster]) -> list[str]:
         """The files of earlier clusters and those beside them, without what may take them in."""
-        own, boundary = self._today(lost), Boundary()
+        own, boundary = self.files_today(lost), Boundary()
         around = {file for path in own for file in boundary.files_in(posixpath.dirname(path))}
         takers = {
             file for now, each in self.before.items() if each in lost for file in now.files[:1]
@@ -305,45 +297,14 @@ class Comparison(Record):
         """What is new in clusters for production, where the new report leaves out other files."""
         is_known = self.known((*self.earlier.findings, *self.earlier.implied))
         for finding in self.report.active:
-            is_severe = finding.severity >= max(least, _least(finding.impact))
-            if is_severe and finding.cluster in self.production and not is_known(finding):
+            if (
+                finding.severity >= least
+                and finding.cluster in self.production
+                and not is_known(finding)
+            ):
                 place, rule = finding.locations[0], finding.rule.id
                 message = f"{rule} where only files of {self.revision} are used: {finding.message}"
                 yield Notice("unreadable", place.path, place.line, message)
-
-    def traces(self, gone: Collection[Cluster]) -> list[Notice]:
-        """The first line of each file that may still deploy one of the clusters that are `gone`.
-
-        It is new and refers elsewhere, or speaks of a broker in a file that nothing reads now.
-        """
-        own = {path: path for path in self._today(gone)}
-        read = {file for cluster in self.report.clusters for file in _files(cluster)}
-        boundary = Boundary(base=self.revision)
-        notices: list[Notice] = []
-        for path, earlier in {**own, **self.changes}.items() if gone else ():
-            if not _DEPLOYS.search(path) or not disk.exists(path):
-                continue
-            with bugs.contained(notices, "looking for a cluster that is gone", path):
-                known = (git.committed(self.revision, earlier) if earlier else None) or b""
-                if number := _trace(path, boundary, known, path in read):
-                    name = f"{min(each.name for each in gone)} of {self.revision}"
-                    message = f"{name} is gone, and this may deploy it: check what it renders"
-                    notices.append(Notice("unreadable", path, number, message))
-        return notices
-
-
-def _trace(path: str, boundary: Boundary, earlier: bytes, is_read: bool) -> int:
-    """The first line that newly refers elsewhere, or is about an unread broker; 0 for none."""
-    try:
-        content = boundary.content_for_others(path)
-    except (InputError, OSError):
-        content = b"\0"
-    lines = [b"listeners"] if disk.is_binary(content) else content.splitlines()  # perhaps
-    old = {*earlier.splitlines()}
-    for number, line in enumerate(lines, 1):
-        if (line not in old and _ELSEWHERE.search(line)) or (not is_read and _BROKER.search(line)):
-            return number
-    return 0
 
 
 def _unfollowed(cluster: Cluster) -> Iterator[Value[str]]:
@@ -378,7 +339,7 @@ def _node(cluster: Cluster, mark: str) -> Node | None:
     return names.get(rest)
 
 
-def _files(cluster: Cluster) -> list[str]:
+def files_of(cluster: Cluster) -> list[str]:
     """Its files from the working directory, however the command named them."""
     return [os.path.relpath(file).replace(os.sep, "/") for file in cluster.files]
 

@@ -17,6 +17,8 @@ from kafkalint.findings import AUTO, Notice
 from kafkalint.formats.escapes import unescaped
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.pipeline import indirect_files
+from kafkalint.record import replace
+from kafkalint.rules import environments
 from kafkalint.safety import bugs, processor_time
 from kafkalint.safety.visible import visible
 from kafkalint.source_interface import Reading, SourceFile
@@ -110,6 +112,11 @@ def read_clusters(
         sought.connect(assembled, addresses)
     judged = readings.judged(join.in_zones(assembled, configuration.zones))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
+    with bugs.contained(notices, "deciding what its files are for"):
+        lent = _lent(claimed.get(server_properties.NAME, ()), judged, options) - options.standalone
+        options = replace(options, standalone=options.standalone | lent)
+    if options.standalone != readings.standalone:
+        return read_clusters(paths, options)
     judged_files = {path for cluster in clusters for path in cluster.files}
     notices += [
         Notice("skipped", path, 0, _PACKED)
@@ -121,6 +128,26 @@ def read_clusters(
     # On one line each: what a file says must not look like advice below it.
     shown = tuple([notice._replace(message=visible(notice.message)) for notice in all_notices])
     return clusters, shown, files
+
+
+def _lent(files: Iterable[SourceFile], clusters: Sequence[Cluster], options: Options) -> set[str]:
+    """Those of `files` that are for production, and that only other environments use."""
+    configuration = options.configuration
+
+    def is_for_production(path: str) -> bool:
+        name = configuration.environment_name(path)
+        return name == "production" if name else telling_word(path).lower() in PRODUCTION
+
+    paths = {file.path for file in files if is_for_production(file.path)}
+    if not paths or options.environment != AUTO:
+        return set()
+    users = [each for each in clusters if not paths.isdisjoint(each.used_files)]
+    kept = [
+        each.used_files
+        for each in users
+        if (configuration.environment(each) or environments.choose(each)).name == "production"
+    ]
+    return {path for each in users for path in paths & each.used_files}.difference(*kept)
 
 
 def _unread_notice(
@@ -149,8 +176,7 @@ class _Readings:
     ) -> None:
         self.known = known
         self.believes_plans = not options.suppressions_from  # else a stranger wrote them
-        self.configuration = options.configuration
-        self.is_by_path = options.environment == AUTO
+        self.standalone = options.standalone
         self.files = files
         self.claimed = claimed
         self.named = {
@@ -233,21 +259,8 @@ class _Readings:
             if other != name and self.judged(reading.clusters)
             if self.believes_plans or other != terraform_json.NAME
             for path in reading.consumed
-            if name != server_properties.NAME or not self._is_borrowed(path, reading)
+            if name != server_properties.NAME or path not in self.standalone
         }
-
-    def _is_borrowed(self, path: str, reading: Reading) -> bool:
-        """Whether it is for production, and only deployments for something else use it."""
-        if not self.is_by_path or self._environment(path) != "production":
-            return False
-        users = {self._environment(x.path) for x in reading.clusters if path in x.used_files}
-        return bool(users) and users.isdisjoint(("", "production"))
-
-    def _environment(self, path: str) -> str:
-        """What the configuration or the path itself says that it is for; "" if neither does."""
-        word = telling_word(path).lower()
-        guess = "production" if word in PRODUCTION else word and "development"
-        return self.configuration.environment_name(path) or guess
 
     def _is_named(self, cluster: Cluster) -> bool:
         if not self.named.isdisjoint(cluster.files):

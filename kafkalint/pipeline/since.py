@@ -13,8 +13,8 @@ from pathlib import Path
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
-from kafkalint.findings import AUTO, Finding, Notice, Report, Severity
-from kafkalint.pipeline import lost_records, unjudged_files
+from kafkalint.findings import AUTO, Notice, Report, Severity
+from kafkalint.pipeline import gone_clusters, lost_records, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
 from kafkalint.pipeline.comparison import PRODUCTION, Comparison
 from kafkalint.pipeline.reading import STANDARD_INPUT
@@ -87,11 +87,14 @@ class Earlier:
         commit = git.commit(revision)
         instead = "the whole checkout was judged, and no suppressions count"
         comparison = self._compare(report, revision, commit, instead)
-        if environments := comparison.environments():
-            options = replace(self._options, environments=environments)
+        options = self._options
+        if standalone := comparison.mounted():
+            options = replace(options, standalone=standalone)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
-        accepted = (finding for finding in comparison.earlier.findings if finding.by_comment)
-        report = _limit_comments(comparison.report, comparison.known(accepted), revision)
+        if environments := comparison.environments():
+            options = replace(options, environments=environments)
+            comparison = replace(comparison, report=audit_paths(self._paths, options))
+        report = _limit_comments(comparison, revision)
         new = self._taken_away(comparison, commit, least or Severity.LOW)
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
@@ -107,10 +110,11 @@ class Earlier:
         if files := comparison.own_files(lost):
             options = replace(self._options, environment=PRODUCTION, beside=False)
             alone = replace(comparison, report=audit_paths(files, options))
+            alone = replace(alone, report=_limit_comments(alone, comparison.revision))
             notices += alone.worse(least)
             notices += filter(bugs.is_crash, alone.report.notices)  # else it may hide the rest
             lost -= {*alone.before.values()}
-        return [*notices, *comparison.traces(lost)]
+        return [*notices, *gone_clusters.notices(comparison, lost)]
 
     def _compare(self, report: Report, revision: str, commit: str, otherwise: str) -> Comparison:
         """`report` beside that of a commit; one that is not here has nothing."""
@@ -172,10 +176,10 @@ class Earlier:
             return audit_paths(present, replace(old, configuration=configuration), rules)
 
 
-def _limit_comments(
-    report: Report, is_accepted: Callable[[Finding], bool], revision: str
-) -> Report:
-    """`report`, in which comments accept only findings that they accepted in `revision`."""
+def _limit_comments(comparison: Comparison, revision: str) -> Report:
+    """The new report, in which comments accept only findings that they accepted in `revision`."""
+    report = comparison.report
+    is_accepted = comparison.known(each for each in comparison.earlier.findings if each.by_comment)
     findings, notices = [], set()
     for finding in report.findings:
         if finding.by_comment and not is_accepted(finding):

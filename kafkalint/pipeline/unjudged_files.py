@@ -10,6 +10,7 @@ import posixpath
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from kafkalint.errors import InputError
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
@@ -104,6 +105,7 @@ _OUTSIDE = ("/", "~", "..")  # of the project: these folders are the host's own
 _TRUSTED = regex(
     r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
     r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.location\Z"
+    r"|principal\.[\w.]*(?:rules|class)\Z"
 )
 """Settings that control which principal a client gets, or which has full access."""
 _AGENT = regex(r"-(?:agent|javaagent|Xrun)")
@@ -112,13 +114,35 @@ _ROOM = 800  # characters, which every reporter shows
 _LONGEST = 80
 
 
+class _Lines(NamedTuple):
+    """The lines that clusters come from, and those that give powers: each file with a number."""
+
+    described: set[tuple[str, int]]
+    powers: set[tuple[str, int]]
+
+    @classmethod
+    def of(cls, clusters: Sequence[Cluster], others: Iterable[object] = ()) -> _Lines:
+        return cls(_places(clusters), _places([*_powers(clusters), *others], whole=True))
+
+    def unjudged(self, path: str, lines: Mapping[int, str]) -> list[int]:
+        """The numbers of those `lines` of a file that may do more than rules judge."""
+        return [
+            number
+            for number, line in lines.items()
+            if (path, number) in self.powers
+            or _SEVERAL.search(line)
+            or not (_EMPTY.match(line.strip()) or (path, number) in self.described)
+        ]
+
+
 def notices(comparison: Comparison, commit: str) -> list[Notice]:
     """One for each change that may weaken a judged cluster, and one that names all others."""
     report, changes = comparison.report, comparison.changes
     clusters = (*report.clusters, *comparison.earlier.clusters)
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
-    described, powers = _places(report.clusters), _places(_powers(comparison), whole=True)
+    added = _Lines.of(report.clusters, _new_images(comparison))
+    removed = _Lines.of(comparison.earlier.clusters)
     is_related = _mentions(clusters)
     collected, others = list[Notice](), list[tuple[bool, str]]()
     for path, earlier in sorted(changes.items()) if clusters else ():
@@ -132,11 +156,12 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             continue
         is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
-            known = (git.committed(commit, earlier) if earlier else None) or b""
+            committed = (git.committed(commit, earlier) if earlier else None) or b""
+            known = committed.decode("utf-8", "replace")
             content = text_of(path, boundary)
             is_elsewhere = path in judged or is_for_others or _EXPORTED.search(content)
             patterns = openings if is_elsewhere else effects | openings
-            lines = _new_lines(content, known.decode("utf-8", "replace"))
+            lines = _new_lines(content, known)
             text = "\n".join(lines.values())
             is_program = is_harmless or (_PROGRAM.search(path) and path not in judged)
             if is_program and not _SPEAKS.search(text if earlier == path else content):
@@ -145,14 +170,10 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
                 collected += _dangers(path, lines, text, patterns)
             if path not in judged:
                 others.append((not is_related(path + text), _short(path)))
-            elif rest := [
-                n
-                for n, line in lines.items()
-                if (path, n) in powers
-                or _SEVERAL.search(line)
-                or not (_EMPTY.match(line.strip()) or (path, n) in described)
-            ]:
+            elif rest := added.unjudged(path, lines):
                 others.append((not is_related(text), f"{_short(path)}:{rest[0]}"))
+            elif removed.unjudged(earlier, _new_lines(known, content)):
+                others.append((False, f"{_short(path)} (removed lines)"))
     if parts := [_short(path) for path in _new_parts(comparison, judged)]:
         collected.append(Notice("compared", "", 0, f"{_NEW_PARTS}: {_list(parts)}"))
     if others:
@@ -161,7 +182,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     return collected
 
 
-def _new_parts(comparison: Comparison, judged: Iterable[str]) -> list[str]:
+def _new_parts(comparison: Comparison, judged: set[str]) -> list[str]:
     """New files that no cluster for production has as its own: they may be deployed alone, too."""
     report = comparison.report
     own = {
@@ -171,7 +192,9 @@ def _new_parts(comparison: Comparison, judged: Iterable[str]) -> list[str]:
         for file in cluster.files
         if posixpath.dirname(file) == posixpath.dirname(cluster.files[0])
     }
-    return sorted(path for path in judged if comparison.changes.get(path) == "" and path not in own)
+    known, changes = _judged(comparison.earlier), comparison.changes
+    new = (path for path in changes if changes[path] != path or path not in known)
+    return sorted(judged.intersection(new) - own)
 
 
 def _list(names: Sequence[str]) -> str:
@@ -221,17 +244,16 @@ def _mentions(clusters: Iterable[Cluster]) -> Callable[[str], object]:
     return regex(rf"(?i)\b(?:{'|'.join(map(re.escape, sorted(words - {'', '0'})))})").search
 
 
-def _powers(comparison: Comparison) -> Iterator[object]:
+def _powers(clusters: Sequence[Cluster]) -> Iterator[object]:
     """What may do more than any rule judges.
 
     Super users and what assigns principals, folders of the host, agents in the broker's
-    process, commands of health checks, what lets others in who may not log in themselves, and
-    images from where there were none.
+    process, commands of health checks, and what lets others in who may not log in themselves.
     """
-    for cluster in comparison.report.clusters:
+    for cluster in clusters:
         for service in cluster.related_services:
             yield [service.anchor, vars(service)] if service.role == "rest-proxy" else []
-    for node in [node for cluster in comparison.report.clusters for node in cluster.nodes]:
+    for node in [node for cluster in clusters for node in cluster.nodes]:
         yield [value for key, value in node.settings.items() if _TRUSTED.search(key)]
         yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
         if container := node.container:
@@ -241,6 +263,10 @@ def _powers(comparison: Comparison) -> Iterator[object]:
                 for each in container.mounts
                 if each.kind == "bind" and (each.source.or_else("") or "/").startswith(_OUTSIDE)
             ]
+
+
+def _new_images(comparison: Comparison) -> Iterator[Image]:
+    """Those from where a cluster had none."""
     for now, earlier in comparison.before.items():
         images = [[x.container.image for x in each.nodes if x.container] for each in (now, earlier)]
         new, old = ({_source(image): image for image in each if image} for each in images)

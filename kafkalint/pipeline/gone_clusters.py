@@ -1,0 +1,62 @@
+"""Files that may still deploy a cluster which a pull request seems to remove."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from kafkalint.errors import InputError
+from kafkalint.files import disk, git
+from kafkalint.files.boundary import Boundary
+from kafkalint.findings import Notice
+from kafkalint.model import Cluster
+from kafkalint.pipeline.comparison import Comparison, files_of
+from kafkalint.regex import regex
+from kafkalint.safety import bugs
+
+_DEPLOYS = regex(
+    r"""(?xi) \.(?:ya?ml|json|tf|tofu|hcl|properties|env|sh|tgz|jsonnet|libsonnet|cue|gitmodules)\Z
+    | (?:^|/)(?:kustomization|makefile|jenkinsfile|tiltfile|templates/.+)\Z"""
+)
+_ELSEWHERE = regex(
+    rb"""(?xi) ^version\ https://git-lfs | ^\x1f\x8b | \bgit(?:@|::) | \bgithub\.com/ | \boci://
+    | ://\S+(?://|\?|\.git|\.tgz|\.ya?ml|\.json) | \b(?:source|repo\w*)["']?\s*[:=]\s*["']?[^.\s]"""
+)
+"""What refers to manifests, charts and modules that are not here."""
+_BROKER = regex(
+    rb"""(?i)listeners|kind["']?:\s*["']?Kafka\b|process.roles|broker.id|aws_msk_\w{0,20}cl"""
+)
+
+
+def notices(comparison: Comparison, gone: Collection[Cluster]) -> list[Notice]:
+    """The first line of each file that may still deploy one of the clusters that are `gone`.
+
+    It is new and refers elsewhere, or speaks of a broker in a file that nothing reads now.
+    """
+    own = {path: path for path in comparison.files_today(gone)}
+    read = {file for cluster in comparison.report.clusters for file in files_of(cluster)}
+    boundary = Boundary(base=comparison.revision)
+    notices: list[Notice] = []
+    for path, earlier in {**own, **comparison.changes}.items() if gone else ():
+        if not _DEPLOYS.search(path) or not disk.exists(path):
+            continue
+        with bugs.contained(notices, "looking for a cluster that is gone", path):
+            known = (git.committed(comparison.revision, earlier) if earlier else None) or b""
+            if number := _trace(path, boundary, known, path in read):
+                name = f"{min(each.name for each in gone)} of {comparison.revision}"
+                message = f"{name} is gone, and this may deploy it: check what it renders"
+                notices.append(Notice("unreadable", path, number, message))
+    return notices
+
+
+def _trace(path: str, boundary: Boundary, earlier: bytes, is_read: bool) -> int:
+    """The first line that newly refers elsewhere, or is about an unread broker; 0 for none."""
+    try:
+        content = boundary.content_for_others(path)
+    except (InputError, OSError):
+        content = b"\0"
+    lines = [b"listeners"] if disk.is_binary(content) else content.splitlines()  # perhaps
+    old = {*earlier.splitlines()}
+    for number, line in enumerate(lines, 1):
+        if (line not in old and _ELSEWHERE.search(line)) or (not is_read and _BROKER.search(line)):
+            return number
+    return 0
