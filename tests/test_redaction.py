@@ -596,3 +596,28 @@ def test_why_repeats_no_secret_of_a_log(tree: Tree, capsys: pytest.CaptureFixtur
     run(["why", "Invalid url in bootstrap.servers: kafka://app:Zq1xK9vTw77@broker"])
 
     assert "kafka://app:‹hidden›@broker" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'test: ["CMD", "curl", "-u", "admin:hunter2", "http://localhost"]',
+        "test: curl -fsu admin:hunter2 http://localhost",
+        "run: keytool -importkeystore -deststorepass hunter2",
+        "run: sshpass -p hunter2 scp a b",
+        "command:\n- sh\n- echo hunter2Xk9fP2mQ7vL4 > key_credentials",
+        "- value: hunter2\n  # why\n  name: KEYSTORE_PASSWORD",
+        "- name: KEYSTORE_PASSWORD\n  # a\n  # b\n  # c\n  value: hunter2",
+        "- name: CONFLUENT_KEY\n  value: hunter2Xk9fP2mQ7vL4",
+        "clientPasswords:\n  - hunter2",
+    ],
+)
+def test_excerpt_hides_secrets_in_commands_and_lists(text: str) -> None:
+    shown = Redaction((), {}).source("", f"{text}\nimage: Xk9fP2mQ7vL4\n")
+    assert "hunter2" not in shown
+    assert shown.endswith("\nimage: Xk9fP2mQ7vL4\n")
+
+
+def test_excerpt_shows_the_id_of_a_cluster() -> None:
+    text = "- name: CLUSTER_ID\n  value: MkU3OEVBNTcwNTJENDM2Qk\n"
+    assert Redaction((), {}).source("", text) == text

@@ -19,6 +19,7 @@ from kafkalint.errors import InputError, UsageError
 from kafkalint.files import disk
 from kafkalint.findings import Finding, Notice, Report, Severity
 from kafkalint.record import Record, replace
+from kafkalint.safety.visible import visible_json
 
 VERSION = 1
 
@@ -199,7 +200,7 @@ def write(baseline: Baseline) -> None:
 
 
 def _listed(items: Iterable[object]) -> str:
-    lines = [msgspec.json.encode(item).decode() for item in items]
+    lines = [visible_json(msgspec.json.encode(item).decode()) for item in items]
     return "[\n" + ",\n".join(lines) + "\n]" if lines else "[]"
 
 

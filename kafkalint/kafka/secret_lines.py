@@ -6,8 +6,15 @@ A key tells what follows it, up to the end of its line and over all lines that g
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import takewhile
 
-from kafkalint.kafka.secrets import CREDENTIALS, is_secret, is_sensitive, resembles_sensitive
+from kafkalint.kafka.secrets import (
+    CREDENTIALS,
+    is_secret,
+    is_sensitive,
+    random_words,
+    resembles_sensitive,
+)
 from kafkalint.regex import regex
 
 Columns = tuple[int, int]
@@ -17,7 +24,10 @@ Place = tuple[int, int, int]
 
 _KEY = regex(r"""(?<![\w.-])([\w.-]{1,200})["']?\s*(?:=>|[:=])\s*""")
 _OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)""")
-_USER_OPTION = regex(r"(?<!\S)(?:-u|--user[\s=])\s{0,9}[\"']?[^\s:\"']{1,200}:(\S+)")
+_USER_OPTION = regex(
+    r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
+    r"""[^\s:"']{1,200}:(\S+)|\bsshpass -p ?(\S+)"""
+)
 _LAST_OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?,?\s*$""")
 _NAME = regex(
     r"""(?i)\b(?:(?:name|key|parameterkey)["']?\s*[:=]|variable\b)\s*["']?([\w.-]{1,200})"""
@@ -44,6 +54,13 @@ _SLIPPED = regex(
 """A value on the line after its key, or without an equals sign before it."""
 _NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
 _SEPARATORS = regex(r"[=:]")
+_FREE_TEXT = regex(r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:""")
+"""Keys whose texts can hold a secret that no key of its own announces."""
+_PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
+_CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
+_ID_LENGTH = 22
+_OPTION_ENDS = ("storepass", "keypass", "passin", "passout")
+"""Of keytool and OpenSSL."""
 _NEAR = 3
 """Lines between a name and its value, where both have keys of their own."""
 _FAR = 20
@@ -59,6 +76,7 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
         yield from _sealed(lines)
     if _SECRET.search(text):
         yield from _secret_data(lines)
+    yield from _below_keys(lines)
     rare = [pattern for pattern in (CREDENTIALS, _USER_OPTION) if pattern.search(text)]
     has_private_key = _PRIVATE_KEY.search(text) is not None
     continues: Continues | None = None
@@ -68,6 +86,7 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
             yield number, _indent(line), len(line.rstrip())
             continue
         continues = None
+        named += line.lstrip().startswith("#") and number - named <= _NEAR
         for start, column in _starts(line):
             yield number, start, len(line.rstrip())
             continues = _continuation(line[start:].strip(), column)
@@ -79,7 +98,8 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
                 yield number, *match.span(match.lastindex or 0)
         if any(_is_secrets(match[1]) for match in _NAME.finditer(line)):
             named = number
-        value = _VALUE.search(line) if number - named <= _NEAR else None
+        is_named = number - named <= _NEAR or _is_named_later(lines, number)
+        value = _VALUE.search(line) if is_named else None
         if value is not None:
             yield number, value.end(), len(line.rstrip())
             continues = _continuation(line[value.end() :].strip(), value.start())
@@ -88,6 +108,33 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
         last = _LAST_OPTION.search(line)
         if last is not None and _is_secrets(last[1]):
             continues = _next_while(lambda line: False)
+
+
+def _is_named_later(lines: Sequence[str], number: int) -> bool:
+    """Whether an item begins with its value in this line, and the name of a secret follows."""
+    if not lines[number].lstrip().startswith("- value"):
+        return False
+    later = lines[number + 1 : number + _FAR]
+    item = takewhile(lambda line: _indent(line) > _indent(lines[number]), later)
+    return any(_is_secrets(match[1]) for line in item for match in _NAME.finditer(line))
+
+
+def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
+    """The items of lists of passwords, and random words in commands and values."""
+    margin, is_list = -1, False  # the column of the key, -1 where there is none above
+    for number, line in enumerate(lines):
+        column, start = _indent(line), 0
+        is_item = line.startswith("- ", column)
+        if margin < 0 or (line.strip() and column + is_item <= margin):
+            key = _FREE_TEXT.search(line) or _PASSWORDS.search(line)
+            margin, start = (key.start(), key.end()) if key else (-1, 0)
+            is_list = _PASSWORDS.search(line) is not None
+        elif is_list and is_item:
+            yield number, column + 2, len(line.rstrip())
+        for word in random_words(line, start) if margin >= 0 else ():
+            around = lines[max(0, number - 1) : number + 2]
+            if len(word[0]) != _ID_LENGTH or not any(map(_CLUSTER_ID.search, around)):
+                yield number, *word.span()
 
 
 def misplaced(text: str) -> Iterator[str]:
@@ -142,7 +189,8 @@ def _starts(line: str) -> Iterator[Columns]:
 
 def _is_secrets(key: str) -> bool:
     """`user_alice` is how a login module writes a password."""
-    return is_sensitive(key) or key.startswith("user_") or resembles_sensitive(key)
+    is_known = key.startswith("user_") or key.endswith(_OPTION_ENDS)
+    return is_known or is_sensitive(key) or resembles_sensitive(key)
 
 
 def _sealed(lines: Sequence[str]) -> Iterator[Place]:

@@ -8,6 +8,7 @@ nothing here knows, it hides what may be a secret.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from functools import cache, lru_cache
 
 from kafkalint.formats.placeholders import placeholder
@@ -192,10 +193,15 @@ def _looks_secret(text: str) -> bool:
 
 
 def _is_random(text: str) -> bool:
-    return any(
-        3 * len(_CHANGES.findall(word)) > len(word) and any(map(str.isdigit, word))
-        for word in _RANDOM.findall(text)
-    )
+    return any(random_words(text))
+
+
+def random_words(text: str, start: int = 0) -> Iterator[re.Match[str]]:
+    """The words of `text` from `start` on in which letters and digits change as by chance."""
+    for match in _RANDOM.finditer(text, start):
+        word = match[0]
+        if 3 * len(_CHANGES.findall(word)) > len(word) and any(map(str.isdigit, word)):
+            yield match
 
 
 def _is_known(key: str) -> bool:

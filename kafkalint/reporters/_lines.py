@@ -8,7 +8,6 @@ from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN, MASK, Span
 
 _SECRET = regex(f"{MASK}+")
-_MOST_LINES = 20
 _MOST_CHARACTERS = 2000
 
 
@@ -27,18 +26,12 @@ class Lines:
         return lines[number - 1] if 0 < number <= len(lines) else None
 
     def snippet(self, path: str, span: Span) -> str:
-        """What stands in `span`, ready to show; "" where it is not at hand or is long."""
-        if span.end_line - span.line >= _MOST_LINES:
-            return ""
-        out = []
-        for number in range(span.line, span.end_line + 1):
-            text = self.line(path, number)
-            if text is None:
-                return ""
-            start = span.column - 1 if number == span.line else 0
-            end = span.end_column - 1 if number == span.end_line else len(text)
-            out.append(shown(text[start:end]))
-        snippet = "\n".join(out)
+        """What stands in `span`, ready to show; "" where it is not at hand or is long.
+
+        Several lines, such as a whole container, are not shown: they hold more than the finding.
+        """
+        text = self.line(path, span.line) if span.line == span.end_line else None
+        snippet = shown((text or "")[span.column - 1 : span.end_column - 1])
         return snippet if len(snippet) <= _MOST_CHARACTERS else ""
 
 

@@ -354,12 +354,11 @@ def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
 
 
 def without_credentials(text: str) -> str:
-    """A text from outside of any report without what looks like a secret."""
-    return Redaction((), {}).hide(text)
+    """A line from outside of any report without what may be a secret."""
+    return Redaction((), {}).line("", text)
 
 
 def shown_error(error: Exception) -> str:
     """An error without secrets. It may quote values, and show a line of a file above a caret."""
-    redaction = Redaction((), {})
-    text = _EXCERPT.sub(lambda match: redaction.line("", match[0]), str(error))
-    return redaction.hide(text)
+    text = _EXCERPT.sub(lambda match: without_credentials(match[0]), str(error))
+    return Redaction((), {}).hide(text)

@@ -10,6 +10,7 @@ from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.rules import rule_file
 from kafkalint.rules.rule import Example, Rule
+from kafkalint.safety.visible import visible
 
 _TITLES = {"bad": "Bad", "undecided": "Undecided", "good": "Good"}
 
@@ -25,7 +26,7 @@ def lines(rule: Rule, paint: Paint) -> Iterator[str]:
     yield from paint.titled("Fix", paint.prose(_language.advice(rule, rule.fix_in_general), 2))
     yield from _examples(rule, paint)
     if rule.references:
-        yield from paint.titled("References", [f"  {link}" for link in rule.references])
+        yield from paint.titled("References", [f"  {visible(link)}" for link in rule.references])
 
 
 def _facts(rule: Rule, paint: Paint) -> Iterator[str]:

@@ -63,7 +63,7 @@ def health_check_problem(node: Node) -> Problems:
         return
     text, places = container.healthcheck.data, container.healthcheck.origins
     if placeholder(text):
-        raise Undecided(f"{placeholder(text)} has no value in these files", *places)
+        raise Undecided("a variable in the health check has no value in these files", *places)
     reasons = (
         *_missing_tools(container, text),
         *_taken_ports(container, text),

@@ -64,7 +64,7 @@ def _descriptor(rule: Rule, worst: Severity | None, environment: str) -> om.Repo
     return om.ReportingDescriptor(
         id=rule.id,
         name=_pascal(rule.id),
-        short_description=om.MultiformatMessageString(text=_sentence(rule.title)),
+        short_description=om.MultiformatMessageString(text=_sentence(_title(rule))),
         full_description=om.MultiformatMessageString(text=_line(rule.why)),
         help=om.MultiformatMessageString(text=_help(rule), markdown=_markdown(rule)),
         default_configuration=om.ReportingConfiguration(level=LEVELS[severity]),
@@ -77,6 +77,10 @@ def _descriptor(rule: Rule, worst: Severity | None, environment: str) -> om.Repo
 
 
 _SECURITY = frozenset({"encryption", "authentication", "authorization", "security", "acl"})
+
+
+def _title(rule: Rule) -> str:
+    return f"{rule.title} ({rule.written_in})" if rule.written_in else rule.title
 
 
 def _help(rule: Rule) -> str:
