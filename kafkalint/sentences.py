@@ -12,10 +12,13 @@ _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
 _DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
 
 
-def quoted_name(name: str) -> str:
-    """The name as it stands in a sentence: in quotes where it reads as an ordinary word."""
+def quoted_name(name: str, is_label: bool = False) -> str:
+    """The name as it stands in a sentence: in quotes where it reads as an ordinary word.
+
+    A label before a colon needs none, unless it follows its kind.
+    """
     word = _WORD.fullmatch(name)
-    return f'{word[1]}"{word[2]}"' if word else name
+    return f'{word[1]}"{word[2]}"' if word and (word[1] or not is_label) else name
 
 
 def in_files(sentence: str) -> str:

@@ -52,7 +52,7 @@ class Template:
         """The placeholders and where they stand in the text."""
         self.pieces: list[str | _Placeholder] = []
         self._margins: dict[_Placeholder, str] = {}
-        self._names: set[_Placeholder] = set()
+        self._names: dict[_Placeholder, bool] = {}  # whether it is a label: "kafka: …"
         position = 0
         for match in _PLACEHOLDER.finditer(text):
             if match.group(1) is None:
@@ -69,8 +69,8 @@ class Template:
             if before[1] and not before[2].strip() and after in ("\n", ""):
                 self._margins[shown] = before[2]
             is_label = not match.start() and after == ":"
-            if is_message and shown.is_name and not is_label:
-                self._names.add(shown)
+            if is_message and shown.is_name:
+                self._names[shown] = is_label
             self.pieces += (text[position : match.start()], shown)
             position = match.end()
         self.pieces.append(text[position:])
@@ -100,7 +100,7 @@ class Template:
         return "".join(texts)
 
     def _named(self, shown: _Placeholder, text: str) -> str:
-        return quoted_name(text) if shown in self._names else text
+        return quoted_name(text, self._names[shown]) if shown in self._names else text
 
     def values(self, environment: Environment) -> tuple[str, ...]:
         """What the placeholders are filled in with for one subject."""

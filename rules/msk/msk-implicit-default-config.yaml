@@ -6,7 +6,7 @@ for: cluster
 when: cluster.platform == "msk" && cluster.is_msk
 require: size(cluster.risky_msk_defaults) == 0
 message: >-
-  the cluster uses MSK's default {join(cluster.risky_msk_defaults, " and ")}: {"unclean.leader.election.enable=true" in cluster.risky_msk_defaults ? "an out-of-sync replica can become leader, losing acknowledged records" : "every client can use topics without ACLs"}
+  {join(cluster.msk_default_risks, "; ")}
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-default-configuration.html

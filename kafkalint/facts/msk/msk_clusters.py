@@ -19,7 +19,10 @@ from kafkalint.regex import regex
 from kafkalint.values import Undecided, Value, absent, all_origins, any_of, derive, known, negate
 
 _EVERYONE = "allow.everyone.if.no.acl.found"
-_RISKY = ("unclean.leader.election.enable", _EVERYONE)
+_RISKY = {
+    "unclean.leader.election.enable": "a leader election can lose acknowledged records",
+    _EVERYONE: "topics without ACLs are open to every client",
+}
 
 _LARGEST_VOLUME = 16_384 << 30
 _IS_SMALL = regex(r"\.(?:t3|m5\.(?:2?x)?large|m7g\.x?large)")
@@ -77,6 +80,13 @@ def risky_msk_defaults(cluster: Cluster) -> Value[tuple[str, ...]]:
             if matters and value.need() == "true":
                 defaults[f"{key}=true"] = value
     return known(tuple(defaults), *(all_origins(defaults.values()) or [cluster.anchor]))
+
+
+@fact
+def msk_default_risks(cluster: Cluster) -> tuple[str, ...]:
+    """Each of these defaults with its consequence, as a sentence."""
+    keys = [each.partition("=")[0] for each in risky_msk_defaults(cluster).or_else(())]
+    return tuple(f"MSK defaults to {key}=true, so {_RISKY[key]}" for key in keys)
 
 
 @fact
