@@ -1074,3 +1074,60 @@ def test_removed_line_is_named_where_no_rule_judges_it(
     write(folder, {"server.properties": encrypted(BROKER)})
     assert status(*BASE, "--format", "markdown") == 0
     assert ("removed lines" in capsys.readouterr().out) is is_named
+
+
+def test_comment_for_a_script_does_not_stand_for_a_setting(tree: Tree) -> None:
+    folder = tree({"server.properties": encrypted(BROKER)})
+    commit()
+    comment = "#init#listener.security.protocol.map=CLIENTS:SSL,CONTROLLER:SSL\n"
+    write(folder, {"server.properties": opened(BROKER) + comment})
+    assert status(*BASE) in FAILED
+
+
+@pytest.mark.parametrize("path", ["new/server.properties", "old/server.properties", "notes.md"])
+def test_every_changed_file_that_a_cluster_is_read_from_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
+) -> None:
+    broker = encrypted(BROKER)
+    folder = tree({"old/server.properties": broker, "notes.md": broker.replace("kafka-", "b-")})
+    (folder / "server.properties").symlink_to("notes.md")
+    commit()
+    text = (folder / path).read_text() if (folder / path).exists() else broker.replace("ka-", "-")
+    write(folder, {path: f"{text}# nothing\n"})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert f"changed files that were judged: {path}\n" in capsys.readouterr().out
+
+
+def test_folder_that_the_configuration_excuses_excuses_no_cluster_that_moves_there(
+    tree: Tree,
+) -> None:
+    accepted = f"suppress: [{{rule: {RULE}, files: [legacy/], reason: goes soon}}]\n"
+    folder = tree({"kafka/server.properties": encrypted(BROKER), ".kafkalint.yaml": accepted})
+    commit()
+    (folder / "kafka/server.properties").unlink()
+    write(folder, {"legacy/kafka/server.properties": opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_mount_that_moves_to_a_broker_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    mount, other = "    volumes: ['/etc:/host']\n", "  backup:\n    image: restic:1\n"
+    folder = tree({"compose.yml": encrypted(COMPOSE) + other + mount})
+    commit()
+    write(folder, {"compose.yml": encrypted(COMPOSE) + mount + other})
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "no rule judges: compose.yml:8" in capsys.readouterr().out
+
+
+def test_new_cluster_that_may_be_open_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"old/server.properties": encrypted(BROKER)})
+    commit()
+    write(folder, {"new/server.properties": BROKER.format("${MODE}").replace("kafka-", "new-")})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "new/server.properties: this new cluster may be open" in capsys.readouterr().out

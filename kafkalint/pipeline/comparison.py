@@ -280,6 +280,18 @@ class Comparison(Record):
             )
             yield Notice("unreadable", place.path, place.line, message)
 
+    def new_and_undecided(self) -> Iterator[Notice]:
+        """New clusters for production of which it is not known whether they are open."""
+        first: dict[Cluster, Undecided] = {}
+        for each in self.report.undecided:
+            is_new = each.cluster not in self.before and each.rule.impact == "exposure"
+            if is_new and (each.rule.severity.get(PRODUCTION) or 0) >= Severity.HIGH:
+                first.setdefault(each.cluster, each)
+        for cluster, each in first.items():
+            if self.report.environment_of(cluster).name == PRODUCTION:
+                message = f"this new cluster may be open, as {each.rule.id} is undecided: "
+                yield Notice("compared", cluster.anchor.path, 0, message + each.reason)
+
     def programs(self) -> Iterator[Notice]:
         """New programs that may change what was decided earlier before a broker reads it."""
         for now, earlier in self.production.items():

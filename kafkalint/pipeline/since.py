@@ -104,7 +104,11 @@ class Earlier:
 
     def _taken_away(self, comparison: Comparison, commit: str, least: Severity) -> list[Notice]:
         """What a pull request makes unknown of its base's clusters, and what else it changes."""
-        notices = [*comparison.undecided(least), *comparison.programs()]
+        notices = [
+            *comparison.undecided(least),
+            *comparison.programs(),
+            *comparison.new_and_undecided(),
+        ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         lost = comparison.lost()
         if files := comparison.own_files(lost):
@@ -177,12 +181,18 @@ class Earlier:
 
 
 def _limit_comments(comparison: Comparison, revision: str) -> Report:
-    """The new report, in which comments accept only findings that they accepted in `revision`."""
+    """The new report, in which comments accept only findings that they accepted in `revision`.
+
+    So does the configuration for a cluster that has moved: it may accept more in the new folder.
+    """
     report = comparison.report
-    is_accepted = comparison.known(each for each in comparison.earlier.findings if each.by_comment)
+    accepted = (each for each in comparison.earlier.findings if each.suppressed is not None)
+    is_accepted = comparison.known(accepted)
+    moved = {now for now, then in comparison.before.items() if now.path != then.path}
     findings, notices = [], set()
     for finding in report.findings:
-        if finding.by_comment and not is_accepted(finding):
+        is_moved = finding.suppressed is not None and finding.cluster in moved
+        if (finding.by_comment or is_moved) and not is_accepted(finding):
             place = finding.locations[0]
             message = f"suppression ignored: {revision} does not accept this finding"
             notices.add(Notice("suppression", place.path, place.line, message))

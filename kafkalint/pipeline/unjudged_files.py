@@ -6,17 +6,19 @@ makes the check incomplete, and the others are named.
 
 from __future__ import annotations
 
+import os
 import posixpath
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from kafkalint.errors import InputError
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
 from kafkalint.facts.encryption.listener_tls import uses_tls
 from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.files import git
+from kafkalint.files import disk, git
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import Notice, Report
@@ -110,6 +112,7 @@ _TRUSTED = regex(
 """Settings that control which principal a client gets, or which has full access."""
 _AGENT = regex(r"-(?:agent|javaagent|Xrun)")
 _BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
+_MOST_PAIRS = 250_000  # of lines, that are compared in their order
 _ROOM = 800  # characters, which every reporter shows
 _LONGEST = 80
 
@@ -174,17 +177,21 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
                 others.append((not is_related(text), f"{_short(path)}:{rest[0]}"))
             elif removed.unjudged(earlier, _new_lines(known, content)):
                 others.append((False, f"{_short(path)} (removed lines)"))
-    if parts := [_short(path) for path in _new_parts(comparison, judged)]:
-        collected.append(Notice("compared", "", 0, f"{_NEW_PARTS}: {_list(parts)}"))
+    for title, paths in _changed_files(comparison, judged).items():
+        names = _list([*map(_short, paths)])
+        collected += [Notice("compared", "", 0, f"{title}: {names}")] if paths else []
     if others:
         names = _list([name for _, name in sorted(others)])
         collected.append(Notice("compared", "", 0, f"changes that no rule judges: {names}"))
     return collected
 
 
-def _new_parts(comparison: Comparison, judged: set[str]) -> list[str]:
-    """New files that no cluster for production has as its own: they may be deployed alone, too."""
-    report = comparison.report
+def _changed_files(comparison: Comparison, judged: set[str]) -> dict[str, list[str]]:
+    """All changed files that clusters are read from, by what they are.
+
+    However a change is written to mislead kafkalint, it is named for people to read.
+    """
+    report, changes = comparison.report, comparison.changes
     own = {
         file
         for cluster in report.clusters
@@ -192,9 +199,12 @@ def _new_parts(comparison: Comparison, judged: set[str]) -> list[str]:
         for file in cluster.files
         if posixpath.dirname(file) == posixpath.dirname(cluster.files[0])
     }
-    known, changes = _judged(comparison.earlier), comparison.changes
-    new = (path for path in changes if changes[path] != path or path not in known)
-    return sorted(judged.intersection(new) - own)
+    known = _judged(comparison.earlier)
+    targets = {os.path.relpath(disk.real_path(path)) for path in judged if path}
+    changed = (judged | targets) & changes.keys()
+    parts = {path for path in changed - own if changes[path] != path or path not in known}
+    parts &= judged
+    return {"changed files that were judged": sorted(changed - parts), _NEW_PARTS: sorted(parts)}
 
 
 def _list(names: Sequence[str]) -> str:
@@ -212,9 +222,14 @@ def _short(path: str) -> str:
 
 
 def _new_lines(text: str, earlier: str) -> dict[int, str]:
-    """Those that `earlier` does not have, or not as often, by number."""
-    left, new = Counter(split_lines(earlier)), dict[int, str]()
-    for number, line in enumerate(split_lines(text), 1):
+    """Those that `earlier` does not have, or not there, by number; in long files, not as often."""
+    old, now = split_lines(earlier), split_lines(text)
+    if len(old) * len(now) < _MOST_PAIRS:
+        steps = SequenceMatcher(None, old, now, autojunk=False).get_opcodes()
+        ranges = (range(*step[3:]) for step in steps if step[0] != "equal")
+        return {index + 1: now[index] for each in ranges for index in each}
+    left, new = Counter(old), dict[int, str]()
+    for number, line in enumerate(now, 1):
         left[line] -= 1
         if left[line] < 0:
             new[number] = line

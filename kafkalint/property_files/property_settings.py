@@ -70,6 +70,9 @@ def _plain(text: Text, file: PropertyFile) -> list[Property]:
 
 
 def _with_sed_marks_open(text: Text) -> Text:
-    """Settings that a script uncomments: `#init#broker.id=#init#` sets broker.id to something."""
-    opened = re.sub(rf"(?m)^([ \t]*){SED_MARK}(?=[\w.])", r"\1      ", text.content)
-    return text._replace(content=opened)
+    """Settings that a script uncomments: `#init#broker.id=#init#` sets broker.id to something.
+
+    Their values are never known, as the script may not exist.
+    """
+    marked = rf"(?m)^([ \t]*){SED_MARK}([\w.][^\r\n]*)"
+    return text._replace(content=re.sub(marked, rf"\1      \2{SED_MARK}", text.content))
