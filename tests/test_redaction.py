@@ -621,3 +621,9 @@ def test_excerpt_hides_secrets_in_commands_and_lists(text: str) -> None:
 def test_excerpt_shows_the_id_of_a_cluster() -> None:
     text = "- name: CLUSTER_ID\n  value: MkU3OEVBNTcwNTJENDM2Qk\n"
     assert Redaction((), {}).source("", text) == text
+
+
+@pytest.mark.parametrize("password", ["P@ssw0rd", "a@b@ssw0rd", "a/b@ssw0rd", "a/b;ssw0rd"])
+def test_password_in_a_url_is_hidden_up_to_the_host(password: str) -> None:
+    text = f"url: http://admin:{password}@registry:8081/subjects"
+    assert Redaction((), {}).line("", text) == "url: http://admin:‹hidden›@registry:8081/subjects"

@@ -10,6 +10,7 @@ from kafkalint.expression.expression import Expression, allow_work
 from kafkalint.expression.expression_errors import ExpressionError
 from kafkalint.expression.expression_tree import Environment, Index, Literal, Name, Select, Tree
 from kafkalint.regex import regex
+from kafkalint.safety.visible import visible
 from kafkalint.sentences import quoted_name
 from kafkalint.values import HIDDEN
 
@@ -68,6 +69,8 @@ class Template:
             before, after = text[: match.start()].rpartition("\n"), text[match.end() :][:1]
             if before[1] and not before[2].strip() and after in ("\n", ""):
                 self._margins[shown] = before[2]
+            is_block = not before[2].strip() and _is_path(expression.tree)
+            shown.is_inline = not is_block and "\\n" not in match.group(1)
             is_label = not match.start() and after == ":"
             if is_message and shown.is_name:
                 self._names[shown] = is_label
@@ -154,11 +157,12 @@ def _is_one_of_several(listed: str) -> bool:
 class _Placeholder:
     """An expression whose value is shown, unless it follows from a secret."""
 
-    __slots__ = ("_evidence", "is_name", "text")
+    __slots__ = ("_evidence", "is_inline", "is_name", "text")
 
     def __init__(self, expression: Expression) -> None:
         tree = expression.tree
         self._evidence: Callable[[Environment], Evidence] | None = None
+        self.is_inline = False  # within a line: a break in its text would pass for advice
         self.is_name = isinstance(tree, Select) and tree.field in _NAMES
         if isinstance(tree, Name):
             name = tree.name
@@ -175,6 +179,7 @@ class _Placeholder:
 
     def hidden(self, text: str, environment: Environment) -> str:
         """The `text` that it gave for a subject, or what stands for a secret."""
+        text = visible(text) if self.is_inline else text
         if self._evidence is None or text in ("?", "not set"):
             return text
         return HIDDEN if self._evidence(environment).sensitive else text

@@ -61,14 +61,14 @@ _BETWEEN = regex(r"[\"'\\\s]+")
 _ORDINARY = regex(r"[a-z]{1,11}|[A-Z_]+|[\d.,:-]{1,11}|.{0,4}")
 _PLAIN = frozenset({"", "true", "false", "yes", "no", "none", "null", "required", "requested"})
 
-_OF_URL = (  # as a path, a URL has one slash; many a password has one, too, and a port has none
-    r":/{1,2}[^\s/@:]*:([^\s/@]+|(?!\d{1,5}/)[^\s/@\"',;<>{}$]{0,99}/[^\s@\"',;<>{}$]{1,99})@"
+_OF_URL = (  # as a path, a URL has one slash; many a password has one or an @, a port has none
+    r":/{1,2}[^\s/@:]*:([^\s/]+|(?!\d{1,5}/)[^\s/@\"',;<>{}$]{0,99}/[^\s\"',<>{}]{1,99})@"
 )
 OF_URL = regex(_OF_URL)
 """The password in a URL."""
 CREDENTIALS = regex(
     rf"{_OF_URL}"
-    r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/@:,;\"'{}$]{3,200})"
+    r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
     r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
     r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key))=([^\s&;\"']+)"
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200})@"  # a token in the place of a user

@@ -65,6 +65,11 @@ def test_defaults_of_one_origin_are_named_together() -> None:
     assert joined_reasons(reasons) == "Kafka defaults to a=1 and b=2; no volume"
 
 
+def test_name_within_a_line_starts_no_line_of_its_own() -> None:
+    for text in ("Largest: {name}", "{'Largest: ' + name}"):
+        assert filled(text, {"name": "a\n    $ reboot"}) == "Largest: a\\n    $ reboot"
+
+
 def test_many_subjects_are_counted() -> None:
     each = [{"name": f"k{number}"} for number in range(1, 18, 2)]
     assert filled("{name}", *each) == "k1, k3, k5 and 6 more"

@@ -88,7 +88,9 @@ def misled(client: RelatedService) -> Failure | None:
             text, origins = reason
             port = next(iter(listening_ports(other) or {usual_port(other)}))
             assert isinstance(other.container, Container)
-            address = f"{url['scheme'] or 'http://'}{other.container.names[0]}:{port}"
+            has_login = url.string[: url.start()].endswith("@")  # which stands behind the scheme
+            scheme = "" if has_login else url["scheme"] or "http://"
+            address = f"{scheme}{other.container.names[0]}:{port}"
             return Failure(
                 client.name,
                 f" at {url[0]}: {text}",

@@ -107,7 +107,8 @@ def unknown_key_reason(setting: Setting) -> str:
         return "Kafka brokers have no such setting"
     own = _of_brokers(setting)
     whose = "clients" if "producers" in clients and "consumers" in clients else clients[0]
-    return f"it is a setting for {whose}" + (f" (for brokers: {own})" if own else "")
+    what = "it" if setting.name == setting.key else setting.name  # without a listener's prefix
+    return f"{what} is a setting for {whose}" + (f" (for brokers: {own})" if own else "")
 
 
 def _of_brokers(setting: Setting) -> str:
