@@ -627,3 +627,19 @@ def test_excerpt_shows_the_id_of_a_cluster() -> None:
 def test_password_in_a_url_is_hidden_up_to_the_host(password: str) -> None:
     text = f"url: http://admin:{password}@registry:8081/subjects"
     assert Redaction((), {}).line("", text) == "url: http://admin:‹hidden›@registry:8081/subjects"
+
+
+def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_changed(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${PIN}"
+    compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
+    folder = tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n"})
+    (folder / ".env").write_text("PIN=Winter-2026!x\n")
+    chosen = ["--env", "production", "--select", "memory-misconfigured", "--fail-on", "low"]
+
+    assert run(["check", *chosen, "--format", "sarif"]) == 1
+    run(["fix", "--write", *chosen])
+
+    assert "Winter" not in capsys.readouterr().out
+    assert (folder / ".env").read_text() == "PIN=Winter-2026!x\n"

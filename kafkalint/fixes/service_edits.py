@@ -90,8 +90,10 @@ def _rewritten(value: Value[object], new: str, source: Source) -> Iterator[Way]:
     for place in places(value.origins, source):
         if isinstance(value.data, str):
             yield from place.with_value(value.data, new)
-        if place.entry is not None and "$" not in place.entry.value:
-            yield from place.with_value(place.entry.value, new)
+        own = place.entry.value if place.entry is not None else "$"
+        is_piece = own in str(value.data) and own != value.data  # a variable that it only uses
+        if "$" not in own and not (is_piece and len(value.origins) > 1):
+            yield from place.with_value(own, new)
 
 
 def _renamed(old: str, container: Container, new: str, source: Source) -> Iterator[Way]:

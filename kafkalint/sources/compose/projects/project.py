@@ -11,6 +11,7 @@ from kafkalint.formats import flat_settings
 from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Entry, Mapping, Node, Scalar
 from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.regex import regex
 from kafkalint.safety.budget import Budget, BudgetExceeded
 from kafkalint.sources.compose.projects.compose_documents import Documents
 from kafkalint.sources.compose.projects.interpolation import Variables, VariableValue, interpolate
@@ -28,6 +29,9 @@ MAX_ITEMS = 2_000
 _STEPS_A_LINE = 10
 
 SECTIONS = ("services", "volumes", "networks", "secrets", "configs")
+
+_ASSIGNED = regex(r"""(?<![\w.-])([\w.-]{1,200})=\\?["']?\$\{?(\w+)""")
+"""An option within a text that gets a variable: -Djavax.net.ssl.keyStorePassword=${PIN}."""
 
 
 class Scope(NamedTuple):
@@ -99,7 +103,11 @@ class Project:
             return unknown("depends on a condition of the template", *origins)
         if "$" not in text:
             return Value(text, origins)
-        value = self.interpolate(text, self.scopes[written.path].variables, written)
+        variables = self.scopes[written.path].variables
+        for key, name in _ASSIGNED.findall(text):
+            if name in variables and is_sensitive(key):
+                self.documents.workspace.concealed.add(variables[name].text)
+        value = self.interpolate(text, variables, written)
         literal = value.text in (text, text.replace("$$", "$"))
         how = Provenance.EXPLICIT if literal else Provenance.SUPPLIED
         return Value(value.text, (*origins, *value.origins), how)
