@@ -927,15 +927,16 @@ def test_powers_are_named_however_their_line_looks(
     assert f"no rule judges: {path}:8" in capsys.readouterr().out
 
 
-def test_template_with_the_name_of_a_page_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
+@pytest.mark.parametrize("path", ["chart/templates/kafka.md", "group_vars/all/notice"])
+def test_file_that_a_tool_loads_under_any_name_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
 ) -> None:
     folder = tree({"server.properties": encrypted(BROKER), "chart/Chart.yaml": "name: a\n"})
     commit()
-    write(folder, {"chart/templates/kafka.md": opened(STRIMZI), "web/templates/a.md": "Kafka"})
+    write(folder, {path: "a: b\n", "web/templates/a.md": "Kafka"})
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
-    assert capsys.readouterr().out.endswith("no rule judges: chart/templates/kafka.md\n")
+    assert capsys.readouterr().out.replace("\\", "").endswith(f"no rule judges: {path}\n")
 
 
 MOUNTING = """\

@@ -37,8 +37,7 @@ _HARMLESS = regex(
     r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore|\.gitattributes)\Z"
 )
 """Names of files that deploy and configure no server."""
-_ANY_NAME = regex(r"templates/|\.json\Z")
-"""What Helm and kubectl read, whatever else its name says."""
+_OF_CHART = regex(r"(?:^|(?<=/))(?:templates|charts)/")
 _PROGRAM = regex(
     r"\.(?:[jt]sx?|[cm][jt]s|py|java|kts?|scala|groovy|go|rs|rb|php|cs|fs|c|h|cc|cpp|hpp|swift|dart|exs?"
     r"|clj|sql|proto|avsc|html?|vue|csv|txt|ipynb)\Z"
@@ -154,8 +153,9 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             collected.append(Notice("unreadable", path, 0, _PACKED))
         if posixpath.basename(path) == ".gitattributes" and boundary.tracked.rewrites_any():
             collected.append(Notice("unreadable", path, 0, _REWRITTEN))
-        is_harmless = _HARMLESS.search(path) and path not in judged
-        if is_harmless and not _ANY_NAME.search(path):
+        is_plain = path not in judged and not _is_loaded(path)  # its name says what it is
+        is_harmless = is_plain and _HARMLESS.search(path)
+        if is_harmless and not path.endswith(".json"):  # which kubectl reads
             continue
         is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
@@ -166,7 +166,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             patterns = openings if is_elsewhere else effects | openings
             lines = _new_lines(content, known)
             text = "\n".join(lines.values())
-            is_program = is_harmless or (_PROGRAM.search(path) and path not in judged)
+            is_read = content and "\0" not in content
+            is_program = (is_harmless and is_read) or (is_plain and _PROGRAM.search(path))
             if is_program and not _SPEAKS.search(text if earlier == path else content):
                 continue
             if (not is_program or path.endswith(".txt")) and not _READ.search(path):
@@ -184,6 +185,12 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
         names = _list([name for _, name in sorted(others)])
         collected.append(Notice("compared", "", 0, f"changes that no rule judges: {names}"))
     return collected
+
+
+def _is_loaded(path: str) -> bool:
+    """Whether Helm or Ansible may read it under any name, or it is a link to anything."""
+    charts = (path[: match.start()] + "Chart.yaml" for match in _OF_CHART.finditer(path))
+    return bool(_READ.search(path)) or disk.is_link(path) or any(map(disk.exists, charts))
 
 
 def _changed_files(comparison: Comparison, judged: set[str]) -> dict[str, list[str]]:
