@@ -5,7 +5,7 @@ severity: {production: medium, test: off, development: off}
 for: cluster
 when: cluster.has_dedicated_controllers
 require: size(cluster.unscraped_controllers) == 0
-message: "no metrics are collected from {join(cluster.unscraped_controllers, ', ')}: alerts on offline partitions and the active controller cannot fire"
+message: "no metrics are collected from {join(cluster.unscraped_controllers, ', ')}, so no alert fires when partitions go offline or no controller is active"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#kraft_monitoring

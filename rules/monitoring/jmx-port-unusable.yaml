@@ -9,7 +9,7 @@ escalate:
 for: port
 when: is_known(port.jmx_detour)
 require: port.jmx_detour == ""
-message: "{port.service}: JMX clients outside Docker cannot connect, because the JMX server redirects them to {port.jmx_detour}"
+message: "{port.service}: remote JMX clients cannot connect, because the JMX server redirects them to {port.jmx_detour}"
 references:
   - https://kafka.apache.org/documentation/#remote_jmx
   - https://issues.apache.org/jira/browse/KAFKA-14430

@@ -107,7 +107,8 @@ def unknown_key_reason(setting: Setting) -> str:
         return "Kafka brokers have no such setting"
     own = _of_brokers(setting)
     whose = "clients" if "producers" in clients and "consumers" in clients else clients[0]
-    what = "it" if setting.name == setting.key else setting.name  # without a listener's prefix
+    is_prefixed = setting.name.startswith("listener.name.")
+    what = kafka_settings.base_key(setting.name) if is_prefixed else "it"
     return f"{what} is a setting for {whose}" + (f" (for brokers: {own})" if own else "")
 
 

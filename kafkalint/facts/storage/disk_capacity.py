@@ -117,8 +117,8 @@ def capacity_problem(node: Node) -> str:
     age = _longest_retention(node).or_else(0)
     rate = shown_bytes(size * 1000 // age)
     return (
-        f"writing more than {rate}/s fills a broker's disk space ({shown_bytes(size)}), "
-        f"because records are kept for {shown_time(age)} without a size limit"
+        f"records are kept for {shown_time(age)} without a size limit, "
+        f"so a broker's disks ({shown_bytes(size)}) fill up at more than {rate}/s"
     )
 
 
