@@ -53,7 +53,7 @@ _MOST_PLACE = 32
 _MOST_NAME = 32
 _MOST_ENTRIES = 8
 _MOST_CLUSTERS = 5
-_CLAUSE = regex(r"(?:[;:]|,(?= (?:which|because|so|with|for example)\b)) (?![^()]*\))")
+_CLAUSE = regex(r"(?:[;:]|,(?= (?:which|because|so|with|for example)\b)) (?![^()]{0,100}\))")
 """What an explanation follows. After other commas come further steps, or the rest of a list."""
 
 

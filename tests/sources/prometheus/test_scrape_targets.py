@@ -87,7 +87,7 @@ def test_controller_with_metrics_needs_a_job_as_well() -> None:
     Path("compose.yml").write_text(text)
     Path("prometheus.yml").write_text(JOB.format("broker:7071"))
     assert found()["controllers-not-scraped"].startswith(
-        "no metrics are collected from controller: "
+        "no metrics are collected from controller, "
     )
     Path("prometheus.yml").write_text(JOB.format("broker:7071, controller:7071"))
     assert not found()
