@@ -927,7 +927,9 @@ def test_powers_are_named_however_their_line_looks(
     assert f"no rule judges: {path}:8" in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("path", ["chart/templates/kafka.md", "group_vars/all/notice"])
+@pytest.mark.parametrize(
+    "path", ["chart/templates/kafka.md", "roles/a/vars/main/NOTICE", "inventory/hosts.lock"]
+)
 def test_file_that_a_tool_loads_under_any_name_is_named(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str
 ) -> None:

@@ -112,9 +112,9 @@ def read_clusters(
         sought.connect(assembled, addresses)
     judged = readings.judged(join.in_zones(assembled, configuration.zones))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
-    with bugs.contained(notices, "deciding what its files are for"):
-        lent = _lent(claimed.get(server_properties.NAME, ()), judged, options) - options.standalone
-        options = replace(options, standalone=options.standalone | lent)
+    with bugs.contained(notices, "choosing the environments of mounted files"):
+        mounted = _mounted_elsewhere(claimed.get(server_properties.NAME, ()), judged, options)
+        options = replace(options, standalone=options.standalone | mounted)
     if options.standalone != readings.standalone:
         return read_clusters(paths, options)
     judged_files = {path for cluster in clusters for path in cluster.files}
@@ -130,7 +130,9 @@ def read_clusters(
     return clusters, shown, files
 
 
-def _lent(files: Iterable[SourceFile], clusters: Sequence[Cluster], options: Options) -> set[str]:
+def _mounted_elsewhere(
+    files: Iterable[SourceFile], clusters: Sequence[Cluster], options: Options
+) -> set[str]:
     """Those of `files` that are for production, and that only other environments use."""
     configuration = options.configuration
 

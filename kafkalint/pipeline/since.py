@@ -94,7 +94,7 @@ class Earlier:
         if environments := comparison.environments():
             options = replace(options, environments=environments)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
-        report = _limit_comments(comparison, revision)
+        report = _limit_suppressions(comparison, revision)
         new = self._taken_away(comparison, commit, least or Severity.LOW)
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
@@ -114,7 +114,7 @@ class Earlier:
         if files := comparison.own_files(lost):
             options = replace(self._options, environment=PRODUCTION, beside=False)
             alone = replace(comparison, report=audit_paths(files, options))
-            alone = replace(alone, report=_limit_comments(alone, comparison.revision))
+            alone = replace(alone, report=_limit_suppressions(alone, comparison.revision))
             notices += alone.worse(least)
             notices += filter(bugs.is_crash, alone.report.notices)  # else it may hide the rest
             lost -= {*alone.before.values()}
@@ -180,7 +180,7 @@ class Earlier:
             return audit_paths(present, replace(old, configuration=configuration), rules)
 
 
-def _limit_comments(comparison: Comparison, revision: str) -> Report:
+def _limit_suppressions(comparison: Comparison, revision: str) -> Report:
     """The new report, in which comments accept only findings that they accepted in `revision`.
 
     So does the configuration for a cluster that has moved: it may accept more in the new folder.

@@ -33,8 +33,8 @@ from kafkalint.safety.visible import visible
 from kafkalint.values import Origin, Value
 
 _HARMLESS = regex(
-    r"(?i)\.(?:md|mdx|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css|lock|sum)\Z"
-    r"|(?:^|/)(?:license|notice|codeowners|package-lock\.json|\.gitignore|\.gitattributes)\Z"
+    r"(?i)\.(?:md|mdx|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css)\Z"
+    r"|(?:^|/)\.git(?:ignore|attributes)\Z"
 )
 """Names of files that deploy and configure no server."""
 _OF_CHART = regex(r"(?:^|(?<=/))(?:templates|charts)/")
@@ -100,7 +100,7 @@ _EMPTY = regex(
     r"#|//|\W*+\Z|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
 )
 """Lines that do nothing by themselves, without the blanks around them."""
-_SEVERAL = regex(r"(?<![${])\{[^{}:]*+:.*,")
+_FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
 """A mapping on one line, of which only a part may be judged."""
 _OUTSIDE = ("/", "~", "..")  # of the project: these folders are the host's own
 _TRUSTED = regex(
@@ -117,22 +117,22 @@ _LONGEST = 80
 
 
 class _Lines(NamedTuple):
-    """The lines that clusters come from, and those that give powers: each file with a number."""
+    """The lines that clusters come from, and those that grant privileges: a file and a number."""
 
     described: set[tuple[str, int]]
-    powers: set[tuple[str, int]]
+    privileges: set[tuple[str, int]]
 
     @classmethod
     def of(cls, clusters: Sequence[Cluster], others: Iterable[object] = ()) -> _Lines:
-        return cls(_places(clusters), _places([*_powers(clusters), *others], whole=True))
+        return cls(_places(clusters), _places([*_privileges(clusters), *others], whole=True))
 
     def unjudged(self, path: str, lines: Mapping[int, str]) -> list[int]:
         """The numbers of those `lines` of a file that may do more than rules judge."""
         return [
             number
             for number, line in lines.items()
-            if (path, number) in self.powers
-            or _SEVERAL.search(line)
+            if (path, number) in self.privileges
+            or _FLOW_MAPPING.search(line)
             or not (_EMPTY.match(line.strip()) or (path, number) in self.described)
         ]
 
@@ -154,8 +154,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
         if posixpath.basename(path) == ".gitattributes" and boundary.tracked.rewrites_any():
             collected.append(Notice("unreadable", path, 0, _REWRITTEN))
         is_plain = path not in judged and not _is_loaded(path)  # its name says what it is
-        is_harmless = is_plain and _HARMLESS.search(path)
-        if is_harmless and not path.endswith(".json"):  # which kubectl reads
+        if is_plain and _HARMLESS.search(path):
             continue
         is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
@@ -166,8 +165,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             patterns = openings if is_elsewhere else effects | openings
             lines = _new_lines(content, known)
             text = "\n".join(lines.values())
-            is_read = content and "\0" not in content
-            is_program = (is_harmless and is_read) or (is_plain and _PROGRAM.search(path))
+            is_program = is_plain and _PROGRAM.search(path)
             if is_program and not _SPEAKS.search(text if earlier == path else content):
                 continue
             if (not is_program or path.endswith(".txt")) and not _READ.search(path):
@@ -196,7 +194,7 @@ def _is_loaded(path: str) -> bool:
 def _changed_files(comparison: Comparison, judged: set[str]) -> dict[str, list[str]]:
     """All changed files that clusters are read from, by what they are.
 
-    However a change is written to mislead kafkalint, it is named for people to read.
+    A reviewer sees them even where a change is written so that kafkalint misreads it.
     """
     report, changes = comparison.report, comparison.changes
     own = {
@@ -266,7 +264,7 @@ def _mentions(clusters: Iterable[Cluster]) -> Callable[[str], object]:
     return regex(rf"(?i)\b(?:{'|'.join(map(re.escape, sorted(words - {'', '0'})))})").search
 
 
-def _powers(clusters: Sequence[Cluster]) -> Iterator[object]:
+def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     """What may do more than any rule judges.
 
     Super users and what assigns principals, folders of the host, agents in the broker's
