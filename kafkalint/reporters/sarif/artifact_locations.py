@@ -25,13 +25,21 @@ class Places:
         self._uri = lru_cache(maxsize=None)(self._make_uri)
 
     def location(
-        self, origin: Origin, subject: str = "", message: str = "", number: int = -1
+        self,
+        origin: Origin,
+        subject: str = "",
+        message: str = "",
+        number: int = -1,
+        is_quoted: bool = False,
     ) -> om.Location:
-        """`origin` as a location; `number` is its id among related locations."""
+        """`origin` as a location; `number` is its id among related locations.
+
+        Only a finding's own line `is_quoted`: one of .env may not show that it holds a password.
+        """
         name = origin.logical or subject
         return om.Location(
             id=number,
-            physical_location=self._physical(origin) if origin.path else None,
+            physical_location=self._physical(origin, is_quoted) if origin.path else None,
             logical_locations=[_logical(name, subject)] if name else None,
             message=om.Message(text=message) if message else None,
         )
@@ -57,18 +65,18 @@ class Places:
             text += "\n"
         return om.Replacement(deleted_region=region, inserted_content=om.ArtifactContent(text=text))
 
-    def _physical(self, origin: Origin) -> om.PhysicalLocation:
+    def _physical(self, origin: Origin, is_quoted: bool) -> om.PhysicalLocation:
         return om.PhysicalLocation(
             artifact_location=om.ArtifactLocation(uri=self._uri(origin.path)),
-            region=self._region(origin),
+            region=self._region(origin, is_quoted),
         )
 
-    def _region(self, origin: Origin) -> om.Region:
+    def _region(self, origin: Origin, is_quoted: bool) -> om.Region:
         """The span with what stands there; the start of the file where only that is known."""
         if origin.span is None:
             return om.Region(start_line=1, start_column=1, end_line=1, end_column=1)
         line, column, end_line, end_column = origin.span
-        snippet = self._lines.snippet(origin.path, origin.span)
+        snippet = self._lines.snippet(origin.path, origin.span) if is_quoted else ""
         return om.Region(
             start_line=line,
             start_column=column,
