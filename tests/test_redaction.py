@@ -643,3 +643,43 @@ def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_chang
 
     assert "Winter" not in capsys.readouterr().out
     assert (folder / ".env").read_text() == "PIN=Winter-2026!x\n"
+
+
+def test_related_locations_quote_no_variable(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${STORE:-${PIN}}"
+    compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
+    tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n", ".env": "PIN=Winter-26!x\n"})
+
+    run(["check", "--env", "production", "--select", "memory-misconfigured", "--format", "sarif"])
+
+    report = capsys.readouterr().out
+    assert '".env"' in report
+    assert "Winter" not in report
+
+
+def test_fix_of_an_address_keeps_the_login_before_it(tree: Tree) -> None:
+    url = "KAFKA_CLUSTERS_0_SCHEMAREGISTRY: http://admin:P@ssw0rd@{}:8081"
+    compose = f"""\
+services:
+  kafka:
+    image: apache/kafka:3.9.0
+    environment: {{KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}}
+  registry:
+    image: confluentinc/cp-schema-registry:7.9.0
+    environment: {{SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: "kafka:9092"}}
+  ui:
+    image: provectuslabs/kafka-ui:v0.7.2
+    environment:
+      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
+      {url.format("localhost")}
+"""
+    folder = tree({"compose.yml": compose})
+    chosen = ["--select", "client-cannot-connect", "--fail-on", "low"]
+
+    assert run(["check", *chosen]) == 1
+    run(["fix", "--write", "--unsafe", *chosen])
+
+    assert url.format("registry") in (folder / "compose.yml").read_text()
+    assert run(["check", *chosen]) == 0

@@ -24,6 +24,7 @@ from kafkalint.values import Origin, Provenance, all_origins, known
 _URL = regex(
     r"(?P<scheme>https?://)?(?P<host>(?<![\w.-])[A-Za-z][\w.-]{0,253}|\d{1,3}(?:\.\d{1,3}){3}):(?P<port>\d{1,5})(?![\w.])"
 )
+_LOGIN = regex(r"https?://[^\s/]{0,300}@\Z")
 _SERVICES = {
     "schema-registry": regex(r"(?i)schema_?registry(?!.*(?:kafkastore|bootstrap|listeners))"),
     "connect": regex(r"(?i)connect(?:_?\d+_?address|.*cluster|.*ur[il])"),
@@ -88,8 +89,7 @@ def misled(client: RelatedService) -> Failure | None:
             text, origins = reason
             port = next(iter(listening_ports(other) or {usual_port(other)}))
             assert isinstance(other.container, Container)
-            has_login = url.string[: url.start()].endswith("@")  # which stands behind the scheme
-            scheme = "" if has_login else url["scheme"] or "http://"
+            scheme = url["scheme"] or ("" if _has_scheme(url) else "http://")
             address = f"{scheme}{other.container.names[0]}:{port}"
             return Failure(
                 client.name,
@@ -233,6 +233,11 @@ def _named_services(
                     yield variable, role, url
 
 
+def _has_scheme(url: re.Match[str]) -> bool:
+    """Whether the address has one, right before its host or before a user and password."""
+    return bool(url["scheme"] or _LOGIN.search(url.string, 0, url.start()))
+
+
 def _fault(
     url: Match[str], other: RelatedService, client: Container, is_alone: bool
 ) -> tuple[str, tuple[Origin, ...]] | None:
@@ -253,7 +258,7 @@ def _fault(
         ):
             return None
         return f"no container is called {host}; the service is {names[0]}", ()
-    if url["scheme"] is None and other.role == "schema-registry":
+    if not _has_scheme(url) and other.role == "schema-registry":
         return "the registry's address needs http://", ()
     is_open = answers_on(other, port)
     if is_open.or_else(True):
