@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from kafkalint.facts.nodes.node_roles import is_broker
@@ -117,6 +117,10 @@ def proves(changes: Iterable[Change], places: Places, before: Facts, after: Fact
         path for path in before.keys() | after.keys() if before.get(path) != after.get(path)
     }
     allowed: set[Path] = set()
+    new_values: dict[Path, set[str]] = {}  # at and below each path
+    for path in differing:
+        for length in range(len(path) + 1):
+            new_values.setdefault(path[:length], set()).add(after.get(path, ""))
     for change in changes:
         if change.target == "alert":  # which all clusters around the file get
             if not _has_alert(after, change.new):
@@ -129,7 +133,7 @@ def proves(changes: Iterable[Change], places: Places, before: Facts, after: Fact
             if cluster == affected[0].cluster:
                 if exact is not None and after.get(exact) != change.new:
                     return False
-                if exact is None and not _has_come(differing, following, after):
+                if exact is None and not _has_come(new_values, following):
                     return False
                 if change.key == "volumes" and not _are_mounted(change, path, before, after):
                     return False
@@ -151,9 +155,9 @@ def _refusals(known_facts: Facts) -> set[tuple[Path, str]]:
     return {(path[:-1], text) for path, text in known_facts.items() if "refusals" in path}
 
 
-def _has_come(differing: set[Path], below: list[Path], after: Facts) -> bool:
+def _has_come(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool:
     """Something has changed where it should, and is known."""
-    values = {after.get(path, "") for path in differing if _is_below(path, below)}
+    values = {value for path in paths for value in new_values.get(path, ())}
     return bool(values) and Provenance.UNKNOWN.value not in values
 
 
@@ -174,7 +178,7 @@ def _mounts(known_facts: Facts, path: Path) -> dict[str, str]:
     return {
         target: known_facts.get((*at[:-1], "source"), "")
         for at, target in known_facts.items()
-        if at[: len(mounts)] == mounts and at[-1] == "target"
+        if at[-1] == "target" and at[: len(mounts)] == mounts
     }
 
 

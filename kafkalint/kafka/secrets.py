@@ -67,7 +67,8 @@ _OF_URL = (  # as a path, a URL has one slash; many a password has one or an @, 
 OF_URL = regex(_OF_URL)
 """The password in a URL."""
 CREDENTIALS = regex(
-    rf"{_OF_URL}"
+    r"(?=\S)(?!\B\w)"  # none begins within a word, and trying them there takes most of the time
+    rf"(?:{_OF_URL}"
     r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
     r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
     r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key))=([^\s&;\"']+)"
@@ -79,7 +80,7 @@ CREDENTIALS = regex(
     r"|\b(?i:password|passwd|passphrase)[ \t]+((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
     r"|\b((?:AKIA|ASIA)[A-Z0-9]{16}|gh[opsu]_\w{30,}|github_pat_\w{30,}|glpat-[\w-]{20,}"
     r"|xox[abprs]-[\w-]{10,}|(?<!-)eyJ[\w-]{10,}+\.[\w-]{10,}+\.[\w-]*|sk_live_\w{16,})"
-    r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999})"
+    r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999}))"
 )
 """Secrets that show what they are wherever they stand; one group holds each."""
 _USER_AND_PASSWORD = regex(r"[\w.@+-]{1,80}:(?!\d{1,5}$)(?![A-Z_]+$)[^\s:/,;]{4,200}")

@@ -268,7 +268,7 @@ def _without_assigned(text: str) -> str:
     What another key is set to may begin with one of these: `a=password=…`.
     """
     out, at = [], 0
-    for assigned in _KEY.finditer(text):
+    for assigned in _KEY.finditer(text) if "=" in text or "_" in text else ():
         key, separator = assigned.groups()
         is_code = separator == "=" or (key.isupper() and "_" in key)  # else the rest of a sentence
         if (
