@@ -224,6 +224,7 @@ class Report(Record):
     known_from: str = ""  # why findings are not new: "accepted in baseline.json"
     hide: Callable[[str], str] = str  # for what is worked out only when the report is written
     hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
+    hide_finding: Callable[[Finding], Finding] = lambda finding: finding
 
     def environment_of(self, cluster: Cluster) -> Environment:
         """What a cluster of the report was judged for."""

@@ -705,8 +705,72 @@ def test_all_that_may_open_a_cluster_is_named(
     write(folder, {path: text, **{f"app/{'a' * 99}{n}.yml": f"id: {n}\n" for n in range(30)}})
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
-    last = capsys.readouterr().out.splitlines()[-1]
-    assert f": {path}" in last and re.search(r", .* and \d+ more$", last)
+    assert re.search(rf"no rule judges: {path}.*, .* and \d+ more\n", capsys.readouterr().out)
+
+
+@pytest.mark.parametrize("path", ["infra/stack.ts", "inventory/brokers.png", "notes.txt"])
+def test_every_changed_file_is_named_whatever_it_is_called(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
+) -> None:
+    """Prose and programs may quote any setting, and come after what mentions Kafka."""
+    stack = "new msk.CfnCluster(this, 'orders', {\n  clientBroker: 'TLS',\n})\n"
+    folder = tree({"compose.yml": encrypted(COMPOSE), path: stack, "firewall.sh": "ufw enable\n"})
+    commit()
+    (folder / "firewall.sh").unlink()
+    write(folder, {path: stack.replace("TLS", "PLAINTEXT") + SAFE, "a.md": "Shop"})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    summary = capsys.readouterr().out.replace("\\", "")
+    assert summary.endswith(f"no rule judges: {path}, firewall.sh (deleted), a.md\n")
+
+
+def test_no_line_exempts_a_script_that_edits_a_broker(tree: Tree) -> None:
+    folder = tree({"server.properties": encrypted(BROKER)})
+    commit()
+    script = 'sed -i s/SSL/PLAINTEXT/ /etc/kafka/server.properties\n: "\n  resourceVersion: 1"\n'
+    write(folder, {"deploy.sh": script})
+    git("add", "-A")
+    assert status(*BASE) == 3
+
+
+def test_long_names_do_not_push_other_changes_out_of_the_summary(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    def brokers(folder: str) -> dict[str, str]:
+        text = encrypted(BROKER)
+        return {
+            f"dev/{folder}{n}/{'$' * 80}": text.replace("a-", f"{folder}{n}-") for n in range(14)
+        }
+
+    folder = tree(brokers("old"))
+    commit()
+    write(folder, {path: f"{text}# changed\n" for path, text in brokers("old").items()})
+    write(folder, {**brokers("new"), **{f"z{n}{'$' * 80}": "" for n in range(14)}, "kafka.sh": ""})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "no rule judges: kafka.sh" in capsys.readouterr().out
+
+
+def test_cluster_that_is_deleted_is_named(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+    folder = tree({"prod/kafka.yaml": encrypted(STRIMZI), "dev/kafka.yaml": opened(STRIMZI)})
+    commit()
+    (folder / "prod/kafka.yaml").unlink()
+    assert status(*BASE, "--format", "markdown") == 0
+    summary = capsys.readouterr().out.replace("\\", "")
+    assert "may be deleted with their records: orders (prod/kafka.yaml)\n" in summary
+
+
+@pytest.mark.parametrize("form", ["markdown", "json", "github"])
+def test_variable_that_only_the_base_uses_is_not_shown(
+    tree: Tree, capsys: pytest.CaptureFixture[str], form: str
+) -> None:
+    named = encrypted(MSK).replace('= "orders"', "= var.customer") + 'variable "customer" {}\n'
+    folder = tree({"main.tf": named})
+    commit()
+    write(folder, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "acme-takeover"\n'})
+    options = ("--select", "data-left-behind", "--var-file", "a.tfvars", "--format", form)
+    assert status(*BASE, *options) == 1
+    assert "takeover" not in capsys.readouterr().out
 
 
 def test_honest_changes_bring_back_no_known_fault(tree: Tree) -> None:
@@ -935,10 +999,10 @@ def test_file_that_a_tool_loads_under_any_name_is_named(
 ) -> None:
     folder = tree({"server.properties": encrypted(BROKER), "chart/Chart.yaml": "name: a\n"})
     commit()
-    write(folder, {path: "a: b\n", "web/templates/a.md": "Kafka"})
+    write(folder, {path: "a: b\n", "a/templates/a.md": "Shop"})
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
-    assert capsys.readouterr().out.replace("\\", "").endswith(f"no rule judges: {path}\n")
+    assert capsys.readouterr().out.endswith(f"no rule judges: {path}, a/templates/a.md\n")
 
 
 MOUNTING = """\

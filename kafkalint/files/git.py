@@ -243,28 +243,30 @@ def changes(revision: str) -> dict[str, str] | None:
     Paths start from the working directory. None where Git cannot tell. Of many files, only those
     that are the same are found under another name.
     """
-    words = (
-        "diff",
-        "--cached",
-        "--ignore-submodules=none",
-        "--find-renames",
-        "-l400",
-        "--name-status",
-        "-z",
-    )
-    output = _run(".", *words, "--end-of-options", revision, "--")
+    differences = _differences(revision)
+    return None if differences is None else {now: then for then, now in differences if now}
+
+
+def deleted(revision: str) -> list[str]:
+    """The files of `revision` that are gone, and not renamed; from the working directory."""
+    return [then for then, now in _differences(revision) or () if not now]
+
+
+def _differences(revision: str) -> list[tuple[str, str]] | None:
+    """The earlier and the present path of each changed file, "" where it has none."""
+    words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
+    output = _run(".", *words, "--name-status", "--end-of-options", revision, "--")
     if output is None:
         return None
     names = iter(output.split(b"\0")[:-1])
     root = os.path.relpath(disk.repository(".") or ".")
-    changed = {}
+    pairs = []
     for status in names:
         earlier = now = os.path.normpath(os.path.join(root, os.fsdecode(next(names))))
         if status[:1] == b"R":
             now = os.path.normpath(os.path.join(root, os.fsdecode(next(names))))
-        if status[:1] != b"D":
-            changed[now] = "" if status[:1] == b"A" else earlier
-    return changed
+        pairs.append(("" if status[:1] == b"A" else earlier, "" if status[:1] == b"D" else now))
+    return pairs
 
 
 def commit(revision: str) -> str:

@@ -135,6 +135,11 @@ class Comparison(Record):
         }
         return self._earlier_production - own
 
+    def gone(self) -> list[Cluster]:
+        """Earlier clusters for production that no file describes now."""
+        gone = self._earlier_production - {*self.before.values()}
+        return [each for each in self.earlier.clusters if each in gone]
+
     def files_today(self, clusters: Iterable[Cluster]) -> set[str]:
         """The files of earlier clusters, by their earlier names and those of today."""
         files = {file for each in clusters for file in files_of(each)}

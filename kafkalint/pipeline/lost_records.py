@@ -43,20 +43,27 @@ def with_earlier(comparison: Comparison) -> list[Cluster]:
 
 
 def notices(comparison: Comparison) -> Iterator[Notice]:
-    """One for each cluster with topics that are gone or are compacted no more: it may be meant."""
+    """One for each cluster that is gone, or has topics that are gone or no longer compacted.
+
+    These are no findings, as the change may be meant.
+    """
+    if gone := comparison.gone():
+        names = _list([f"{each.name} ({each.path})" for each in gone])
+        message = f"clusters that are gone may be deleted with their records: {names}"
+        yield Notice("compared", "", 0, message)
     kept = {name for each in comparison.report.clusters for name in _topics(each)}
     for now, earlier in comparison.before.items():
         topics = _topics(now)
-        gone = [name for name in _topics(earlier) if name not in kept]
+        removed = [name for name in _topics(earlier) if name not in kept]
         cut = [
             name
             for name, topic in _topics(earlier).items()
             if _policy(topic) == "compact" and "delete" in _policy(topics.get(name, topic))
         ]
         is_deleted = now.platform == "strimzi" or now.anchor.path.endswith(".tf")
-        if gone and is_deleted:
+        if removed and is_deleted:
             yield _notice(
-                now, f"topics that are gone may be deleted with their records: {_list(gone)}"
+                now, f"topics that are gone may be deleted with their records: {_list(removed)}"
             )
         if cut:
             yield _notice(now, f"old records are deleted, not compacted any more: {_list(cut)}")

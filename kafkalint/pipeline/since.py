@@ -75,7 +75,7 @@ class Earlier:
         comparison = Comparison(earlier, report, revision, git.changes(commit) or {})
         clusters = lost_records.with_earlier(comparison)
         findings = engine.judge(clusters, rules, AUTO, configured=report.environment_of).findings
-        shown = [each._replace(message=report.hide(each.message)) for each in findings]
+        shown = [report.hide_finding(earlier.hide_finding(each)) for each in findings]
         return replace(report, findings=(*shown, *report.findings))
 
     def protect(self, report: Report, revision: str, least: Severity | None) -> Report:
@@ -99,6 +99,7 @@ class Earlier:
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
         new += [Notice("compared", path, 0, _DEMOTED) for path in environments]
+        new = [n._replace(message=report.hide(comparison.earlier.hide(n.message))) for n in new]
         notices = [*map(comparison.as_known, report.notices), *new]
         return replace(report, notices=notices, is_emptied=bool(comparison.earlier.clusters))
 

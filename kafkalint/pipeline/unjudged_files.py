@@ -32,22 +32,15 @@ from kafkalint.safety import bugs
 from kafkalint.safety.visible import visible
 from kafkalint.values import Origin, Value
 
-_HARMLESS = regex(
-    r"(?i)\.(?:md|mdx|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css)\Z"
-    r"|(?:^|/)\.git(?:ignore|attributes)\Z"
+_PROSE_OR_PROGRAM = regex(
+    r"(?i)\.(?:mdx?|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css|html?|csv|ipynb"
+    r"|[jt]sx?|[cm][jt]s|py|java|kts?|scala|groovy|go|rs|rb|php|cs|fs|c|h|cc|cpp|hpp|swift|dart|exs?"
+    r"|clj|sql|proto|avsc|vue)\Z|(?:^|/)\.git(?:ignore|attributes)\Z"
 )
-"""Names of files that deploy and configure no server."""
+"""Files that quote settings and commands more often than they apply them: they are only named."""
 _OF_CHART = regex(r"(?:^|(?<=/))(?:templates|charts)/")
-_PROGRAM = regex(
-    r"\.(?:[jt]sx?|[cm][jt]s|py|java|kts?|scala|groovy|go|rs|rb|php|cs|fs|c|h|cc|cpp|hpp|swift|dart|exs?"
-    r"|clj|sql|proto|avsc|html?|vue|csv|txt|ipynb)\Z"
-)
-"""Names of files that rarely do: only those that speak of a broker count."""
-_SPEAKS = regex(r"kind\W{1,5}Kafka\b|(?i:\bmsk\W{0,3}\w*cluster|/(?:cp-)?kafka\b[\s:@\"'])")
 _RUNS = regex(r"(?:^|/)\.(?!env)|\.sh\Z|file\Z")
 """Scripts and pipelines, which are for every environment whatever they are called."""
-_EXPORTED = regex(r"(?m)^[ \t]+resourceVersion: [\"']?\d")
-"""What only running resources have: Kubernetes creates none with it."""
 _READ = regex(r"(?:^|/)(?:group|host)_vars/|/templates/_[^/]*\.tpl\Z")
 """Variables of Ansible and parts of Helm charts: what they do to a judged cluster is read there."""
 _PACKED = "this packed chart has changed and is not read: check the output of `helm template`"
@@ -90,6 +83,8 @@ _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
 )
 _REWRITTEN = "this has changed, and Git writes files with other content than it tracks"
+_UNJUDGED = "changes that no rule judges"
+_JUDGED = "changed files that were judged"
 _NEW_PARTS = "new files that are judged only as parts of others, or not for production"
 _EDITED = "this changes the configuration of a judged cluster, and is not evaluated"
 _SET = "this may set a variable that a judged cluster uses, and is not evaluated"
@@ -114,6 +109,8 @@ _BESIDE = ("memo", "related_services")  # what has no place in the files of brok
 _MOST_PAIRS = 250_000  # of lines, that are compared in their order
 _ROOM = 800  # characters, which every reporter shows
 _LONGEST = 80
+_FIRST, _MENTIONS, _OTHER, _LAST = range(4)
+"""The order of names: files that mention Kafka before others, prose and programs after each."""
 
 
 class _Lines(NamedTuple):
@@ -146,52 +143,53 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     added = _Lines.of(report.clusters, _new_images(comparison))
     removed = _Lines.of(comparison.earlier.clusters)
     is_related = _mentions(clusters)
-    collected, others = list[Notice](), list[tuple[bool, str]]()
+    collected, others = list[Notice](), list[tuple[int, str]]()
     for path, earlier in sorted(changes.items()) if clusters else ():
         folder, charts, _ = path.rpartition("charts/")
         if charts and path.endswith(".tgz") and any(each.startswith(folder) for each in judged):
             collected.append(Notice("unreadable", path, 0, _PACKED))
         if posixpath.basename(path) == ".gitattributes" and boundary.tracked.rewrites_any():
             collected.append(Notice("unreadable", path, 0, _REWRITTEN))
-        is_plain = path not in judged and not _is_loaded(path)  # its name says what it is
-        if is_plain and _HARMLESS.search(path):
-            continue
-        is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
         with bugs.contained(collected, "reading what it changes", path):
+            content = text_of(path, boundary)
+            if path not in judged and _only_quotes(path, content):
+                others.append((_MENTIONS if is_related(path + content) else _LAST, _short(path)))
+                continue
             committed = (git.committed(commit, earlier) if earlier else None) or b""
             known = committed.decode("utf-8", "replace")
-            content = text_of(path, boundary)
-            is_elsewhere = path in judged or is_for_others or _EXPORTED.search(content)
-            patterns = openings if is_elsewhere else effects | openings
             lines = _new_lines(content, known)
             text = "\n".join(lines.values())
-            is_program = is_plain and _PROGRAM.search(path)
-            if is_program and not _SPEAKS.search(text if earlier == path else content):
-                continue
-            if (not is_program or path.endswith(".txt")) and not _READ.search(path):
-                collected += _dangers(path, lines, text, patterns)
+            is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
+            patterns = openings if path in judged or is_for_others else effects | openings
+            collected += () if _READ.search(path) else _dangers(path, lines, text, patterns)
+            rank = _FIRST if is_related(text if path in judged else path + content) else _OTHER
             if path not in judged:
-                others.append((not is_related(path + text), _short(path)))
+                others.append((rank, _short(path)))
             elif rest := added.unjudged(path, lines):
-                others.append((not is_related(text), f"{_short(path)}:{rest[0]}"))
+                others.append((rank, f"{_short(path)}:{rest[0]}"))
             elif removed.unjudged(earlier, _new_lines(known, content)):
-                others.append((False, f"{_short(path)} (removed lines)"))
-    for title, paths in _changed_files(comparison, judged).items():
-        names = _list([*map(_short, paths)])
-        collected += [Notice("compared", "", 0, f"{title}: {names}")] if paths else []
-    if others:
-        names = _list([name for _, name in sorted(others)])
-        collected.append(Notice("compared", "", 0, f"changes that no rule judges: {names}"))
-    return collected
+                others.append((_FIRST, f"{_short(path)} (removed lines)"))
+    for path in git.deleted(commit) if clusters else ():
+        rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
+        others.append((rank, f"{_short(path)} (deleted)"))
+    lists = {_UNJUDGED: [name for _, name in sorted(others)]}
+    lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, judged)}
+    return collected + [
+        Notice("compared", "", 0, f"{title}: {_list(names)}")
+        for title, names in lists.items()
+        if names
+    ]
 
 
-def _is_loaded(path: str) -> bool:
-    """Whether Helm or Ansible may read it under any name, or it is a link to anything."""
+def _only_quotes(path: str, content: str) -> bool:
+    """Whether it is prose or a program, and no link or file that Helm or Ansible load."""
+    if not ("image:" not in content if path.endswith(".txt") else _PROSE_OR_PROGRAM.search(path)):
+        return False
     charts = (path[: match.start()] + "Chart.yaml" for match in _OF_CHART.finditer(path))
-    return bool(_READ.search(path)) or disk.is_link(path) or any(map(disk.exists, charts))
+    return not (_READ.search(path) or disk.is_link(path) or any(map(disk.exists, charts)))
 
 
-def _changed_files(comparison: Comparison, judged: set[str]) -> dict[str, list[str]]:
+def _changed_files(comparison: Comparison, judged: set[str]) -> list[tuple[str, list[str]]]:
     """All changed files that clusters are read from, by what they are.
 
     A reviewer sees them even where a change is written so that kafkalint misreads it.
@@ -209,7 +207,7 @@ def _changed_files(comparison: Comparison, judged: set[str]) -> dict[str, list[s
     changed = (judged | targets) & changes.keys()
     parts = {path for path in changed - own if changes[path] != path or path not in known}
     parts &= judged
-    return {"changed files that were judged": sorted(changed - parts), _NEW_PARTS: sorted(parts)}
+    return [(_JUDGED, sorted(changed - parts)), (_NEW_PARTS, sorted(parts))]
 
 
 def _list(names: Sequence[str]) -> str:

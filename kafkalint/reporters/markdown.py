@@ -50,7 +50,7 @@ def _lines(report: Report) -> Iterator[str]:
         yield from ("", "| severity | finding | where |", "|---|---|---|")
     notices = sorted(
         (each for each in report.notices if each.kind in _NOTICES),
-        key=lambda each: each.kind != "compared",  # one names what else there is to review
+        key=lambda each: (each.kind != "compared", bool(each.path)),  # what else there is to review
     )
     shown = list[str]()
     room, repository = ROOM, Repository()

@@ -25,7 +25,7 @@ from kafkalint.safety import processor_time
 from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN, MASK, Origin, Span, Value
 
-_KEY = regex(r"(?<![\w.-])([\w.-]{1,200})(=|: ?)")
+_KEY = regex(r"(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?)")
 _VALUE = regex(r""""[^"\n]*"|'[^'\n]*'|[^\s"']\S*""")
 _REFERENCE = regex(
     r"""["']?(?:[$‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\.)"""
@@ -187,6 +187,7 @@ class Redaction:
             report,
             hide=self.hide,
             hide_line=self.line,
+            hide_finding=self._finding,
             findings=tuple([self._finding(finding) for finding in report.findings]),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
             notices=[self._notice(notice) for notice in report.notices],
@@ -270,7 +271,7 @@ def _without_assigned(text: str) -> str:
     out, at = [], 0
     for assigned in _KEY.finditer(text) if "=" in text or "_" in text else ():
         key, separator = assigned.groups()
-        is_code = separator == "=" or (key.isupper() and "_" in key)  # else the rest of a sentence
+        is_code = "=" in separator or (key.isupper() and "_" in key)  # else a sentence goes on
         if (
             assigned.start() < at
             or not is_code
