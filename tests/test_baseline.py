@@ -101,6 +101,14 @@ def test_new_findings_are_reported_and_no_others(
         }
 
 
+def test_baseline_has_no_characters_that_a_terminal_obeys() -> None:
+    with empty_folder():
+        entry = {"place": "a", "rule": "b", "subject": "broker \u202e\x9b", "severity": "low"}
+        write(FILE, json.dumps({"version": 1, "files": ["a"], "findings": [entry]}))
+        baseline.write(baseline.read(FILE))
+        assert r"broker \u202e\u009b" in Path(FILE).read_text()
+
+
 @given(clusters, clusters)
 def test_equal_findings_of_another_file_are_new(one: Brokers, other: Brokers) -> None:
     with empty_folder():

@@ -64,6 +64,16 @@ def test_programs_of_the_repository_are_not_started(repository: Path) -> None:
     assert not (repository / "started").exists()
 
 
+def test_no_transport_is_started_whatever_the_repository_allows(repository: Path) -> None:
+    """Older versions of Git fetch missing objects in spite of GIT_NO_LAZY_FETCH."""
+    with (repository / ".git/config").open("a") as config:
+        config.write('[protocol "ext"]\n\tallow = always\n')
+
+    git._run(".", "fetch", "ext::touch started")
+
+    assert not (repository / "started").exists()
+
+
 def test_repository_committed_as_plain_files_is_not_asked(
     repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -223,6 +223,11 @@ def test_a_backslash_too_many_shows_no_secret_of_the_next_line(line: str, separa
     assert secret.lower() not in everything(audited(server_properties=text)).lower()
 
 
+def test_joined_lines_with_blanks_around_their_signs_show_no_password() -> None:
+    text = f"{BROKER}log.retention.hours = 168 ssl.key.password = Winter-2026!x\n"
+    assert "Winter" not in everything(audited(server_properties=text))
+
+
 def in_services(secret: str) -> Iterator[str]:
     """What can stand behind the environment of a Compose service."""
     login = f'{LOGIN}\n          username="a"\n          pasword="{secret}";'
@@ -596,6 +601,16 @@ def test_why_repeats_no_secret_of_a_log(tree: Tree, capsys: pytest.CaptureFixtur
     run(["why", "Invalid url in bootstrap.servers: kafka://app:Zq1xK9vTw77@broker"])
 
     assert "kafka://app:‹hidden›@broker" in capsys.readouterr().out
+
+
+def test_why_repeats_no_password_that_kafka_took_for_a_key(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    tree({})
+
+    run(["why", "Value not specified for key 'Winter42!' in JAAS config"])
+
+    assert "key '‹hidden›' in JAAS" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
