@@ -417,6 +417,28 @@ examples:
             # finding:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092
   - bad: compose
+    name: a copied service that advertises the port of the first
+    environment: development
+    text: |
+      services:
+        kafka1:
+          image: confluentinc/cp-kafka:7.6.1
+          ports: ["19092:19092"]
+          environment:
+            KAFKA_BROKER_ID: 1
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka1:9092,HOST://localhost:19092
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT
+        kafka2:
+          image: confluentinc/cp-kafka:7.6.1
+          ports: ["19093:19092"]
+          environment:
+            KAFKA_BROKER_ID: 2
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            # finding:
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2:9092,HOST://localhost:19092
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT
+  - bad: compose
     name: the client listener of several brokers is on localhost
     by-hand: the name of the machine is not in the file
     text: |

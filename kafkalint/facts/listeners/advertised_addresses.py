@@ -104,6 +104,8 @@ def _shared_address(node: Node) -> Value[str]:
             own = mine.get((host, port))
             if own is None or (is_loopback(host) and not _share_machine(node, other)):
                 continue
+            if is_loopback(host) and _publishes(node, own) and not _publishes(other, theirs):
+                continue  # the address is this broker's, and the other one has to change
             text = f"listener {own.name} sends clients to {host}:{port}, the same address as "
             text += f"broker {other}, so clients reach only one of the two"
             return known(text, *all_origins([own.advertised_host, theirs.advertised_host]))
@@ -122,6 +124,13 @@ def _addresses(node: Node) -> dict[tuple[str, int], Listener]:
         for listener in advertised_listeners(node)
         if listener.advertised_host.or_else("") and listener.advertised_port.is_known
     }
+
+
+def _publishes(node: Node, listener: Listener) -> bool:
+    """Whether Docker leads from the listener's advertised port on the host to its own."""
+    wanted = (listener.advertised_port.data, listener.port.data)
+    ports = node.container.ports if node.container else ()
+    return any((each.published.data, each.target.data) == wanted for each in ports)
 
 
 def _share_machine(one: Node, other: Node) -> bool:
