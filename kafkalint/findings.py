@@ -97,6 +97,8 @@ class Solver(Protocol):
 
     def solve(self, finding: Finding) -> Solution: ...
 
+    def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]: ...
+
 
 class Finding(NamedTuple):
     """A rule that a subject of a cluster fails.

@@ -70,10 +70,24 @@ class Solver:
     def solve(self, finding: Finding) -> Solution:
         """How to cure a finding, as people may see it; each format of a report asks again."""
         if finding.identity not in self._solutions:
-            self._solutions[finding.identity] = self._solution(finding)
+            self._solutions[finding.identity] = self._solution([finding])
         return self._solutions[finding.identity]
 
-    def _solution(self, finding: Finding) -> Solution:
+    def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]:
+        """How to cure findings of one rule: with one set of edits, or else one after another.
+
+        Edits are proven together, as two may add the same key or change the same line. Where that
+        fails, only those of the first finding are given.
+        """
+        first = findings[0]
+        if len(findings) == 1 or first.rule.fix_template.is_text or first.cluster.running:
+            return [*dict.fromkeys(map(self.solve, findings))]
+        prover = self._prover_of(first)
+        is_proven = prover.proves(prover.ways_for(*findings))
+        return [self._solution(findings) if is_proven else self.solve(first)]
+
+    def _solution(self, findings: Sequence[Finding]) -> Solution:
+        finding = findings[0]
         if finding.rule.fix_template.is_text:
             return Solution()
         if finding.cluster.running is not None:
@@ -81,14 +95,14 @@ class Solver:
             # Taking a secret out of a command can take a quotation mark with it.
             whole = [line for line in by_command.commands if self._hide("", line) == line]
             return Solution(commands=tuple(whole), manual=self._hidden("", by_command.manual))
-        ways = self._prover_of(finding).ways_for(finding)
+        ways = self._prover_of(finding).ways_for(*findings)
         shown = [
             edit._replace(old=self._hidden(path, edit.old), new=self._hidden(path, edit.new))
             for path, group in sorted(_by_path(parts(ways.values())).items())
             if (source := self.source(path)) is not None
             for edit in edits_of(source, group)
         ]
-        left = [change for change in changes(finding) if change not in ways]
+        left = [change for each in findings for change in changes(each) if change not in ways]
         if left and self.is_spent:
             path = shlex.quote(left[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
@@ -209,14 +223,14 @@ class EditProver:
                 groups.setdefault(what, []).append(change)
         self._try([self._task(group) for group in groups.values()])
 
-    def ways_for(self, finding: Finding) -> Mapping[Change, Way]:
-        """The proven edits for a finding, by the change that they make: all of them or none.
+    def ways_for(self, *findings: Finding) -> Mapping[Change, Way]:
+        """The proven edits by the change that they make: for each finding, all of them or none.
 
         A setting that goes without the one that replaces it, data that moves without its volume,
         or a value that only some brokers get does harm.
         """
-        ways, wanted = self.ways, changes(finding)
-        return {change: ways[change] for change in wanted} if {*wanted} <= ways.keys() else {}
+        whole = (wanted for wanted in map(changes, findings) if {*wanted} <= self.ways.keys())
+        return {change: self.ways[change] for wanted in whole for change in wanted}
 
     def _task(self, wanted: Sequence[Change]) -> _Task:
         """First what writes all of the changes at one place, then each at its own."""
@@ -244,7 +258,7 @@ class EditProver:
         """
         arguments = [task for task in tasks if task.wanted[0].target == "argument"]
         plan = {change: way for task in tasks for change, way in (*task.plans, {})[0].items()}
-        if len(arguments) < 2 and self._proves(plan):
+        if len(arguments) < 2 and self.proves(plan):
             self.ways |= plan
         elif len(tasks) > 1:
             middle = len(tasks) // 2
@@ -256,7 +270,8 @@ class EditProver:
             for change in tasks[0].wanted:
                 self._try([self._task([change])])
 
-    def _proves(self, plan: Plan) -> bool:
+    def proves(self, plan: Plan) -> bool:
+        """Whether the edits, made at the same time, have their effects and no others."""
         values = {(*change[:2], change.key, change.old): change.new for change in plan}
         if any(values[*change[:2], change.key, change.old] != change.new for change in plan):
             return False  # two values for one key
@@ -275,12 +290,12 @@ class EditProver:
 
     def together(self, wanted: Sequence[Change]) -> Sequence[Change]:
         """Those of some changes, each proven, that can be made at the same time."""
-        if len(wanted) < 2 or self._proves({change: self.ways[change] for change in wanted}):
+        if len(wanted) < 2 or self.proves({change: self.ways[change] for change in wanted}):
             return wanted
         middle = len(wanted) // 2
         first, second = self.together(wanted[:middle]), self.together(wanted[middle:])
         both = [*first, *second]
-        return both if self._proves({change: self.ways[change] for change in both}) else first
+        return both if self.proves({change: self.ways[change] for change in both}) else first
 
 
 @once

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
 
+from kafkalint.cli import run
 from kafkalint.fixes import rounds, solver
 from kafkalint.pipeline import audit
 
@@ -568,3 +570,25 @@ def test_large_report_names_the_command_that_shows_the_edits(
     assert report.findings[0].solution.lines() == [
         "by hand: `kafkalint fix compose.yml` shows the lines to change"
     ]
+
+
+def test_full_report_has_the_edits_of_all_brokers_as_one_set(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """A second key `volumes` at the top would break the file."""
+    broker = """\
+  kafka{0}:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_NODE_ID: {0}
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka1:9093,2@kafka2:9093
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+"""
+    (tmp_path / "compose.yml").write_text("services:\n" + broker.format(1) + broker.format(2))
+    monkeypatch.chdir(tmp_path)
+
+    run(["check", "--full", "--env", "production", "--select", "data-not-persistent"])
+
+    added = re.findall(r"(?m)^ +\+ (.+)", capsys.readouterr().out)
+    assert added[-3:] == ["volumes:", "  kafka1-data:", "  kafka2-data:"]
+    assert added.count("volumes:") == 1

@@ -63,7 +63,7 @@ class Blocks:
         for findings in by_fix.values():
             for finding in findings:
                 yield from self._finding(finding)
-            yield from self._advice(findings[0])
+            yield from self._advice(findings)
 
     def _finding(self, finding: Finding) -> Iterator[str]:
         yield from self.paint.wrap(finding.message, 2)
@@ -91,23 +91,22 @@ class Blocks:
         yield f"    {paint(number + ' │', 'dim')} {shown.line}"
         yield f"    {paint(gutter + ' │', 'dim')} {paint(shown.carets, severity.word)}"
 
-    def _advice(self, finding: Finding) -> Iterator[str]:
-        """Why, once for each rule; how to fix it, once for each wording."""
-        paint = self.paint
+    def _advice(self, findings: Sequence[Finding]) -> Iterator[str]:
+        """Why, once for each rule; how to fix it, once for each wording; and all edits."""
+        paint, finding = self.paint, findings[0]
         if finding.rule.id not in self._explained:
             self._explained.add(finding.rule.id)
             reason = _language.of(finding.rule.id).get("why", finding.rule.why)
             why = paint.wrap(first_sentence(reason), 7)
             yield from self._labelled("why", "dim", why)
-        if finding.fix and finding.fix not in self._explained:
-            self._explained.add(finding.fix)
-            yield from self._labelled("fix", "good", self._fix(finding))
-
-    def _fix(self, finding: Finding) -> list[str]:
-        lines = self.paint.prose(_language.advice(finding.rule, finding.fix), 7)
+        changes = list[str]()
         with contained(self.notices, f"writing the fix of {finding.rule.id}"):
-            lines += [f"         {visible(line)}" for line in finding.solution.lines()]
-        return lines
+            for solution in finding.solver.solve_together(findings) if finding.solver else ():
+                changes += [f"         {visible(line)}" for line in solution.lines()]
+        if finding.fix and (changes or finding.fix not in self._explained):
+            self._explained.add(finding.fix)
+            prose = paint.prose(_language.advice(finding.rule, finding.fix), 7)
+            yield from self._labelled("fix", "good", prose + changes)
 
     def _labelled(self, label: str, color: str, lines: list[str]) -> Iterator[str]:
         """`lines`, which leave seven columns free, with `label` in the first."""
