@@ -99,12 +99,18 @@ runs:
       run: |
         unset "${!OPENSSL_@}"
         checkout=$(cd -P -- "$GITHUB_WORKSPACE" && pwd)
-        outside() { # the folders of a search path that are not the checkout's
-          local folder real found=
+        outside() { # where the folders of a search path lead, unless into or through the checkout
+          local folder way real found=
           IFS=: read -ra folders <<< "$1"
           for folder in "${folders[@]}"; do
-            real=$(cd -P -- "$folder" 2>/dev/null && pwd) || continue
-            if [[ $folder == /* && $real/ != "$checkout"/* ]]; then found+=${found:+:}$folder; fi
+            [[ $folder == /* ]] || continue
+            way=$folder
+            while [[ $way ]]; do
+              real=$(cd -P -- "$way" 2>/dev/null && pwd) || continue 2
+              [[ $real/ != "$checkout"/* ]] || continue 2
+              way=${way%/*}
+            done
+            found+=${found:+:}$(cd -P -- "$folder" && pwd)
           done
           echo "$found"
         }

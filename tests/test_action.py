@@ -59,7 +59,7 @@ TRAPS = {
         PYTHON_TRAP,
     ),
     **dict.fromkeys(
-        ["python3", "mktemp", ".venv/bin/python3", ".venv/bin/git", "ci/environment.sh"],
+        ["python3", "mktemp", "git", ".venv/bin/python3", ".venv/bin/git", "ci/environment.sh"],
         SHELL_TRAP,
     ),
 }
@@ -79,12 +79,13 @@ def hostile_checkout(folder: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[
     (folder / "constraints.txt").write_text("click==0.1\n", encoding="utf-8")
     (folder / "libc.so.6").write_text("no program starts with this library\n", encoding="utf-8")
     (folder / "kafkalint.sarif").symlink_to("../profile.sh")
+    (folder / "bin").symlink_to("/proc/self/cwd")  # which is the checkout only in some steps
     (folder / ".gitignore").write_text("*.yml\n", encoding="utf-8")
     for name in (HOSTILE_NAME, HOSTILE_LINES):
         (folder / name).mkdir()
         (folder / name / "compose.yml").write_text(HOSTILE_COMPOSE, encoding="utf-8")
     return {
-        "PATH": f"{folder}/.venv/bin:.:{os.environ['PATH']}",
+        "PATH": f"{folder}/bin:{folder}/.venv/bin:.:{os.environ['PATH']}",
         "LD_LIBRARY_PATH": "/opt/lib:",  # of "/opt/lib:$LD_LIBRARY_PATH", where that is not set
         "PYTHONPATH": str(folder),
         "PIP_CONFIG_FILE": str(folder / "pip.conf"),
