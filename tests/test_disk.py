@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import os
 from pathlib import Path
 
 import pytest
@@ -117,3 +118,22 @@ class TestWriting:
         disk.write(str(tmp_path / "stdout"), "{}")
 
         assert (tmp_path / "report.json").read_text() == "{}"
+
+
+@pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() != 0, reason="only root gives away")
+def test_rewritten_file_keeps_its_owner(tmp_path: Path) -> None:
+    path = tmp_path / "server.properties"
+    path.write_text("node.id=1\n")
+    os.chown(path, 1234, 1235)
+
+    disk.rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
+
+    assert (path.stat().st_uid, path.stat().st_gid) == (1234, 1235)
+
+
+def test_long_chain_of_links_leads_to_no_file(tmp_path: Path) -> None:
+    (tmp_path / "0").write_text("node.id=1\n")
+    for number in range(1500):
+        (tmp_path / str(number + 1)).symlink_to(str(number))
+
+    assert not Path(disk.real_path(str(tmp_path / "1500"))).exists()

@@ -7,6 +7,7 @@ import os
 import re
 import stat
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import NamedTuple
 
 from kafkalint.errors import LimitExceeded, UnreadableError
@@ -139,12 +140,24 @@ def real_path(path: str) -> str:
     UNRESOLVED where a part of the way is longer than the system's limit for paths: Python takes a
     link there for a file, but the system follows it.
     """
+    whole = os.path.join(os.getcwd(), path)
     try:
-        return os.path.realpath(os.path.join(os.getcwd(), path), strict=True)
+        return whole if _has_too_many_links(whole) else os.path.realpath(whole, strict=True)
     except OSError as error:
-        return UNRESOLVED if _is_too_long(error) else os.path.realpath(path)
+        with suppress(RecursionError):  # links that lead to links, behind a missing folder
+            return UNRESOLVED if _is_too_long(error) else os.path.realpath(path)
+        return UNRESOLVED
     except ValueError:
         return path
+
+
+def _has_too_many_links(path: str) -> bool:
+    """Whether the system gives up on following it, which Python does much later."""
+    try:
+        os.stat(path)
+    except OSError as error:
+        return error.errno == errno.ELOOP
+    return False
 
 
 def write(path: str, text: str, mode: int = 0o666) -> None:
@@ -167,7 +180,7 @@ def write(path: str, text: str, mode: int = 0o666) -> None:
 
 
 def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
-    """Replace the content of a file that is there, all at once, and keep its permissions.
+    """Replace the content of a file that is there, all at once, and keep its owner and permissions.
 
     It has to lie in one of the files or folders `around`, and no link may be on the way from
     there: a stranger may have put it into the checkout. Raises OSError.
@@ -186,7 +199,10 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
     try:
         with open(descriptor, "wb") as file:
             file.write(content)
-        os.chmod(beside, stat.S_IMODE(os.stat(real).st_mode))
+        old, new = os.stat(real), os.stat(beside)
+        if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
+            os.chown(beside, old.st_uid, old.st_gid)  # the broker may read it only as these
+        os.chmod(beside, stat.S_IMODE(old.st_mode))
         os.replace(beside, real)
     except OSError:
         os.unlink(beside)
