@@ -166,8 +166,11 @@ class _Reading:
             for number in fenced
         )
         self.pieces.append(replace(cluster, refusals=tuple(refusals)))
-        reachable = (each for each in cluster.brokers or () if each.id in reached.reachable)
-        serving = tuple(each for each in reachable if each.id not in fenced)
+        serving = tuple(  # each once, and where it was reached: the answer may name other hosts
+            replace(each, host=place.host, port=place.port)
+            for number, each in {each.id: each for each in cluster.brokers or ()}.items()
+            if number not in fenced and (place := reached.reachable.get(number))
+        )
         reader.brokers = {each.id: reached.reachable[each.id] for each in serving}
         return self._ask(reader, replace(cluster, brokers=serving, refusals=()))
 

@@ -299,6 +299,29 @@ def test_time_limit_holds_for_the_second_connection(
     released.set()
 
 
+def test_only_hosts_of_the_metadata_are_probed(
+    cluster: Make, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    kind = response("DescribeCluster")
+    others = [
+        kind.DescribeClusterBroker(broker_id=1, host=f"127.0.7.{number}", port=22, rack=None)
+        for number in range(150)
+    ]
+    answer = {"cluster_id": CLUSTER_ID, "controller_id": 1, "authorized_operations": {7, 8}}
+    describe = {"DescribeCluster": lambda _: kind(endpoint_type=1, brokers=others, **answer)}
+    hosts = list[str]()
+
+    def probe(brokers: Any, *_: Any) -> Snapshot:
+        hosts.extend(each.host for each in brokers)
+        return Snapshot()
+
+    monkeypatch.setattr(cluster_reading.probing, "probe", probe)
+
+    look(cluster(handlers=describe))
+
+    assert hosts == ["127.0.0.1"]
+
+
 def test_memory_is_limited(cluster: Make, monkeypatch: pytest.MonkeyPatch) -> None:
     greedy = ("quotas", "DescribeClientQuotas", lambda *_: bytearray(3 << 30), ())
     monkeypatch.setattr(cluster_reading, "_TASKS", (greedy,))

@@ -128,6 +128,11 @@ class TestEndpoint:
         with pytest.raises(TokenProblem, match="cannot reach"):
             token(Tokens("endpoint", endpoint(200, endless), "me", PLANTED))
 
+    def test_login_in_the_url_is_refused_and_not_repeated(self) -> None:
+        with pytest.raises(TokenProblem, match="has a login") as problem:
+            token(Tokens("endpoint", f"http://me:{PLANTED}@127.0.0.1/token", "me", "other"))
+        assert PLANTED not in str(problem.value)
+
     def test_what_is_no_http_is_told_in_short(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as server:
 

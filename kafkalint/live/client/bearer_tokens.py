@@ -44,6 +44,10 @@ def _from_endpoint(tokens: Tokens) -> str:
         def redirect_request(self, *_: object) -> None:
             return None
 
+    if "@" in tokens.url.partition("//")[2].partition("?")[0]:  # urllib's error would repeat it
+        raise TokenProblem(
+            "the URL of the token endpoint has a login: use clientId and clientSecret"
+        )
     form = {"grant_type": "client_credentials"}
     if tokens.scope:
         form["scope"] = tokens.scope
