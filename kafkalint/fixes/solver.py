@@ -145,7 +145,8 @@ class Solver:
         if path not in self._sources:
             self._sources[path] = None
             with suppress(InputError, OSError):
-                self._sources[path] = SourceText(path, self._content(path)) if path else None
+                text = SourceText(path, self._content(path)) if path else None
+                self._sources[path] = None if text is None or text.is_generated else text
         return self._sources[path]
 
     def read(self, paths: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:

@@ -14,6 +14,9 @@ from kafkalint.regex import regex
 from kafkalint.values import Span
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
+_GENERATED = regex(r"""\A\s*+\{(?:[^\n]*+\s*+\Z|\s*+"format_version")|\bmac"?[:=] ?"?ENC\[""")
+"""JSON on one line, what `terraform show` writes, and files whose values SOPS has signed."""
+_ANCHOR = regex(r"&([\w-]{1,200})[ \t]{1,80}[\"']?\Z")
 
 
 class Replacement(NamedTuple):
@@ -43,6 +46,19 @@ class SourceText:
             self._mark, self._encoding = b"", "latin-1"
             self.content = data.decode("latin-1")
         self.starts = Lines(Text(path, self.content)).starts
+
+    @property
+    def is_generated(self) -> bool:
+        """Whether a program wrote it, so that an edit would be lost or break it.
+
+        Its lines can also be long enough to hold other resources and their secrets.
+        """
+        return _GENERATED.search(self.content) is not None
+
+    def _is_aliased(self, start: int) -> bool:
+        """Whether YAML repeats the value at this offset elsewhere, where it may mean anything."""
+        anchor = _ANCHOR.search(self.content, max(0, start - 300), start)
+        return anchor is not None and f"*{anchor[1]}" in self.content
 
     def offsets(self, span: Span) -> tuple[int, int]:
         """Where the characters of a span begin and end."""
@@ -92,11 +108,12 @@ class SourceText:
     def replaced(self, replacements: Iterable[Replacement]) -> bytes | None:
         """The file with the replacements made.
 
-        None where two overlap, cannot be written or give a block the same key twice.
+        None where two overlap, change other values with theirs, cannot be written or give a block
+        the same key twice.
         """
         pieces, position = [], 0
         for _, start, end, text in sorted(dict.fromkeys(replacements), key=lambda each: each[1:3]):
-            if start < position:
+            if start < position or self._is_aliased(start):
                 return None
             pieces += [self.content[position:start], text]
             position = end

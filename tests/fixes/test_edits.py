@@ -96,6 +96,23 @@ SET_ISR = "  set: {min.insync.replicas: 2}"
 WANTS_ISR = 'broker["min.insync.replicas"] == 2'
 
 
+@pytest.mark.parametrize(
+    ("value", "rest", "is_edited"),
+    [
+        ("&isr 1", "", True),
+        ("&isr 1", "  web:\n    image: web:1\n    environment: {REQUIRE_LOGIN: *isr}\n", False),
+        ("1", "sops:\n  mac: ENC[AES256_GCM,data:abcd,type:str]\n", False),
+    ],
+    ids=["anchor", "alias", "signed"],
+)
+def test_value_stays_where_more_depends_on_it_than_kafka(
+    fix: Fix, value: str, rest: str, is_edited: bool
+) -> None:
+    text = "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.9.1\n    environment:\n"
+    text += f"      KAFKA_ZOOKEEPER_CONNECT: zk:2181\n      KAFKA_MIN_INSYNC_REPLICAS: {value}\n"
+    assert bool(fix({"compose.yml": text + rest}, WANTS_ISR, SET_ISR)) is is_edited
+
+
 def test_setting_of_all_brokers_goes_where_they_share_their_settings(fix: Fix) -> None:
     text = TWO_BROKERS.replace("      KAFKA_BROKER_ID: 1\n", "").replace(
         "      KAFKA_BROKER_ID: 2\n", ""
