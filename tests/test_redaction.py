@@ -698,3 +698,38 @@ services:
 
     assert url.format("registry") in (folder / "compose.yml").read_text()
     assert run(["check", *chosen]) == 0
+
+
+def test_declared_secret_uncovers_no_rest_of_a_supplied_value() -> None:
+    text = f"{SERVICE}      KAFKA_COMPRESSION_TYPE: pad-1${{HOST}}\n"
+    text += "      KAFKA_SSL_KEY_PASSWORD: pad-1b\n"
+    options = Options(variables={"HOST": "b1.internal.example"})
+    shown = everything(audited(options, compose_yml=text))
+    assert "pad-1‹HOST›" in shown
+    assert "internal.example" not in shown
+
+
+@pytest.mark.parametrize("form", ["\n      {}: {}", " {{{}: {}}}"], ids=["block", "flow"])
+def test_random_value_under_an_unknown_key_of_strimzi_is_in_no_report(form: str) -> None:
+    secret = password(random.Random(form)) + "7Kq2"
+    text = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
+    text += "    config:" + form.format("acme.hmac", secret)
+    shown = everything(audited(kafka_yaml=text))
+    assert "acme.hmac" in shown
+    assert secret not in shown
+
+
+def test_password_that_is_joined_to_its_key_is_in_no_report() -> None:
+    text = f"{BROKER}ssl.keystore.passwordWint3r-is.c0ming\n"
+    assert "Wint3r" not in everything(audited(server_properties=text))
+
+
+def test_finding_in_minified_json_shows_nothing_else_of_its_line() -> None:
+    """`terraform show -json` writes one line, with the values of all variables."""
+    plan = json.loads(
+        (Path(__file__).parent / "sources/deployments/defaults/plan/plan.json").read_text()
+    )
+    plan = {"variables": {"routing": {"value": "Wint3r!q7"}}, **plan}
+    report = audited(Options(environment="production"), plan_json=json.dumps(plan))
+    assert report.findings
+    assert "Wint3r" not in everything(report)

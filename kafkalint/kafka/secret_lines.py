@@ -42,8 +42,12 @@ _ENTRY = regex(r"""\s*(-\s|[}\])]|["']?[\w.$-]+["']?\s*[:=])""")
 _SECRET = regex(r"""\bkind["']?\s*:\s*["']?Secret\b""")
 _DATA = regex(r"""(?<![\w.-])["']?(?:data|stringData)["']?\s*:\s*""")
 _DATA_KEY = regex(r"""\s*["']?[\w.-]+["']?\s*:\s*""")
-_VARIABLE = regex(r"(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)")
+_VARIABLE = regex(r"^(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)\Z")
 """A line of an env file, whose value may be used as a secret whatever it is called here."""
+_SETTING = regex(
+    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200})["']?: {1,9}["']?([^\s"',}]{8,})"""
+)
+"""A setting in YAML or JSON, which Kafka may not know."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
 _SLIPPED = regex(
@@ -52,6 +56,8 @@ _SLIPPED = regex(
     r"""(?=(?P<value>[^\s#!\[\]{}<=:"'$|>-][^\s"']{0,200})["']?[ \t]{0,9}\r?$)"""
 )
 """A value on the line after its key, or without an equals sign before it."""
+_GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
+"""A value without anything between it and its key."""
 _NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
 _SEPARATORS = regex(r"[=:]")
 _FREE_TEXT = regex(r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:""")
@@ -91,8 +97,9 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
             yield number, start, len(line.rstrip())
             continues = _continuation(line[start:].strip(), column)
             named = named if line[start:].strip(" {") else number
-        if (variable := _VARIABLE.fullmatch(line)) and is_secret(*variable.groups()):
-            yield number, *variable.span(2)
+        for assigned in (*_VARIABLE.finditer(line), *_SETTING.finditer(line)):
+            if is_secret(*assigned.groups()):
+                yield number, *assigned.span(2)
         for pattern in rare:
             for match in pattern.finditer(line):
                 yield number, *match.span(match.lastindex or 0)
@@ -144,6 +151,7 @@ def misplaced(text: str) -> Iterator[str]:
     """
     for block in _KEY_BLOCK.findall(text):
         yield from _BASE64.findall(block)
+    yield from _GLUED.findall(text)
     for match in _SLIPPED.finditer(text):
         is_setting = "." in match["key"] or match["key"].isupper()
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):

@@ -74,7 +74,7 @@ CREDENTIALS = regex(
     r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key))=([^\s&;\"']+)"
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200})@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
-    r"|\bfor key '([^\n]{1,200}?)' in JAAS"  # Kafka takes a misquoted password for a key
+    r"|\b(?:key|flag) '([^\n]{1,200}?)' in JAAS"  # what Kafka takes a misquoted password for
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
     r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
     r"|\b(?:password|secret|token|user_\w+)\s*=\s*\\?([\"'][^\"']*[\"'])"  # a login module's

@@ -9,6 +9,7 @@ from kafkalint.values import HIDDEN, MASK, Span
 
 _SECRET = regex(f"{MASK}+")
 _MOST_CHARACTERS = 2000
+_MOST_BESIDE = 300  # characters
 
 
 class Lines:
@@ -24,6 +25,19 @@ class Lines:
             self._lines[path] = self._texts.get(path, "").split("\n")
         lines = self._lines[path]
         return lines[number - 1] if 0 < number <= len(lines) else None
+
+    def quoted(self, path: str, span: Span) -> tuple[str, Span] | None:
+        """The line on which `span` begins, and the span in it.
+
+        Of a line that has much more, as in minified JSON, only the span: the rest is about others.
+        """
+        line = self.line(path, span.line)
+        if line is None:
+            return None
+        own = line[span.column - 1 : span.end_column - 1 if span.end_line == span.line else None]
+        if len(line) - len(own) <= _MOST_BESIDE:
+            return line, span
+        return f"…{own}…", Span(span.line, 2, span.line, 2 + len(own))
 
     def snippet(self, path: str, span: Span) -> str:
         """What stands in `span`, ready to show; "" where it is not at hand or is long.

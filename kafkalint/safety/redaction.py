@@ -68,14 +68,14 @@ class Redaction:
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
         self._fragments: dict[str, list[str]] = {}
         self._spans: dict[str, list[Span]] = {}
-        self._replacements = {
+        names = {
             text: name
             for whole, name in others.items()
             for text in (*whole.splitlines(), whole, *(_values(whole) if name == HIDDEN else ()))
             if is_distinct(text)
         }
         misplaced = (each for text in contents for each in secret_lines.misplaced(text))
-        self._replacements |= dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
+        self._replacements = names | dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
         records = []
         for item in _records_and_secrets(entities):
             if not isinstance(item, Value):
@@ -91,8 +91,12 @@ class Redaction:
                 if is_distinct(secret)
                 for text in (secret, visible(secret), " ".join(secret.split()), repr(secret)[1:-1])
             }
-        longest_first = sorted(self._replacements, key=len, reverse=True)
-        self._secrets = re.compile("|".join(map(re.escape, longest_first)) or r"(?!)")
+        self._names = {text: name for text, name in names.items() if name != HIDDEN}
+        self._supplied = _any_of(self._names)
+        self._replacements |= {
+            self._named(text): HIDDEN for text in self._replacements.keys() - self._names
+        }
+        self._secrets = _any_of(self._replacements)
         for record in records:
             self._hide_name(record)
 
@@ -105,7 +109,14 @@ class Redaction:
 
     def _without_secrets(self, text: str) -> str:
         """`text` without the secrets that can be told from other words."""
-        return self._secrets.sub(lambda match: self._replacements[match[0]], text)
+        return self._secrets.sub(lambda match: self._replacements[match[0]], self._named(text))
+
+    def _named(self, text: str) -> str:
+        """`text` with names for what the user supplied.
+
+        This comes first: a file could declare a secret that overlaps the beginning of such a value.
+        """
+        return self._supplied.sub(lambda match: self._names[match[0]], text)
 
     def hide(self, text: str) -> str:
         """`text` without known secrets, what keys of secrets are set to, and credentials.
@@ -224,9 +235,9 @@ class Redaction:
         for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
             for match in _MASKED.finditer(shown):
                 words.update(_WORD.findall(line[match.start() : match.end()]))
-        shown_words = (re.escape(word) for word in words if word in notice.message)
-        pattern = "|".join(sorted(shown_words, key=len, reverse=True))
-        message = re.sub(pattern, HIDDEN, notice.message) if pattern else notice.message
+        message = _any_of(word for word in words if word in notice.message).sub(
+            HIDDEN, notice.message
+        )
         return notice._replace(message=self._sentence(message))
 
     def _lines(self, path: str) -> list[tuple[str, str]]:
@@ -256,6 +267,11 @@ class _Sources(Mapping[str, str]):
 
     def __len__(self) -> int:
         return len(self._texts)
+
+
+def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
+    longest_first = sorted(texts, key=len, reverse=True)
+    return re.compile("|".join(map(re.escape, longest_first)) or r"(?!)")
 
 
 def _values(properties: str) -> Iterator[str]:

@@ -63,5 +63,5 @@ def _solution(report: Report, finding: Finding) -> list[str]:
 def _quoted(lines: Lines, finding: Finding) -> str:
     """The first line that the finding is about."""
     origin = finding.locations[0] if finding.locations else None
-    text = lines.line(origin.path, origin.line) if origin is not None else None
-    return shown(text.strip()) if text else ""
+    quoted = lines.quoted(origin.path, origin.span) if origin and origin.span else None
+    return shown(quoted[0].strip()) if quoted else ""

@@ -82,10 +82,10 @@ class Blocks:
             yield from self.paint.wrap(say(f"also {also}"), 4, 9)
 
     def _quote(self, origin: Origin, severity: Severity) -> Iterator[str]:
-        line = self._lines.line(origin.path, origin.line)
-        if line is None or origin.span is None:
+        quoted = origin.span and self._lines.quoted(origin.path, origin.span)
+        if not quoted:
             return
-        shown = excerpt(line, origin.span, self.paint.width - len(str(origin.line)) - 7)
+        shown = excerpt(*quoted, self.paint.width - len(str(origin.line)) - 7)
         paint, number = self.paint, str(origin.line)
         gutter = " " * len(number)
         yield f"    {paint(number + ' │', 'dim')} {shown.line}"
