@@ -119,7 +119,7 @@ class Finding(NamedTuple):
     locations: tuple[Origin, ...]
     identity: str  # what distinguishes it from others of the same run
     suppressed: str | None = None
-    by_comment: bool = False  # that suppresses it, not the configuration
+    needs_base: bool = False  # a pull request can have arranged that it is suppressed
     new: bool = True
     subjects: tuple[dict[str, Any], ...] = ()  # what the rule was judged on, as it sees them
     solver: Solver | None = None

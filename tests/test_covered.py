@@ -721,7 +721,7 @@ def test_every_changed_file_is_named_whatever_it_is_called(
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
     summary = capsys.readouterr().out.replace("\\", "")
-    assert summary.endswith(f"no rule judges: {path}, firewall.sh (deleted), a.md\n")
+    assert summary.endswith(f"no rule judges: {path}, firewall.sh (gone), a.md\n")
 
 
 def test_no_line_exempts_a_script_that_edits_a_broker(tree: Tree) -> None:
@@ -1198,3 +1198,81 @@ def test_new_cluster_that_may_be_open_is_named(
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
     assert "new/server.properties: this new cluster may be open" in capsys.readouterr().out
+
+
+def test_secrets_that_a_pull_request_declares_erase_no_names_of_files(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    declared = "x-notes: |\n  ssl.key.password prod/up.sh\n"
+    write(folder, {"compose.yml": encrypted(COMPOSE) + declared, "prod/up.sh": "true\n"})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "prod/up.sh" in capsys.readouterr().out
+
+
+def test_file_that_is_renamed_to_prose_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    tree({"compose.yml": encrypted(COMPOSE), "firewall.sh": "ufw enable\n"})
+    commit()
+    git("mv", "firewall.sh", "notes.md")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "firewall.sh \\(gone\\), notes.md" in capsys.readouterr().out
+
+
+def test_folder_that_the_configuration_excuses_lends_no_setting_to_another_cluster(
+    tree: Tree,
+) -> None:
+    accepted = f"suppress: [{{rule: {RULE}, files: [legacy/], reason: goes soon}}]\n"
+    folder = tree({"prod/compose.yml": encrypted(COMPOSE), ".kafkalint.yaml": accepted})
+    commit()
+    borrowing = encrypted(COMPOSE).replace(SAFE, "    env_file: ../legacy/a.env\n")
+    setting = "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CLIENTS:PLAINTEXT\n"
+    write(folder, {"prod/compose.yml": borrowing, "legacy/a.env": setting})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_included_file_for_development_does_not_decide_what_a_new_cluster_is_for(
+    tree: Tree,
+) -> None:
+    folder = tree({".kafkalint.yaml": "environments: {development: [dev/], production: [a/]}\n"})
+    commit()
+    helper = "services:\n  helper:\n    image: busybox:1.36\n"
+    including = opened(COMPOSE) + "include: [../dev/helper.yml]\n"
+    write(folder, {"a/compose.yml": including, "dev/helper.yml": helper})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize(("path", "expected"), [("compose.yml", 0), ("docker-compose.yml", 1)])
+def test_old_branch_does_not_bring_back_what_its_base_has_removed(
+    tree: Tree, path: str, expected: int
+) -> None:
+    """Under its old name, the merge deletes it."""
+    tree({"compose.yml": opened(COMPOSE), "README.md": "Shop"})
+    commit()
+    git("branch", "old")
+    git("rm", "-q", "compose.yml")
+    commit()
+    git("branch", "base")
+    git("checkout", "-q", "old")
+    Path("compose.yml").rename(path)
+    git("add", "-A")
+    base = ("--since", "base", "--suppressions-from", "base")
+    assert run(["check", "--select", RULE, *base]) == expected
+
+
+def test_link_among_own_rules_shows_no_file_of_the_runner(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    (folder / "rules").mkdir()
+    (folder / "rules/a.yaml").symlink_to("../config.json")
+    git("add", "-A")
+    write(folder, {"config.json": '{"auths": "of-the-runner"}\n'})
+    assert status(*BASE, "--rules", "rules") == 2
+    assert "of-the-runner" not in "".join(capsys.readouterr())

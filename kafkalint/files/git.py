@@ -248,8 +248,8 @@ def changes(revision: str) -> dict[str, str] | None:
 
 
 def deleted(revision: str) -> list[str]:
-    """The files of `revision` that are gone, and not renamed; from the working directory."""
-    return [then for then, now in _differences(revision) or () if not now]
+    """The files of `revision` that are gone or renamed; from the working directory."""
+    return [then for then, now in _differences(revision) or () if then not in ("", now)]
 
 
 def _differences(revision: str) -> list[tuple[str, str]] | None:

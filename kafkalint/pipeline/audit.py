@@ -107,7 +107,8 @@ def load_rules(options: Options) -> Sequence[Rule]:
     with git.tree(revision) if folders and revision else nullcontext("") as root:
         if root:  # a pull request cannot weaken a rule that it breaks
             folders = tuple(git.folder_in(root, folder) for folder in folders)
-        return catalogue.load(folders, options.select, options.ignore, options.configuration)
+        chosen = (options.select, options.ignore, options.configuration)
+        return catalogue.load(folders, *chosen, base=revision)
 
 
 def audit_clusters(

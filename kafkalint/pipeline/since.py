@@ -13,10 +13,10 @@ from pathlib import Path
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
-from kafkalint.findings import AUTO, Notice, Report, Severity
+from kafkalint.findings import AUTO, Environment, Finding, Notice, Report, Severity
 from kafkalint.pipeline import gone_clusters, lost_records, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
-from kafkalint.pipeline.comparison import PRODUCTION, Comparison
+from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of
 from kafkalint.pipeline.reading import STANDARD_INPUT
 from kafkalint.record import replace
 from kafkalint.regex import regex
@@ -56,14 +56,18 @@ class Earlier:
         """`report`, in which what was found where the branch left `revision` is not new."""
         commit = git.branch_point(revision)
         comparison = self._compare(report, revision, commit, "all findings count as new")
-        earlier = comparison.earlier
-        implied = (finding for finding in earlier.implied if finding.suppressed is None)
-        is_known = comparison.known((*earlier.active, *implied))
-        return baseline.without(
-            comparison.report,
-            lambda finding: comparison.was_implied(finding) or is_known(finding),
-            f"older than {comparison.revision}",
-        )
+        is_old = is_there = _is_old(comparison)
+        tip = git.commit(revision)
+        if self._options.suppressions_from and tip != commit:
+            is_there = _is_old(self._compare(report, revision, tip, "all findings count as new"))
+        added = {path for path, earlier in comparison.changes.items() if earlier != path}
+
+        def is_excused(finding: Finding) -> bool:
+            """A file under a new name can bring back what the base has removed meanwhile."""
+            is_back = is_there is not is_old and not added.isdisjoint(files_of(finding.cluster))
+            return is_old(finding) and (not is_back or is_there(finding))
+
+        return baseline.without(comparison.report, is_excused, f"older than {comparison.revision}")
 
     def separated(self, report: Report, revision: str) -> Report:
         """`report` with the clusters that a change since `revision` separates from their data."""
@@ -91,15 +95,15 @@ class Earlier:
         if standalone := comparison.mounted():
             options = replace(options, standalone=standalone)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
-        if environments := comparison.environments():
+        demoted = comparison.environments()
+        if environments := demoted | _configured_for_production(comparison, options):
             options = replace(options, environments=environments)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
         report = _limit_suppressions(comparison, revision)
         new = self._taken_away(comparison, commit, least or Severity.LOW)
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
-        new += [Notice("compared", path, 0, _DEMOTED) for path in environments]
-        new = [n._replace(message=report.hide(comparison.earlier.hide(n.message))) for n in new]
+        new += [Notice("compared", path, 0, _DEMOTED) for path in demoted]
         notices = [*map(comparison.as_known, report.notices), *new]
         return replace(report, notices=notices, is_emptied=bool(comparison.earlier.clusters))
 
@@ -181,10 +185,36 @@ class Earlier:
             return audit_paths(present, replace(old, configuration=configuration), rules)
 
 
+def _is_old(comparison: Comparison) -> Callable[[Finding], bool]:
+    """What tells whether the earlier revision has a finding, or only could not show it."""
+    earlier = comparison.earlier
+    implied = (finding for finding in earlier.implied if finding.suppressed is None)
+    is_known = comparison.known((*earlier.active, *implied))
+    return lambda finding: comparison.was_implied(finding) or is_known(finding)
+
+
+def _configured_for_production(comparison: Comparison, options: Options) -> dict[str, Environment]:
+    """New clusters, by path, whose own file is for production and is not judged so in any.
+
+    The configuration may give another file that they use to development.
+    """
+    report, configuration = comparison.report, options.configuration
+    first = {each: each.files[0] for each in report.clusters if each.files}
+    judged = {first[each] for each in first if report.environment_of(each).name == PRODUCTION}
+    return {
+        cluster.path: Environment(PRODUCTION, f"{configuration.path} says so of {file}")
+        for cluster, file in first.items()
+        if cluster not in comparison.before
+        and file not in judged
+        and configuration.environment_name(file) == PRODUCTION
+    }
+
+
 def _limit_suppressions(comparison: Comparison, revision: str) -> Report:
     """The new report, in which comments accept only findings that they accepted in `revision`.
 
-    So does the configuration for a cluster that has moved: it may accept more in the new folder.
+    So does the configuration for a cluster that has moved or takes a setting from another file: it
+    may accept more in that folder.
     """
     report = comparison.report
     accepted = (each for each in comparison.earlier.findings if each.suppressed is not None)
@@ -193,10 +223,10 @@ def _limit_suppressions(comparison: Comparison, revision: str) -> Report:
     findings, notices = [], set()
     for finding in report.findings:
         is_moved = finding.suppressed is not None and finding.cluster in moved
-        if (finding.by_comment or is_moved) and not is_accepted(finding):
+        if (finding.needs_base or is_moved) and not is_accepted(finding):
             place = finding.locations[0]
             message = f"suppression ignored: {revision} does not accept this finding"
             notices.add(Notice("suppression", place.path, place.line, message))
-            finding = finding._replace(suppressed=None, by_comment=False)
+            finding = finding._replace(suppressed=None, needs_base=False)
         findings.append(finding)
     return replace(report, findings=tuple(findings), notices=[*report.notices, *sorted(notices)])

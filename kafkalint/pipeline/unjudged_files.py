@@ -169,9 +169,10 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
                 others.append((rank, f"{_short(path)}:{rest[0]}"))
             elif removed.unjudged(earlier, _new_lines(known, content)):
                 others.append((_FIRST, f"{_short(path)} (removed lines)"))
-    for path in git.deleted(commit) if clusters else ():
+    followed = {earlier for path, earlier in changes.items() if path in judged}
+    for path in {*git.deleted(commit)} - followed if clusters else ():
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
-        others.append((rank, f"{_short(path)} (deleted)"))
+        others.append((rank, f"{_short(path)} (gone)"))
     lists = {_UNJUDGED: [name for _, name in sorted(others)]}
     lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, judged)}
     return collected + [

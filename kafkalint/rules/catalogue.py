@@ -26,16 +26,17 @@ def load(
     select: Sequence[str] = (),
     ignore: Sequence[str] = (),
     configuration: Configuration | None = None,
+    base: str = "",
 ) -> list[Rule]:
     """Built-in rules and those in `folders`, narrowed to the ids and groups asked for.
 
-    `configuration` sets severities.
+    `configuration` sets severities. `base` is as for `Boundary`: a stranger wrote what came later.
 
     Raises FileError for a broken rule, UsageError for a folder, id or group that is not there.
     """
     rules = built_in()
     for folder in folders:
-        rules += user_rules(folder, {rule.id: rule for rule in rules})
+        rules += user_rules(folder, {rule.id: rule for rule in rules}, base)
     if configuration is not None:
         configuration.judge_by(rules)
     known = {name for rule in rules for name in (rule.id, rule.group)}
@@ -70,13 +71,13 @@ def built_in() -> list[Rule]:
     return rules
 
 
-def user_rules(folder: str, taken: dict[str, Rule]) -> list[Rule]:
+def user_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
     """The rules in `folder` and below, checked entirely. Raises FileError, UsageError."""
     from pathlib import Path
 
     root = Path(folder)
     try:
-        boundary = Boundary([folder])  # a checkout may hold links to what is no rule
+        boundary = Boundary([folder], base=base)  # a checkout may hold links to what is no rule
         paths = sorted(_rule_files(root, boundary))
     except OSError:
         raise UsageError(f"rules folder '{folder}' does not exist") from None

@@ -301,9 +301,9 @@ class _ClusterJudge:
             message = f"{message} ({joined_reasons(reasons)})"
         mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
         ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
-        comment = None
-        if first.accepted is None:
-            comment = suppressions.reason(rule.id, rule.group, place.path, place.line)
+        reason = first.accepted
+        if reason is None:
+            reason = suppressions.reason(rule.id, rule.group, place.path, place.line)
         return Finding(
             rule=rule,
             severity=first.severity or Severity.LOW,
@@ -313,8 +313,8 @@ class _ClusterJudge:
             fix=fix,
             locations=_locations(cases),
             identity=f"{mark}\n{ordinal}",
-            suppressed=first.accepted if comment is None else comment,
-            by_comment=comment is not None,
+            suppressed=reason,
+            needs_base=reason is not None and not _is_accepted_at_home(first, suppressions),
             subjects=tuple(environments),
             marks=tuple(sorted({case.subject.mark for case in cases})),
             impact=rule.impact_on(environments[0]),
@@ -374,6 +374,12 @@ def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
     rule, path = case.rule, case.locations[0].path
     reason = suppressions.reason_for(rule.id, rule.group, case.subject.name, path)
     return case._replace(accepted=reason)
+
+
+def _is_accepted_at_home(case: _Outcome, suppressions: Suppressions) -> bool:
+    """Whether the configuration accepts it for the subject's own file, not only for one it uses."""
+    at_home = case._replace(locations=(case.subject.entity.anchor,))
+    return case.accepted is not None and _with_reason(at_home, suppressions).accepted is not None
 
 
 def _subjects(cases: Sequence[_Outcome]) -> str:
