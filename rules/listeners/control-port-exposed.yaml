@@ -10,7 +10,7 @@ escalate:
 for: port
 when: port.admin_interface != ""
 require: "!port.is_reachable_from_network"
-message: 'other machines can reach {port.admin_interface} ({port.service}, {port.published_as}){is_known(port.is_secured) && !port.is_secured ? ", which requires no login by default" : ""}'
+message: '{port.service}: other machines can reach {port.admin_interface} ({port.published_as}){is_known(port.is_secured) && !port.is_secured ? ", which requires no login by default" : ""}'
 references:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_authOptions
   - https://docs.confluent.io/platform/current/security/authentication/http-basic-auth/overview.html

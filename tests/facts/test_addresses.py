@@ -186,7 +186,7 @@ def test_two_brokers_at_one_address(first: str, second: str, shared: bool) -> No
     one = in_container("kafka1", "A://:9092", f"A://{first}")
     two = in_container("kafka2", "A://:9092", f"A://{second}")
     compose(one, two)
-    assert ("the same address as broker kafka2" in problem(one)) is shared
+    assert ("and kafka2 advertise the same address" in problem(one)) is shared
 
 
 def test_the_same_localhost_on_machines_of_their_own() -> None:
@@ -258,8 +258,8 @@ def test_clients_are_left_with_localhost_where_the_other_listener_is_the_brokers
     one, two = two_listeners("kafka1", 100, "INTERNAL"), two_listeners("kafka2", 200, "INTERNAL")
     compose(one, two)
     assert (
-        problem(one)
-        == "A is advertised as localhost, so clients on other machines try to connect to themselves"
+        problem(one) == "listener A advertises localhost, "
+        "so clients on other machines try to connect to themselves"
     )
     assert is_advertised_locally(one)
 

@@ -80,7 +80,7 @@ class TestListeners:
     def test_a_controller_is_advertised_as_every_address(self) -> None:
         shown = "PLAINTEXT://k1:9092,CONTROLLER://0.0.0.0:9093"
         problem = listener_problem(combined(advertised__listeners=shown)).data
-        assert problem == "CONTROLLER is advertised as 0.0.0.0, which Kafka refuses"
+        assert problem == "listener CONTROLLER advertises 0.0.0.0, which Kafka refuses"
 
     def test_names_are_compared_letter_by_letter(self) -> None:
         problem = listener_problem(combined(controller__listener__names="controller")).data

@@ -225,7 +225,8 @@ def test_listeners_that_are_filled_in_elsewhere() -> None:
         ({"listeners": "SSL://:9092", "security__inter__broker__protocol": "SSL"}, ""),
         (
             {"listeners": "SSL://:9092"},
-            "inter.broker.listener.name is not set, and listeners lacks PLAINTEXT, the default",
+            "inter.broker.listener.name is not set and defaults to PLAINTEXT, "
+            "which is not in listeners",
         ),
         (
             {

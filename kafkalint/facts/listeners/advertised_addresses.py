@@ -83,13 +83,17 @@ def _meta_address(node: Node) -> Value[str]:
             refused = host.data == "0.0.0.0"
             end = "Kafka refuses at startup" if refused else "clients cannot connect to"
             return known(
-                f"{listener.name} is advertised as {host.data}, which {end}", *host.origins
+                f"listener {listener.name} advertises {host.data}, which {end}", *host.origins
             )
         if host.or_else("") == DOCKER_MACHINE:
-            text = f"{listener.name} is advertised as {host.data}, the address of a Docker Machine"
+            text = (
+                f"listener {listener.name} advertises {host.data}, the address of a Docker Machine"
+            )
             return known(f"{text} VM, which does not exist on Docker Desktop", *host.origins)
         if _HOST_AND_PORT.fullmatch(host.or_else("") or ""):
-            text = f"{listener.name} is advertised as {host.data}:{listener.advertised_port.data}"
+            text = (
+                f"listener {listener.name} advertises {host.data}:{listener.advertised_port.data}"
+            )
             return known(f"{text}, which has two ports", *host.origins)
     return _no_problem(node)
 
@@ -104,13 +108,13 @@ def _shared_address(node: Node) -> Value[str]:
             own = mine.get((host, port))
             if own is None or (is_loopback(host) and not _share_machine(node, other)):
                 continue
-            text = f"listener {own.name} sends clients to {host}:{port}, the same address as "
-            text += f"broker {other}, so clients reach only one of the two"
+            text = f"this broker and {other} advertise the same address ({host}:{port} on "
+            text += f"listener {own.name}), so clients reach only one of them"
             return known(text, *all_origins([own.advertised_host, theirs.advertised_host]))
     if not mine or node.container is None:
         return _no_problem(node)
     (host, port), own = next(iter(mine.items()))
-    text = f"{own.name} is advertised as {host}:{port}, the same address for all its copies"
+    text = f"listener {own.name} advertises {host}:{port}, the same address for all its copies"
     number = copies(node).map(lambda number: text if number > 1 else "")
     return number.at(own.advertised_host.origins)
 
@@ -141,7 +145,7 @@ def _lost_brokers(node: Node) -> Value[str]:
     for listener in advertised_listeners(node):
         if listener.is_inter_broker.or_else(False) and is_advertised_on_loopback(listener):
             host = listener.advertised_host
-            text = f"inter-broker listener {listener.name} is advertised as {host.data}: "
+            text = f"inter-broker listener {listener.name} advertises {host.data}: "
             return known(f"{text}each broker connects to itself", *host.origins)
     return _no_problem(node)
 
@@ -162,7 +166,7 @@ def _nameless(node: Node) -> Value[str]:
         is_unverified = protocol.endswith("SSL") and is_checked and is_checked.or_else(False)
         if is_unverified or is_alone:
             end = _NO_CERTIFICATE if is_unverified else f": {SWARM_REPLACES}"
-            text = f"{listener.name} is advertised as the container ID{end}"
+            text = f"listener {listener.name} advertises the container ID{end}"
             return known(text, *host.origins)
     return _no_problem(node)
 
@@ -176,7 +180,7 @@ def _lost_service(node: Node) -> Value[str]:
         address = Address(str(host.or_else("")).lower(), str(port.or_else("")))
         lost = lost_service(address, node.container)
         if lost.or_else(""):
-            text = f"{listener.name} is advertised as {host.data}:{port.data}, but {lost.data}"
+            text = f"listener {listener.name} advertises {host.data}:{port.data}, but {lost.data}"
             return known(text, *host.origins, *lost.origins)
     return _no_problem(node)
 
@@ -191,7 +195,7 @@ def _lost_itself(node: Node) -> Value[str]:
         is_own = is_loopback(host.or_else("") or "") or host.or_else("") in container.names
         is_open = not port.is_known or None in bound or port.data in bound
         if is_own and not is_open and listener.is_inter_broker.or_else(False):
-            text = f"{listener.name} is advertised as {host.data}:{port.data}, but the broker"
+            text = f"listener {listener.name} advertises {host.data}:{port.data}, but the broker"
             text = f"{text} listens on {listener.port.data}: no partition gets a leader"
             return known(text, *port.origins, *listener.port.origins)
     return _no_problem(node)
@@ -211,7 +215,7 @@ def _unknown_name(node: Node) -> Value[str]:
         service = container.service_ports.get(host)
         if is_unknown or (service is not None and service.is_absent):
             what = "container" if node.pod is None else "Service"
-            text = f"{listener.name} is advertised as {host}, and no {what} has this name"
+            text = f"listener {listener.name} advertises {host}, and no {what} has this name"
             return known(text, *listener.advertised_host.origins)
     return _no_problem(node)
 
@@ -318,7 +322,8 @@ def _clients_only_local(node: Node) -> Value[str]:
         return _no_problem(node)
     names = ", ".join(each.name for each in clients)
     host = clients[0].advertised_host
-    text = f"{names} {'is' if len(clients) == 1 else 'are'} advertised as {host.data}, {_TO_SELF}"
+    who = f"listener {names} advertises" if len(clients) == 1 else f"listeners {names} advertise"
+    text = f"{who} {host.data}, {_TO_SELF}"
     return known(text, *all_origins(each.advertised_host for each in clients))
 
 
@@ -335,7 +340,7 @@ def _open_but_local(node: Node) -> Value[str]:
         hosts = [each.advertised_host for each in own]
         if all(host.is_known and is_loopback(host.data) for host in hosts):
             end = " by default" if is_overridable(hosts[0]) else ""
-            text = f"{own[0].name} is advertised as {hosts[0].data}{end}, {_TO_SELF}"
+            text = f"listener {own[0].name} advertises {hosts[0].data}{end}, {_TO_SELF}"
             return known(text, *all_origins(hosts))
     return _no_problem(node)
 

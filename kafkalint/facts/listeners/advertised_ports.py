@@ -50,7 +50,9 @@ def wrong_port(node: Node) -> Value[str]:
             continue
         if host.is_known and not _is_published_host(host.data, container):
             if _is_unheard(listener, container):
-                text = f"{listener.name} is advertised as {host.data}:{number.data}, but it listens"
+                text = (
+                    f"listener {listener.name} advertises {host.data}:{number.data}, but it listens"
+                )
                 return known(f"{text} on {bound.data}", *number.origins, *bound.origins)
             continue
         others = [each.port.data for each in listeners(node) if each is not listener]
@@ -64,13 +66,17 @@ def wrong_port(node: Node) -> Value[str]:
         if not published:
             stray = misdirected_port(node)
             if stray is not None and stray.published.data == number.data:
-                text = f"{listener.name} is advertised as {host.data}:{number.data}, but this port"
+                text = (
+                    f"listener {listener.name} advertises {host.data}:{number.data}, but this port"
+                )
                 text = (
                     f"{text} maps to container port {stray.target.data}, which is another listener"
                 )
                 return known(text, *number.origins, stray.origin)
             if _is_closed(node):
-                text = f"{listener.name} is advertised as {host.data}:{number.data}, but no port is"
+                text = (
+                    f"listener {listener.name} advertises {host.data}:{number.data}, but no port is"
+                )
                 text = f"{text} published: only programs in its container can connect"
                 return known(text, *number.origins)
             continue
@@ -78,12 +84,14 @@ def wrong_port(node: Node) -> Value[str]:
         if leading:
             picked = [port.origin for port in leading if port.published.is_absent]
             if picked and is_loopback(host.or_else("")):
-                text = f"{listener.name} is advertised as {host.data} with the port that Docker"
+                text = f"listener {listener.name} advertises {host.data} with the port that Docker"
                 text = f"{text} assigns, but nothing in the container listens on that port"
                 return known(text, *host.origins, *picked)
             is_address = host.or_else("")[:1].isdecimal() and not is_loopback(host.data)
             if is_address and all(is_loopback(port.host_ip.or_else("")) for port in leading):
-                text = f"{listener.name} is advertised as {host.data}:{number.data}, but this port"
+                text = (
+                    f"listener {listener.name} advertises {host.data}:{number.data}, but this port"
+                )
                 text = f"{text} is published only on {leading[0].host_ip.data}"
                 return known(text, *number.origins, *(port.origin for port in leading))
             continue
@@ -91,8 +99,8 @@ def wrong_port(node: Node) -> Value[str]:
             f"port {port.published.data}" if port.published.data else "a random port"
             for port in published
         )
-        shown_as = f"as {host.data}:{number.data}" if host.is_known else f"with port {number.data}"
-        text = f"{listener.name} is advertised {shown_as}"
+        shown_as = f"{host.data}:{number.data}" if host.is_known else f"port {number.data}"
+        text = f"listener {listener.name} advertises {shown_as}"
         text = f"{text}, but container port {bound.data} is published as {shown}"
         return known(text, *number.origins, *(port.origin for port in published))
     return known("", node.anchor)
@@ -190,7 +198,7 @@ def private_name(node: Node) -> Value[str]:
             and len(others) > 1
             and not any(map(is_private, others))
         ):
-            text = f"{listener.name} is advertised as {host.data}, which other networks cannot"
+            text = f"listener {listener.name} advertises {host.data}, which other networks cannot"
             return known(
                 f"{text} resolve (the other brokers advertise public names)", *host.origins
             )

@@ -65,7 +65,9 @@ def bound_to_itself(node: Node) -> Value[str]:
         if listener.port.or_else(0) != listener.advertised_port.or_else(-1):
             continue  # something may pass the connections on
         if not is_loopback(shown.or_else("localhost")):
-            text = f"{listener.name} is advertised as {shown.data}, but listens on {own.data} only"
+            text = (
+                f"listener {listener.name} advertises {shown.data}, but listens on {own.data} only"
+            )
             others = "other containers" if node.container else "other machines"
             return known(f"{text}: {others} cannot connect", *all_origins([own, shown]))
     return known("", node.anchor)

@@ -171,7 +171,7 @@ def _failure(related_service: RelatedService) -> Failure | None:
                     reason = f" at {match['servers']}: {refused.data}"
                     return Failure(related_service.name, reason, refused.origins)
             if has_own_network(container) and _is_unmapped(addresses, container):
-                reason = f" at {match['servers']} on Linux: extra_hosts does not map this name"
+                reason = f" at {match['servers']}: on Linux, this name needs an extra_hosts entry"
                 unmapped = unmapped or Failure(
                     related_service.name, reason, value.origins, is_optional=True
                 )
@@ -199,7 +199,7 @@ def _unsecured(related_service: RelatedService) -> Failure | None:
         return None
     servers = related_service.settings.get("bootstrap.servers", absent()).or_else("")
     reason = f"{' at ' if servers else ''}{servers}: {own.data} is set only for the worker"
-    reason += ", and connectors need the same settings under consumer.* and producer.*"
+    reason += "; connectors need it under consumer.* and producer.* too"
     return Failure(f"connectors of {related_service}", reason, own.origins)
 
 

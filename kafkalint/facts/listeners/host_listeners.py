@@ -50,7 +50,7 @@ def host_name(node: Node) -> str:
 
 @fact
 def unresolvable_name(node: Node) -> Value[str]:
-    """What a published port leads clients to, and only containers can reach: "the name kafka".
+    """What a published port leads clients to, and only containers can reach: "host name kafka".
 
     "" if a published listener has an address for others, or if none is published.
     """
@@ -75,7 +75,7 @@ def unresolvable_name(node: Node) -> Value[str]:
         if not is_inside and not name.lower().startswith(_OLD_DOCKER_HOST):
             return known("", *host.origins)
         meant = [node.settings[key] for key in _FORMER if key in node.settings]
-        shown = f"the name {name}" if name else "the container ID"
+        shown = f"host name {name}" if name else "the container ID"
         names.append(known(shown, port.origin, *host.origins, *all_origins(meant)))
     return names[0] if names else known("", node.anchor)
 
@@ -95,13 +95,13 @@ def closed_listener(node: Node) -> Value[str]:
 def barrier_outside(node: Node) -> str:
     """Why clients outside Docker or Kubernetes cannot connect, in a sentence."""
     if closed := closed_listener(node).or_else(""):
-        text = f"clients on the host cannot connect: listener {closed} sends them to localhost"
-        return f"{text}, but its port is not published"
+        text = f"clients on the host cannot connect, because listener {closed} advertises localhost"
+        return f"{text} with a port that is not published"
     name, other = unresolvable_name(node).or_else(""), _unpublished_listener(node)
     where, inside = ("Kubernetes", "pods") if node.pod else ("Docker", "containers")
     text = f"clients outside {where} that use the published port are redirected to"
     if name == _IP_ADDRESS:
-        return f"{text} {name}, which only containers and a Linux Docker host can reach"
+        return f"{text} {name}, which only containers and, on Linux, the Docker host can reach"
     text = f"{text} {name}, which only {inside} can resolve"
     return f"{text}, and {other} is not published" if other else text
 

@@ -123,7 +123,7 @@ def _unadvertised(node: Node) -> Value[str]:
         return known("", node.anchor)
     where = ADVERTISED if _is_written(node, ADVERTISED) else "listeners"
     if chosen.is_default:
-        text = f"{_NAME} is not set, and {where} lacks {chosen.data}, the default"
+        text = f"{_NAME} is not set and defaults to {chosen.data}, which is not in {where}"
         return known(text, *shown.origins)
     return known(f"inter-broker listener {chosen.data} is not in {where}", *chosen.origins)
 

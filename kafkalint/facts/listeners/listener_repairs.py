@@ -184,7 +184,7 @@ def repaired_advertised_listeners(node: Node) -> str:
         if point is None or listener is None:
             entries.append(entry)
             continue
-        is_unknown = f"as {point.host.lower()}, and no" in problem and host_name(node)
+        is_unknown = f"advertises {point.host.lower()}, and no" in problem and host_name(node)
         is_replaced = not point.host and SWARM_REPLACES in problem and host_name(node)
         if point.host.strip("[]") in META_ADDRESSES or is_unknown or is_replaced:
             entry = entry.replace(f"://{point.host}:", f"://{host_name(node)}:")

@@ -91,7 +91,7 @@ def advertised_wildcard(node: Node) -> Value[str]:
     alone = is_broker(node).or_else(True) is False
     for point in endpoints(value.data):
         if point.host == "0.0.0.0" and (alone or point.name in names.data):
-            text = f"{point.name} is advertised as 0.0.0.0, which Kafka refuses"
+            text = f"listener {point.name} advertises 0.0.0.0, which Kafka refuses"
             return known(text, *value.origins)
     return known("", node.anchor)
 

@@ -178,7 +178,7 @@ def _unread(client: RelatedService, container: Container) -> Failure | None:
             name, port = missing[other.role], usual_port(other)
             assert isinstance(other.container, Container)
             address = f"http://{other.name}:{port}"
-            reason = f": {name} is not set, so it tries localhost:{port}, its own container"
+            reason = f": {name} is not set, so it looks in its own container (localhost:{port})"
             place = (client.anchor,)
             return Failure(client.name, reason, place, name, address, address, other.name, True)
     return None

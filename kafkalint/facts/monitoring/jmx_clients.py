@@ -15,7 +15,7 @@ from kafkalint.values import Value, known
 
 _RMI_PORT = regex(r"jmxremote\.rmi\.port=(\d+)")
 _RMI_HOST = regex(r"(?:java\.rmi\.server\.hostname|KAFKA_JMX_HOSTNAME)=([\w.-]+)")
-_OWN_ADDRESS = "the container's IP address, which only a Linux Docker host can reach"
+_OWN_ADDRESS = "the container's IP address, which only the Docker host can reach, and only on Linux"
 """Java's default for `java.rmi.server.hostname`, which Confluent's start script sets, too."""
 
 
