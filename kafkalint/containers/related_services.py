@@ -217,7 +217,7 @@ def with_defaults_of_connect(settings: dict[str, Value[str]], anchor: Origin) ->
     """Add the default replication factors of a Connect worker where they are not set."""
     written = settings.get(f"{_TOPICS_OF_CONNECT[0]}.topic", absent())
     places = written.origins or (anchor,)
-    default = Value("3", places, Provenance.KAFKA, "Kafka Connect defaults to 3")
+    default = Value("3", places, Provenance.KAFKA, "Kafka Connect defaults to 3 replicas")
     for topic in _TOPICS_OF_CONNECT:
         settings.setdefault(f"{topic}.replication.factor", default)
 

@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && cluster.platform != "compose" && !cluster.spreads_itself && (has(cluster.managed) || cluster.broker_count >= 2 || cluster.described_brokers >= 3)
 require: 'cluster.zone_count >= min([environment == "test" ? 2 : 3, cluster.zones_possible])'
-message: "{cluster.zone_count == 1 ? 'all brokers are in one zone: losing it stops the cluster' : 'the brokers are in only two zones: losing one zone can leave a single replica'}"
+message: "{cluster.zone_count == 1 ? 'all brokers are in one zone: losing that zone stops the cluster' : 'the brokers are in only two zones: losing one zone can leave a partition with a single replica'}"
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks

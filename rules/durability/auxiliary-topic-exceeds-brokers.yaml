@@ -7,7 +7,7 @@ escalate:
     severity: {production: medium, test: medium, development: medium}
 for: auxiliary-topic
 require: auxiliary_topic.has_enough_brokers
-message: "{auxiliary_topic.owner} cannot create a topic it needs: the replication factor is {auxiliary_topic.replicas}, but the cluster has only {cluster.broker_count} {cluster.broker_count == 1 ? 'broker' : 'brokers'}"
+message: "{auxiliary_topic.owner} cannot create an internal topic: the replication factor is {auxiliary_topic.replicas}, but the cluster has only {cluster.broker_count} {cluster.broker_count == 1 ? 'broker' : 'brokers'}"
 references:
   - https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor
 why: |

@@ -9,7 +9,7 @@ escalate:
 for: topic
 when: topic.kind == "internal" && !(topic.replication_factor == 2 && topic.min_isr == 2)
 require: topic.replication_factor >= 3 && (topic.name == "__consumer_offsets" || topic.min_isr >= 2)
-message: "{topic.name}: {topic.replication_summary}, so one broker failure {is_known(topic.replication_factor) && topic.replication_factor == 2 ? 'leaves only one copy of' : 'can cause the loss of'} {topic.internal_contents}"
+message: "{topic.name}: {topic.replication_summary}, so one broker failure {is_known(topic.replication_factor) && topic.replication_factor == 2 ? 'leaves only one copy of' : 'can lose'} {topic.internal_contents}"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor

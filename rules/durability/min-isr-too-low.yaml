@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: off}
 for: topic
 when: topic.replication_factor >= 3
 require: topic.min_isr >= 2
-message: "{topic.name}: min.insync.replicas is {topic.min_isr} with {topic.replication_factor} replicas, so acknowledged records can be lost if one disk fails"
+message: "{topic.name}: min.insync.replicas is {topic.min_isr} with {topic.replication_factor} replicas, so an acknowledged record may be on only one disk, and is lost if that disk fails"
 yields-to: [rf-exceeds-brokers, internal-topic-durability]
 guide: "6"
 references:

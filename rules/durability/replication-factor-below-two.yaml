@@ -5,7 +5,7 @@ severity: {production: critical, test: high, development: off}
 for: topic
 when: topic.kind != "internal"
 require: topic.replication_factor >= 2
-message: "{topic.name}: the replication factor is {topic.replication_factor}, so losing one broker takes partitions offline, and their records can be lost"
+message: "{topic.name}: the replication factor is {topic.replication_factor}, so losing one broker takes partitions offline and can lose records"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor

@@ -7,7 +7,7 @@ escalate:
     severity: {production: critical, test: high, development: off}
 for: quorum
 require: quorum.size >= 3
-message: '{quorum.name} has {quorum.size} {quorum.size == 1 ? "voter: if it fails" : "voters: if one fails"}, Kafka can neither elect leaders nor change topics'
+message: '{quorum.name} has {quorum.size} {quorum.kind == "zookeeper" ? "server" : "voter"}{quorum.size == 1 ? ": if it fails" : "s: if one fails"}, Kafka can neither elect leaders nor change topics'
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft_deployment

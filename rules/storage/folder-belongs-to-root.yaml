@@ -5,7 +5,7 @@ severity: {production: medium, test: medium, development: medium}
 for: directory
 when: directory.node.is_containerised && cluster.platform in ["compose", "kubernetes"]
 require: directory.user_without_access == ""
-message: "{directory.node.name} cannot write to {directory.shown_path}{directory.why_root_owns_it}, and the image runs as user {directory.user_without_access}"
+message: "{directory.node.name} cannot write to {directory.shown_path}{directory.why_root_owns_it}, but the container runs as user {directory.user_without_access}"
 references:
   - https://docs.docker.com/engine/storage/bind-mounts/
   - https://github.com/bitnami/containers/tree/main/bitnami/kafka#persisting-your-data

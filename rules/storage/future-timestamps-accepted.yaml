@@ -8,7 +8,7 @@ escalate:
 for: broker
 when: '(!has(cluster.managed) || cluster.platform == "msk") && broker["log.message.timestamp.type"] == "CreateTime" && "delete" in broker["log.cleanup.policy"]'
 require: broker.refuses_future_records
-message: "{broker.name}: record timestamps far in the future are accepted, and a single one can block the deletion of old data in its partition"
+message: "{broker.name}: timestamps far in the future are accepted, and one such record can block the deletion of old data in its partition"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.message.timestamp.after.max.ms
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-937%3A+Improve+Message+Timestamp+Validation

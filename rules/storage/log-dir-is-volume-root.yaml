@@ -4,7 +4,7 @@ impact: broken
 severity: {production: medium, test: medium, development: low}
 for: directory
 require: "!directory.is_volume_root"
-message: "{directory.node.name}: {directory.shown_path} is the root of a volume, where the lost+found directory of ext4 can stop Kafka"
+message: "{directory.node.name}: {directory.shown_path} is the root of a volume; on ext4 it contains lost+found, which can keep Kafka from starting"
 references:
   - https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs

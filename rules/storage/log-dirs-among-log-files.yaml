@@ -5,7 +5,7 @@ severity: {production: medium, test: low, development: off}
 for: directory
 when: is_known(directory.path)
 require: "!directory.is_among_log_files"
-message: "{directory.node.name}: data is in {directory.shown_path}, next to log files, so cleaning up old logs deletes records"
+message: "{directory.node.name}: data is in {directory.shown_path}, next to application logs, so cleaning up old logs deletes records"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
 why: |

@@ -7,7 +7,7 @@ escalate:
     severity: {production: medium, test: low, development: off}
 for: directory
 require: "!directory.is_temporary"
-message: '{directory.node.name}: data is in {directory.temporary_path}, {is_known(directory.storage_kind) && directory.storage_kind in ["container", "anonymous"] ? "which is lost when the container is removed" : "which the operating system can delete"}'
+message: '{directory.node.name}: data is in {directory.temporary_path}, {is_known(directory.storage_kind) && directory.storage_kind in ["container", "anonymous"] ? "and is lost when the container is removed" : "where the operating system can delete it"}'
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
 why: |

@@ -9,7 +9,7 @@ escalate:
     severity: {development: low}
 for: broker
 require: broker.offsets_retention_ms >= broker.needed_offsets_retention_ms
-message: "{broker.name}: committed offsets expire after {broker.offsets_retention_time}: after a longer pause, a consumer group loses its position and skips or rereads records"
+message: "{broker.name}: committed offsets expire after {broker.offsets_retention_time}, so a consumer group that pauses longer loses its position and skips or rereads records"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.retention.minutes
 why: |

@@ -8,7 +8,7 @@ escalate:
 for: topic
 when: topic.kind != "internal" && !topic.uses_platform_partition_count && !topic.needs_single_partition && (cluster.broker_count >= 3 || topic.partition_count > topic.most_partitions)
 require: topic.partition_count >= 2 && topic.partition_count <= topic.most_partitions
-message: '{topic.name}: {topic.partition_count} partition{topic.partition_count < 2 ? ", so one broker and one consumer per group do all the work" : "s, which slow down failovers and restarts"}'
+message: '{topic.name}: {topic.partition_count} partition{topic.partition_count < 2 ? ", so one broker takes all the load, and only one consumer in a group can read" : "s, which slow down failovers and restarts"}'
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_num.partitions
 peers: [jikkou/TopicMinNumPartitions]

@@ -119,7 +119,7 @@ def blocked_writes(topic: Topic) -> str:
     if is_writable(topic).or_else(True):
         return "losing one broker stops acks=all writes"
     writes = "transactions" if topic.name == "__transaction_state" else "acks=all writes"
-    return f"{writes} fail on Kafka versions older than 3.7"
+    return f"{writes} fail until the brokers run Kafka 3.7 or later"
 
 
 @fact

@@ -165,7 +165,7 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 def consequence(auxiliary_topic: AuxiliaryTopic) -> str:
     """What follows from too few replicas, as the end of a sentence."""
     if takes_all_writes(auxiliary_topic).or_else(True):
-        return "if one broker fails, this internal topic can go offline or lose records"
+        return "too few replicas, so a broker failure can stop writes to this topic or lose records"
     return "the brokers' min.insync.replicas is higher, so they reject all writes of this service"
 
 
@@ -189,7 +189,8 @@ def broker_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
             causes.setdefault(broker_loss_cause(topic).or_else(""), writes)
     votes = quorum_of_brokers(cluster)
     if votes is not None and survives_voter_loss(votes).or_else(True) is False:
-        causes[f"{votes.name} of {votes.size.data} loses its majority"] = votes.size
+        voters = f"{votes.size.data} voter{'' if votes.size.data == 1 else 's'}"
+        causes[f"{votes.name} ({voters}) loses its majority"] = votes.size
     if not causes:
         return known((), cluster.anchor)
     return known(tuple(causes), *all_origins(causes.values()))
@@ -268,8 +269,8 @@ def internal_contents(topic: Topic) -> str:
 
 @fact
 def replication_summary(topic: Topic) -> str:
-    """The known ones of both numbers: "1 replica with min.insync.replicas=1"."""
+    """The known ones of both numbers: "1 replica and min.insync.replicas=1"."""
     rf, least = replication_factor(topic), min_isr(topic)
     parts = [f"{rf.data} replica{'' if rf.data == 1 else 's'}"] if rf.is_known else []
     parts += [f"min.insync.replicas={least.data}"] if least.is_known else []
-    return " with ".join(parts)
+    return " and ".join(parts)

@@ -171,13 +171,13 @@ def cluster_id_problem(cluster: Cluster) -> Value[str]:
 def cluster_id_message(cluster: Cluster) -> str:
     """The problem with the cluster ID, and its consequence."""
     is_default = any(x.is_default for key, x in cluster.metadata.items() if "cluster.id" in key)
-    origin = "is left at the image's default" if is_default else "is copied from an example"
+    origin = "is not unique" if is_default else "is copied from an example"
     return {
         "differs": "the nodes have different cluster IDs: they cannot form one cluster",
         "invalid": "the cluster ID is not a UUID (22 characters of URL-safe base64): up to Kafka "
         "3.8 no node can format its storage with it",
         "random": "the cluster ID is not set: each node generates its own, and no cluster forms",
-        "sample": f"the cluster ID {origin}: a node could join another cluster with this ID",
+        "sample": f"the cluster ID {origin}: a node could join another cluster with the same ID",
     }.get(cluster_id_problem(cluster).or_else(""), "")
 
 

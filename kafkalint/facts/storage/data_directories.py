@@ -287,7 +287,7 @@ def mount_problem(directory: Directory) -> str:
     """Why a volume for data does not contain its data."""
     target = misplaced_mount(directory).or_else("")
     if storage_kind(directory).or_else("") == "hidden":
-        return f"an anonymous volume from the image hides this part of the mount at {target}"
+        return f"it goes to the image's anonymous volume, not to the mount at {target}"
     return f"the volume is mounted at {target} instead"
 
 
@@ -339,11 +339,11 @@ def has_one_copy(node: Node) -> Value[bool]:
 def storage_problem(directory: Directory) -> str:
     """Why its data can be lost, after "data of kafka in /data"."""
     return {
-        "anonymous": "is lost when the container is removed, because its volume is anonymous",
+        "anonymous": "is lost when the container is removed, because it is on an anonymous volume",
         "container": "is lost when the container is removed, because no volume is mounted",
         "memory": "is lost when the container stops, because it is in memory (tmpfs)",
         "pod": "is lost when a pod is replaced, because the storage is ephemeral",
-        "cleared": "can be deleted by the operating system, as the directory is temporary",
+        "cleared": "can be lost when the operating system cleans up temporary files",
         "hidden": "is lost when the container is removed, as an anonymous volume hides the mount",
         "emptied": "is deleted by the container's command before every start",
         "renamed": "is not found by a new container, as the folder has the old host's name",

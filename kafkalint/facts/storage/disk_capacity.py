@@ -118,7 +118,7 @@ def capacity_problem(node: Node) -> str:
     rate = shown_bytes(size * 1000 // age)
     return (
         f"records are kept for {shown_time(age)} without a size limit, "
-        f"so a broker's disks ({shown_bytes(size)}) fill up at more than {rate}/s"
+        f"so a broker's disks ({shown_bytes(size)}) fill up if writes to them exceed {rate}/s"
     )
 
 

@@ -26,10 +26,9 @@ def locked_out_broker(directory: Directory) -> str:
 def next_start(directory: Directory) -> str:
     """What keeps the cluster from working with the next container, after "data is lost"."""
     if gets_id_from_zookeeper(directory.node):
-        return ". The next container also gets a new broker ID, so existing topics have no leader"
+        return ". The broker then restarts with a new ID, so existing topics have no leader"
     if broker := locked_out_broker(directory):
-        other = ". A new ZooKeeper container creates a new cluster ID"
-        return f"{other}, and broker {broker} then refuses to start with its old one"
+        return f". The cluster ID then changes, so broker {broker} refuses to start"
     return ""
 
 

@@ -59,7 +59,7 @@ def why_root_owns_it(directory: Directory) -> str:
         return " on a new disk: without fsGroup, root owns the volume"
     if _is_unknown_to_image(directory):
         return ": the image has no such folder, so root owns the volume"
-    return ": on Linux, Docker creates a missing host folder as root"
+    return ": on Linux, root owns a host folder that Docker has to create"
 
 
 def _is_unknown_to_image(directory: Directory) -> bool:

@@ -188,14 +188,16 @@ def retention_delay(topic: Topic) -> str:
     if key == "segment.bytes":
         limit = shown_bytes(retention_bytes(topic).or_else(0))
         segment = shown_bytes(topic_setting(topic, key).or_else(0))
-        return f"a partition can exceed retention.bytes ({limit}) by a whole segment ({segment})"
+        return (
+            f"a partition can exceed retention.bytes ({limit}) by up to segment.bytes ({segment})"
+        )
     if key == _CHECK:
         pause = shown_time(agreed(topic.cluster, key).or_else(0))
         limit = retention_time(topic)
         return f"records outlive their retention of {limit}, as cleanup runs only every {pause}"
     return (
-        f"records can stay for {segment_time(topic)} instead of {retention_time(topic)}, as Kafka "
-        "only deletes closed segments (segment.ms)"
+        f"records can stay for {segment_time(topic)} (segment.ms) despite a retention of "
+        f"{retention_time(topic)}, as Kafka only deletes closed segments"
     )
 
 
