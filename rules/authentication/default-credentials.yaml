@@ -8,7 +8,7 @@ escalate:
 for: secret
 when: '!lower(secret.name).contains("truststore")'
 require: "!secret.is_well_known"
-message: 'default or easily guessed password{secret.name == "password" ? "" : " in " + secret.name} of {secret.owner.name}: attackers try such passwords first'
+message: '{secret.owner.name}: the password{secret.name == "password" ? "" : " in " + secret.name} is a default or easily guessed, and attackers try such passwords first'
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain

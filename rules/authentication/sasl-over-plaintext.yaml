@@ -12,7 +12,7 @@ escalate:
 for: listener
 when: listener.is_client
 require: listener.protocol != "SASL_PLAINTEXT"
-message: '{listener.node.name}: logins and records on listener {listener.name}{is_known(listener.mechanisms) ? " (" + join(listener.mechanisms, ", ") + ")" : ""} are unencrypted'
+message: '{listener.node.name}: logins and records on listener {listener.name}{is_known(listener.mechanisms) ? " (SASL/" + join(listener.mechanisms, ", ") + ")" : ""} are unencrypted'
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain_production

@@ -8,7 +8,7 @@ escalate:
 for: listener
 when: listener.is_inter_broker && (listener.is_chosen_for_brokers || !(is_known(cluster.broker_count) && cluster.broker_count == 1))
 require: listener.uses_tls
-message: '{listener.node.name}: the inter-broker listener {listener.name} is unencrypted, so {is_known(cluster.broker_count) && cluster.broker_count == 1 ? "a second broker would replicate in plaintext" : "replication traffic can be read or modified on the network"}'
+message: '{listener.node.name}: the inter-broker listener {listener.name} is unencrypted, so {is_known(cluster.broker_count) && cluster.broker_count == 1 ? "replication will be in plaintext if you add a broker" : "replication traffic can be read or modified on the network"}'
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_inter.broker.listener.name

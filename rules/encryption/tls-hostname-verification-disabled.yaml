@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: node
 when: node.software == "kafka"
 require: node.checks_host_names
-message: "{node.name}: connections to other nodes do not verify host names (ssl.endpoint.identification.algorithm is empty), so any machine with a trusted certificate can pose as a broker"
+message: "{node.name}: ssl.endpoint.identification.algorithm is empty, so the host names of other nodes are not verified, and any machine with a trusted certificate can pose as a broker"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.endpoint.identification.algorithm

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: listener
 when: listener.uses_tls
 require: size(listener.weak_tls) == 0
-message: '{listener.node.name}: listener {listener.name} accepts outdated or weak TLS, which attackers could decrypt: {join(listener.weak_tls, ", ")}'
+message: '{listener.node.name}: listener {listener.name} accepts outdated or weak TLS ({join(listener.weak_tls, ", ")}), which attackers could decrypt'
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.enabled.protocols

@@ -4,7 +4,7 @@ impact: upkeep
 severity: {production: medium, test: low, development: off}
 for: zookeeper
 require: zookeeper.purge_interval > 0
-message: "{zookeeper.name}: automatic purging (autopurge.purgeInterval) is off, so old snapshots and transaction logs fill the disk"
+message: "{zookeeper.name}: automatic purging is off{is_set(zookeeper.purge_interval) ? ' (autopurge.purgeInterval)' : ''}, so old snapshots and transaction logs fill the disk"
 references:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_maintenance
 why: |

@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0
 require: "!cluster.is_zookeeper_mode"
-message: "the brokers store their metadata in ZooKeeper, which is deprecated since Kafka 3.5 and unsupported in 4.0"
+message: "the brokers run in ZooKeeper mode, which is deprecated since Kafka 3.5 and unsupported in 4.0"
 references:
   - https://kafka.apache.org/documentation/#zk2kraft
   - https://kafka.apache.org/40/documentation/zk2kraft.html

@@ -145,8 +145,8 @@ def test_controllers_log_in_by_a_mechanism_of_their_own() -> None:
 def test_every_mechanism_needs_a_login() -> None:
     node = broker(sasl__mechanism__inter__broker__protocol="PLAIN", sasl__jaas__config=f"{PLAIN};")
     assert sasl_problem(only(contained(node))).data == (
-        "Kafka does not start without login settings for PLAIN"
-        " (listener.name.sasl_ssl.plain.sasl.jaas.config)"
+        "Kafka does not start without a JAAS configuration for PLAIN,"
+        " such as listener.name.sasl_ssl.plain.sasl.jaas.config"
     )
 
 

@@ -32,9 +32,14 @@ class TestTheMetadata:
         found = cluster(server, kafka(version="3.9", zookeeper__connect="zk:2181"))
         assert protects_metadata(found).data is False
         assert metadata_exposure(found) == (
-            "zookeeper.set.acl is false, so any program that reaches ZooKeeper can change"
+            "the brokers set no ACLs in ZooKeeper, so any program that reaches ZooKeeper can change"
             " Kafka's metadata"
         )
+
+    def test_setting_is_named_where_it_is_written(self) -> None:
+        server = zookeeper("zk-1", authProvider__1=SASL)
+        found = cluster(server, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="false"))
+        assert metadata_exposure(found).startswith("zookeeper.set.acl is false, so ")
 
     def test_both_as_it_should_be(self) -> None:
         server = zookeeper("zk-1", authProvider__1=SASL)

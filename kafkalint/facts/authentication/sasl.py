@@ -280,7 +280,7 @@ def _without_login(listener: Listener) -> Problems:
         elif modules.is_absent:
             key = f"{listener.prefix}{mechanism.lower()}.sasl.jaas.config"
             name = "Kerberos (GSSAPI)" if mechanism == "GSSAPI" else mechanism
-            text = f"Kafka does not start without login settings for {name} ({key})"
+            text = f"Kafka does not start without a JAAS configuration for {name}, such as {key}"
             yield known(text, *offered.origins)
         elif modules.is_unknown:
             yield modules

@@ -148,8 +148,8 @@ def _unread_truststore(listener: Listener) -> Problems:
     is_open = has_truststore(listener) or any(_TRUSTSTORE in option for option in options)
     for each in container.variables if listener.is_inter_broker.or_else(False) else ():
         if each.name == "KAFKA_SSL_TRUSTSTORE_FILENAME" and not is_open:
-            text = f"the broker has no truststore, because the image ignores {each.name}"
-            text += ' unless KAFKA_SSL_CLIENT_AUTH is "requested" or "required"'
+            text = f"the broker has no truststore, because the image reads {each.name}"
+            text += ' only if KAFKA_SSL_CLIENT_AUTH is "requested" or "required"'
             yield known(text, *each.value.origins)
 
 

@@ -68,7 +68,7 @@ def admin_exposure(node: Node) -> str:
     if allows_every_command(node).or_else(False):
         text = "any client can read ZooKeeper's sessions and configuration"
         return f"{text}: all four-letter commands are enabled (4lw.commands.whitelist=*)"
-    text = "ZooKeeper's admin web page is open to other machines"
+    text = "ZooKeeper's AdminServer (HTTP) is open to other machines"
     if port := admin_port_of_host(node):
         return f"{text} on port {port}, without a password"
     return f"{text}, without a password"

@@ -11,7 +11,7 @@ from kafkalint.facts.listeners.container_ports import listens_on
 from kafkalint.facts.listeners.named_addresses import lost_service
 from kafkalint.facts.listeners.published_ports import has_own_network
 from kafkalint.facts.nodes.node_roles import brokers, is_kraft, is_zookeeper_mode, zookeepers
-from kafkalint.facts.settings.effective_settings import effective, text_of
+from kafkalint.facts.settings.effective_settings import effective, is_set, text_of
 from kafkalint.formats.numbers import whole_number
 from kafkalint.formats.placeholders import partition, placeholder, split_list
 from kafkalint.model import Cluster, Node
@@ -151,7 +151,8 @@ def metadata_exposure(cluster: Cluster) -> str:
     if names:
         text = f"{', '.join(names)}: ZooKeeper does not authenticate clients"
         return f"{text}, so any program that reaches it can change Kafka's metadata"
-    text = "zookeeper.set.acl is false"
+    is_written = any(is_set(node, "zookeeper.set.acl") for node in brokers(cluster))
+    text = "zookeeper.set.acl is false" if is_written else "the brokers set no ACLs in ZooKeeper"
     return f"{text}, so any program that reaches ZooKeeper can change Kafka's metadata"
 
 
@@ -229,5 +230,7 @@ def unreached(address: Address, node: Node) -> Value[str]:
     if near is not None and "." not in address.host and address.host not in (*near, *own_hosts):
         if not zookeepers(node.cluster) and "," in str(text_of(node, "zookeeper.connect").data):
             return unknown("the whole ensemble may run on other machines")
-        return known(f'no container in its networks has the host name "{address.host}"')
+        return known(
+            f'no container that shares a network with it has the host name "{address.host}"'
+        )
     return unknown("ZooKeeper is described elsewhere")
