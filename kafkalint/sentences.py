@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from kafkalint.regex import regex
 
-_WORD = regex(r"(pool |user |[A-Z]\w+ |)(?!kafka$|zookeeper$)([A-Z]?[a-z]+)")
+_WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
 _DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
