@@ -5,7 +5,7 @@ severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.is_containerised && !(node.follows_latest && node.is_past_zookeeper)
 require: node.image_problem == ""
-message: "{node.name} does not start: {node.is_past_zookeeper ? 'its image runs Kafka 4, which has no ZooKeeper mode, and ' : ''}{node.image_problem}"
+message: "{node.name} does not {node.image_problem.startsWith('without KAFKA_ADVERTISED_PORT') ? 'restart' : 'start'}: {node.is_past_zookeeper ? 'its image runs Kafka 4, which has no ZooKeeper mode, and ' : ''}{node.image_problem}"
 references:
   - https://docs.confluent.io/platform/current/installation/docker/config-reference.html
   - https://github.com/apache/kafka/tree/trunk/docker

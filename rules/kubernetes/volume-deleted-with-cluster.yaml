@@ -5,7 +5,7 @@ severity: {production: medium, test: low, development: off}
 for: directory
 when: has(directory.is_deleted_with_cluster) && directory.storage_kind == "volume"
 require: "!directory.is_deleted_with_cluster"
-message: "{directory.node.name}: deleteClaim is true, so deleting the resource also deletes the volumes and their data"
+message: "{directory.node.name}: deleteClaim is true, so deleting the Strimzi resource also deletes the volumes and their data"
 references:
   - https://strimzi.io/docs/operators/latest/configuring.html#type-PersistentClaimStorage-reference
 why: |

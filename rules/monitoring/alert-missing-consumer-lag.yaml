@@ -5,7 +5,7 @@ severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.has_alerts
 require: cluster.watched_signals["consumer lag"]
-message: "no alert watches consumer lag: retention can delete records before they are read"
+message: "no alert watches consumer lag: a consumer can fall behind unnoticed until retention deletes unread records"
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:

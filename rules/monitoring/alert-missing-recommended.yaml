@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.has_alerts
 require: size(cluster.unwatched_signals) == 0
-message: "no alert watches these early signs of a failure: {join(cluster.unwatched_signals, ', ')}"
+message: "no alert watches these health metrics: {join(cluster.unwatched_signals, ', ')}"
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:

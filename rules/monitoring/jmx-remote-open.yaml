@@ -8,7 +8,7 @@ escalate:
 for: node
 when: node.is_containerised
 require: node.open_jmx_port == 0
-message: "{node.name}: JMX port {node.open_jmx_port} has no authentication and allows running code in the broker"
+message: "{node.name}: JMX port {node.open_jmx_port} has no authentication, so any client that reaches it can run code in the broker"
 references:
   - https://kafka.apache.org/documentation/#remote_jmx
 peers: [conduktor/JMX-001]

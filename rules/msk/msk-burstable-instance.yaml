@@ -5,7 +5,7 @@ severity: {production: high, test: off, development: off}
 for: cluster
 when: cluster.is_msk
 require: "!cluster.is_burstable"
-message: "the brokers use {cluster.managed.tier}: {cluster.burstable_limit}"
+message: "the brokers use burstable {cluster.managed.tier} instances: {cluster.burstable_limit}"
 guide: "7"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/broker-instance-sizes.html

@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.is_msk
 require: "!cluster.is_public"
-message: "MSK cluster {cluster.name} has public_access on: {cluster.is_running ? 'it is reachable from the internet' : 'this opens it to the internet (MSK also refuses to create a cluster with this setting)'}"
+message: "MSK cluster {cluster.name} has public_access on: {cluster.is_running ? 'it is reachable from the internet' : 'this opens an existing cluster to the internet, and MSK refuses it for a new one'}"
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/public-access.html

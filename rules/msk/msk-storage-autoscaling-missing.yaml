@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.platform == "msk" && cluster.is_msk
 require: cluster.managed.storage_autoscaling
-message: "{cluster.name}: broker storage does not grow automatically, and a broker with a full disk stops"
+message: "{cluster.name}: storage autoscaling is off, so a broker stops when its disk is full"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/bestpractices.html#bestpractices-monitor-disk-space

@@ -3,7 +3,7 @@ title: Heap size or memory limit does not suit a broker
 impact: outage
 severity: {production: high, test: medium, development: low}
 escalate:
-  - when: broker.memory_problem.contains("does not fit into") || broker.memory_problem.contains("cannot start")
+  - when: broker.memory_problem.contains("needs more than") || broker.memory_problem.contains("cannot start")
     severity: {production: critical, test: critical, development: high}
     impact: broken
   - when: broker.memory_problem.contains("no memory is requested") || broker.memory_problem.contains("bursts")

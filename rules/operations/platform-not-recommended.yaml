@@ -9,7 +9,7 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.platform != "compose" && cluster.platform != "swarm"
-message: 'the cluster runs on {cluster.platform_title}, which {cluster.platform == "compose" ? "does not reschedule a broker when its host fails" : "reschedules a broker to another host without its data, unless a volume driver moves the data"}'
+message: 'the cluster runs on {cluster.platform_title}, which {cluster.platform == "compose" ? "does not reschedule a broker when its host fails" : "can move a broker to another host; the data stays behind unless a volume driver moves it"}'
 yields-to: [single-host-deployment]
 guide: "7"
 references:

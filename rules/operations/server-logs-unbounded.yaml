@@ -5,7 +5,7 @@ severity: {production: medium, test: low, development: off}
 for: related-service
 when: related_service.role == "host"
 require: related_service.endless_logs == ""
-message: "{related_service.name}: log files grow without limit and fill the disk ({related_service.endless_logs})"
+message: "{related_service.name}: application logs grow without limit and fill the disk ({related_service.endless_logs})"
 references:
   - https://logging.apache.org/log4j/1.x/apidocs/org/apache/log4j/DailyRollingFileAppender.html
   - https://logging.apache.org/log4j/1.x/apidocs/org/apache/log4j/RollingFileAppender.html

@@ -4,7 +4,7 @@ impact: data-loss
 severity: {production: medium, test: off, development: off}
 for: cluster
 require: size(cluster.unprotected_topics) == 0
-message: '{cluster.unprotected_topics[0]}{size(cluster.unprotected_topics) > 1 ? " and other topics have" : " has"} no prevent_destroy: when Terraform replaces a topic, its records are deleted'
+message: '{cluster.unprotected_topics[0]}{size(cluster.unprotected_topics) > 1 ? " and other topics have" : " has"} no prevent_destroy: a change that makes Terraform recreate a topic deletes its records'
 references:
   - https://developer.hashicorp.com/terraform/language/meta-arguments/lifecycle
   - https://registry.terraform.io/providers/confluentinc/confluent/latest/docs/resources/confluent_kafka_topic

@@ -4,7 +4,7 @@ impact: upkeep
 severity: {production: low, test: low, development: low}
 for: invalid-setting
 require: invalid_setting.deprecation == ""
-message: "{invalid_setting.written_as} on {invalid_setting.node.name}: deprecated since Kafka {invalid_setting.deprecation}, so after an upgrade Kafka may ignore or reject the setting"
+message: "{invalid_setting.node.name}: {invalid_setting.written_as} is deprecated since Kafka {invalid_setting.deprecation}, so a newer release may ignore or reject the setting"
 references:
   - https://kafka.apache.org/documentation/#upgrade
   - https://kafka.apache.org/documentation/#brokerconfigs

@@ -8,7 +8,7 @@ escalate:
 for: secret
 when: secret.is_written
 require: "!secret.is_written"
-message: '{secret.name == "password" ? "the password of " : ""}{secret.owner.name}{secret.name == "password" ? "" : ": " + secret.name} is stored in plain text, so anyone with this file can read the secret'
+message: '{secret.name == "password" ? "the password of " : ""}{secret.owner.name}{secret.name == "password" ? "" : ": " + secret.name} is stored in plain text, readable by anyone with this file'
 yields-to: [default-credentials]
 guide: "6"
 references:

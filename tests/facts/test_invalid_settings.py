@@ -113,7 +113,7 @@ class TestKeysThatTheVersionDoesNotHave:
 
     def test_not_yet_there(self) -> None:
         early = setting("3.5", log__message__timestamp__before__max__ms="1")
-        assert missing_reason(early).data == "new in Kafka 3.6, not available in 3.5"
+        assert missing_reason(early).data == "it needs Kafka 3.6 or later, not 3.5"
         assert successor(early) == "log.message.timestamp.difference.max.ms"
         assert consequence(early) == ""
 
@@ -143,7 +143,7 @@ class TestDeprecatedKeys:
 
     def test_of_an_unknown_version(self) -> None:
         said = deprecation(setting("", advertised__host__name="k1"))
-        assert said.data == "0.10 and removed in 3.0"
+        assert said.data == "0.10 (removed in 3.0)"
         assert deprecation(setting("", log__cleaner__enable="true")).is_unknown
 
 

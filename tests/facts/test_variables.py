@@ -128,7 +128,7 @@ def test_underscores_and_dashes_are_escaped(listener: str, name: str, right: str
         KAFKA_ADVERTISED_LISTENERS=f"{listener}://kafka:9092",
         KAFKA_ZOOKEEPER_CONNECT="zk:2181",
     )
-    assert "matches no listener" in mapping_problem(variable).data
+    assert "not a setting of any configured listener" in mapping_problem(variable).data
     assert correct_name(variable) == right
 
 

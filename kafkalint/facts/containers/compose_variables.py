@@ -44,7 +44,7 @@ def _misread_port(node: Node) -> Iterator[Value[str]]:
     published = [each for each in container.ports if not each.host_ip.or_else("?")]
     is_old = versions.at_least(node.version, "2.8").or_else(True) is False
     if is_old and sockets and published and names.isdisjoint(_OF_PORT):
-        text = "without KAFKA_ADVERTISED_PORT, the container starts once but fails on restart"
+        text = "without KAFKA_ADVERTISED_PORT, only the first start of the container works"
         yield known(f"{text} (Docker 20.10.6 or later)", sockets[0].origin, published[0].origin)
 
 

@@ -142,8 +142,8 @@ def mapping_problem(variable: EnvironmentVariable) -> Value[str]:
     key = images.property_of(family, variable.name, node.version)
     if key is None:
         return known(f"{family.title} ignores it", *own)
-    fault = "matches no listener" if key.startswith(_LISTENER) else "is not a Kafka setting"
-    return known(f"{family.title} maps it to {key}, which {fault}", *own)
+    kind = "setting of any configured listener" if key.startswith(_LISTENER) else "Kafka setting"
+    return known(f"{family.title} maps it to {key}, which is not a {kind}", *own)
 
 
 def _key_elsewhere(variable: EnvironmentVariable, family: Family) -> str:

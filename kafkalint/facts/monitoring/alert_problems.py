@@ -63,9 +63,9 @@ def _impossible(alert: Alert) -> str:
         return ""
     fires, least = _SIGNS[sign], 0
     name = next((each for each in alert.functions if each not in ("sum", "avg", "max")), "")
-    text = f"never fires: it waits for a negative value, and {name}() is never negative"
+    text = f"never fires: it needs a negative value, which {name}() never returns"
     if name == "count":
-        least, text = 1, "never fires: with no series, count() returns no result rather than 0"
+        least, text = 1, "never fires: count() returns nothing, not 0, if no series match"
     possible = [value for value in (least, limit, limit + 1) if value >= least]
     is_bound = name in _NEVER_NEGATIVE and not alert.is_combined
     if is_bound and not any(fires(value, limit) for value in possible):
@@ -88,8 +88,8 @@ def _problem_of_threshold(alert: Alert, signal: str) -> Problems:
     text = ""
     if _counts_replicas(alert):
         if alert.statistic.or_else("") == "Sum" and sign in ("lt", "lte"):
-            text = "rarely fires: it sums the in-sync replicas of several partitions"
-            text = f"{text}, which keeps the result above the threshold of {limit:g}"
+            text = "rarely fires: it adds up the in-sync replicas of several partitions"
+            text = f"{text}, so the total stays above the threshold of {limit:g}"
     elif kafka_signals.load()[signal].counts_problems:
         text = _problem_of_count(alert, sign, limit, signal)
     elif signal == "consumer lag" and sign in ("lt", "lte"):

@@ -119,7 +119,7 @@ def is_burstable(cluster: Cluster) -> Value[bool]:
 def burstable_limit(cluster: Cluster) -> str:
     """What burstable brokers do not cope with first, as the rest of a sentence."""
     if _uses(cluster, "iam", otherwise=False).or_else(False):
-        return "each accepts only 4 new IAM connections a second, and slows down under load"
+        return "each broker accepts only 4 new IAM connections per second and slows down under load"
     return "under sustained load they run out of CPU credits and slow down"
 
 

@@ -46,7 +46,7 @@ _OLDEST_OF_CONFLUENT = "3.6"
 """In Confluent Platform 7.6. All support for 7.5 ended on 2026-08-25 (docs.confluent.io, Supported
 Versions and Interoperability)."""
 _UNRESERVED = (
-    "no memory is requested, so Kubernetes kills the pod first if its node runs out of memory"
+    "no memory is requested, so Kubernetes kills the pod first when the host runs out of memory"
 )
 _FIXED_TAG = regex(r"\d\.\d|^(?:git-|sha-)?(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,40}$")
 """A version with at least two numbers, or the hash of a Git commit."""
@@ -192,11 +192,11 @@ def has_supported_version(node: Node) -> Value[bool]:
 
 @fact
 def supported_versions(cluster: Cluster) -> str:
-    """Releases that receive fixes, and the date of this list: "4.2, 4.3, 4.4 as of 2026-11-22"."""
+    """Releases that receive fixes, and the date of this list: "4.2, 4.3, 4.4; as of 2026-11-22"."""
     platform = platform_duties.platform_of(cluster)
     if platform.end_of_support:
         return platform_duties.supported(platform)
-    return f"{', '.join(versions.supported())} as of {versions.AS_OF.isoformat()}"
+    return f"{', '.join(versions.supported())}; as of {versions.AS_OF.isoformat()}"
 
 
 @fact
@@ -263,8 +263,8 @@ def memory_problem(node: Node) -> Value[str]:
     shown = _human(heap.data)
     limit = _memory_limit(node)
     if limit.is_known and heap.data > limit.data * 8 // 10:
-        fits = "leaves too little room within" if heap.data < limit.data else "does not fit into"
-        text = f"a heap of {shown} {fits} the memory limit of {_human(limit.data)}"
+        fits = "leaves too little room within" if heap.data < limit.data else "needs more than"
+        text = f"a JVM with a heap of {shown} {fits} the memory limit of {_human(limit.data)}"
         return known(text, *all_origins([limit, heap]))
     check = node.container.healthcheck if node.container else absent()
     is_checked = limit.is_known and _TOOL.search(str(check.or_else("")))
@@ -376,8 +376,7 @@ def log_rotation(node: Node) -> Value[bool]:
 def log_problem(node: Node) -> str:
     """The problem of a log without rotation or destination."""
     if node.container is None:
-        text = "the application logs are not delivered anywhere"
-        return f"{text}, so failures cannot be investigated"
+        return "log delivery is off, so there are no application logs to investigate a failure"
     if node.container.log_driver.or_else("") == "none":
         return 'the log driver "none" discards all logs'
     return "the container log has no size limit (max-size) and can fill the disk"

@@ -95,10 +95,10 @@ def shutdown_problem(node: Node) -> Problems:
         if is_single
         else "it has handed over leadership, so its partitions go offline for a while"
     )
-    killed = "a stop timeout of {:g} seconds often kills the broker before " + lost
+    killed = "with only {:g} seconds to stop, the broker is often killed before " + lost
     yield seconds.map(lambda time: killed.format(time) if time < _LEAST else "")
     size = disk_bytes(node).or_else(0) or 0
     if size >= _LARGE:
-        killed = "a stop timeout of {:g} seconds may kill the broker before it has closed"
+        killed = "with {:g} seconds to stop, the broker may be killed before it has closed"
         killed += f" the logs on {shown_bytes(size)} of disks"
         yield seconds.map(lambda time: killed.format(time) if time < _LEAST_OF_LARGE else "")

@@ -171,7 +171,7 @@ def _absence(key: str, version: str) -> str:
     if not kafka_settings.exists_in_any_version(key):
         return ""
     if came and not _is_from(version, came):
-        return f"new in Kafka {came}, not available in {version}"
+        return f"it needs Kafka {came} or later, not {version}"
     return f"not available in Kafka {version}"
 
 
@@ -232,7 +232,7 @@ def deprecation(setting: Setting) -> Value[str]:
     since, gone = history.deprecated_in(key), history.removed_in(key)
     if not since or (gone and _is_from(possible[0], gone)):
         return known("", setting.anchor)
-    text = f"{since} and removed in {gone}" if gone and _is_from(possible[-1], gone) else since
+    text = f"{since} (removed in {gone})" if gone and _is_from(possible[-1], gone) else since
     texts = [text if _is_from(version, since) else "" for version in possible]
     return agree(texts, setting.node).at(_places(setting))
 

@@ -199,9 +199,9 @@ def _listeners_without_rights(cluster: DescribedKafka) -> Iterator[Objection]:
         return
     for listener in cluster.listeners:
         if listener.authentication.is_absent and listener.name.is_known:
-            text = f'clients of "{listener.name.data}" do not log in, so the authorizer denies all'
+            text = f'"{listener.name.data}" does not authenticate clients, so the authorizer denies'
             remedy = "Set authentication for the listener, and give each client a KafkaUser with"
-            yield f"{text} their requests", f"{remedy} ACLs", *listener.name.origins
+            yield f"{text} all their requests", f"{remedy} ACLs", *listener.name.origins
 
 
 def _unfinished_upgrade(kafka: Field) -> Iterator[Objection]:
