@@ -713,6 +713,7 @@ def test_declared_secret_uncovers_no_rest_of_a_supplied_value() -> None:
 def test_random_value_under_an_unknown_key_of_strimzi_is_in_no_report(form: str) -> None:
     secret = password(random.Random(form)) + "7Kq2"
     text = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
+    text += "    listeners: [{name: a, port: 9092, type: internal, tls: false}]\n"
     text += "    config:" + form.format("acme.hmac", secret)
     shown = everything(audited(kafka_yaml=text))
     assert "acme.hmac" in shown

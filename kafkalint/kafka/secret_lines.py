@@ -45,7 +45,7 @@ _DATA_KEY = regex(r"""\s*["']?[\w.-]+["']?\s*:\s*""")
 _VARIABLE = regex(r"^(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)\Z")
 """A line of an env file, whose value may be used as a secret whatever it is called here."""
 _SETTING = regex(
-    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200})["']?: {1,9}["']?([^\s"',}]{8,})"""
+    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200})["']?: {1,9}["']?([^\s"',}@]{8,}+)(?!@)"""
 )
 """A setting in YAML or JSON, which Kafka may not know."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
