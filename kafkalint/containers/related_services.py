@@ -182,7 +182,8 @@ def _shared_names(
         same = [each for each in others if _identity(each) == own]
         copies = max(member.container.replicas.or_else(1), len(same))
         if copies > 1:
-            yield known(f"{copies} instances have the same {_REGISTRYS_HOST}", *value.origins)
+            text = f"{copies} Schema Registry instances share one {_REGISTRYS_HOST}"
+            yield known(f"{text}, and each needs its own", *value.origins)
 
 
 def _identity(member: ContainerMember) -> list[str | None]:

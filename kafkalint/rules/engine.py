@@ -28,7 +28,7 @@ from kafkalint.rules.platform_fixes import fix_for
 from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs, processor_time
-from kafkalint.sentences import in_files, joined_reasons
+from kafkalint.sentences import joined_reasons, smoothed
 from kafkalint.values import Origin, UnknownDefault, Value
 
 IsShown = Callable[[Cluster, Sequence[Origin]], bool]
@@ -294,7 +294,7 @@ class _ClusterJudge:
         environments = [case.subject.environment for case in cases]
         message, fix = rule.title, ""
         with bugs.contained(self._notices, f"writing the message of {rule.id}", place.path):
-            message = in_files(rule.message.render(environments))
+            message = smoothed(rule.message.render(environments))
             template = fix_for(self._cluster.platform, rule.id) or rule.fix_template
             fix = template.render(environments).strip()
         if reasons := [reason for case in cases for reason in case.evidence.reasons]:

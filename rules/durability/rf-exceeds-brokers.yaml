@@ -10,7 +10,7 @@ escalate:
 for: topic
 when: is_known(cluster.broker_count) && cluster.broker_count >= 1
 require: topic.replication_factor <= cluster.broker_count
-message: "{topic.name}: replication factor {topic.replication_factor} exceeds the number of brokers ({cluster.broker_count}), so {topic.name == '__consumer_offsets' ? 'consumer groups cannot work' : topic.name == '__transaction_state' ? 'transactions fail' : 'topic creation fails'}"
+message: "{topic.name}: replication factor {topic.replication_factor} exceeds the number of brokers ({cluster.broker_count}), so {topic.name == '__consumer_offsets' ? 'consumer groups cannot work' : topic.name == '__transaction_state' ? 'transactions fail' : 'Kafka cannot create the topic'}"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor
 peers: [strimzi/KafkaCluster, superstream/rf-exceeds-brokers]

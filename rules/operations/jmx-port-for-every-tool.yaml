@@ -9,7 +9,7 @@ escalate:
 for: variable
 when: variable.name in ["JMX_PORT", "KAFKA_OPTS", "KAFKA_JMX_OPTS"]
 require: variable.port_in_tools == ""
-message: "Kafka's CLI tools fail inside {variable.node.name}: {variable.name} makes them open port {variable.port_in_tools}, which the broker already uses"
+message: "{variable.node.name}: CLI tools fail in this container, because {variable.name} makes them open port {variable.port_in_tools}, which the broker already uses"
 references:
   - https://github.com/apache/kafka/blob/trunk/bin/kafka-run-class.sh
   - https://github.com/bitnami/charts/issues/1522

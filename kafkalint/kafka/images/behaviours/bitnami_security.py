@@ -223,7 +223,7 @@ def _own(draft: ImageConfiguration, name: str) -> Value[str]:
     if name not in _STILL_DEFAULTED and draft.at_least("4.3").or_else(False):
         draft.refuse(f"{name} is not set")
         return unknown(f"{name} is not set", draft.anchor)
-    return draft.own(_USERS[name], f"{draft.family.title} uses it if {name} is not set")
+    return draft.own(_USERS[name], f"{draft.family.title} has a default for {name}")
 
 
 def _jaas(draft: ImageConfiguration, line: object, *values: Value[str]) -> Value[str]:

@@ -104,7 +104,7 @@ def derive_listeners(draft: ImageConfiguration) -> None:
 def _everywhere(draft: ImageConfiguration, advertised: Value[str]) -> Value[str]:
     if not advertised.is_known:
         return unknown(advertised.reason, *advertised.origins)
-    reason = f"{draft.family.title} listens on all addresses if KAFKA_LISTENERS is not set"
+    reason = f"{draft.family.title} binds to 0.0.0.0 unless KAFKA_LISTENERS is set"
     return draft.own(listen_everywhere(advertised.data), reason, *advertised.origins)
 
 
