@@ -5,7 +5,7 @@ severity: {production: low, test: off, development: off}
 for: cluster
 when: cluster.is_msk
 require: cluster.managed.monitoring_level != "DEFAULT" || cluster.managed.open_monitoring
-message: "enhanced_monitoring is {cluster.managed.monitoring_level} and open_monitoring is off, so an overloaded broker can go unnoticed (no metrics of thread idle time)"
+message: "only basic metrics are collected, so an overloaded broker can go unnoticed: open_monitoring is off, and enhanced_monitoring is at its lowest level"
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html

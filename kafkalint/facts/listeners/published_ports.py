@@ -92,8 +92,8 @@ def _host_ports(node: Node) -> Iterator[PublishedPort]:
 
 @fact
 def verb(port: PublishedPort) -> str:
-    """What the container does with the port: "publishes", or "opens" on the host's network."""
-    return "opens" if is_on_host_network(port.container) else "publishes"
+    """What the container does with it: "publishes", or in the host's network "listens on"."""
+    return "listens on" if is_on_host_network(port.container) else "publishes"
 
 
 class HostContainer(Entity):

@@ -196,8 +196,8 @@ def retention_delay(topic: Topic) -> str:
         limit = retention_time(topic)
         return f"records outlive their retention of {limit}, as cleanup runs only every {pause}"
     return (
-        f"records can stay for {segment_time(topic)} (segment.ms) despite a retention of "
-        f"{retention_time(topic)}, as Kafka only deletes closed segments"
+        f"retention is {retention_time(topic)}, but records can stay for {segment_time(topic)}: "
+        "a segment stays open that long (segment.ms), and Kafka only deletes closed segments"
     )
 
 

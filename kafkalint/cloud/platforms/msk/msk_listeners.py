@@ -42,11 +42,13 @@ def access(cluster: Resource) -> Access:
     )
 
 
-def or_default(value: Value[Any], data: Any, cluster: Resource) -> Value[Any]:
-    """The value, or MSK's default where it is not set."""
+def or_default(value: Value[Any], data: Any, cluster: Resource, key: str = "") -> Value[Any]:
+    """The value, or MSK's default where it is not set; `key` is named with that default."""
     if not value.is_absent:
         return value
-    shown = str(data).lower() if isinstance(data, bool) else data
+    shown = (f"{key}=" if key else "") + (
+        str(data).lower() if isinstance(data, bool) else str(data)
+    )
     return _kafka.by_platform(data, f"MSK defaults to {shown}", *(value.origins or cluster.places))
 
 

@@ -62,7 +62,7 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         configuration_name=text(chosen.resource.value("name")) if chosen.resource else absent(),
         pinned_revision=chosen.pinned_revision,
         monitoring_level=msk_listeners.or_default(
-            text(resource.value("enhanced_monitoring")), "DEFAULT", resource
+            text(resource.value("enhanced_monitoring")), "DEFAULT", resource, "enhanced_monitoring"
         ),
         open_monitoring=any_of(exporters),
         logs_delivered=attached.delivered(resource, "logging_info", "broker_logs"),
