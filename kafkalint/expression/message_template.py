@@ -121,8 +121,9 @@ class Template:
             more = f" and {len(texts) - _SHOWN_OF_MANY} more"
             texts = texts[:_SHOWN_OF_MANY]
         if margin is None:
-            is_pair = len(texts) == 2 and all(map(_PHRASE.fullmatch, texts))
-            return (" and " if is_pair else ", ").join(texts) + more
+            if len(texts) > 1 and not more and any(map(_PHRASE.fullmatch, texts)):
+                return f"{', '.join(texts[:-1])} and {texts[-1]}"  # or it seems to explain them
+            return ", ".join(texts) + more
         return f"\n{margin}".join([*texts, f"#{more}"] if more else texts)
 
 

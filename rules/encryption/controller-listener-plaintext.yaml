@@ -8,7 +8,7 @@ escalate:
 for: listener
 when: listener.is_controller
 require: listener.uses_tls
-message: "{listener.node.name}: controller traffic on listener {listener.name} is unencrypted and exposes ACLs and credentials"
+message: "{listener.node.name}: controller traffic on listener {listener.name} is unencrypted and exposes ACLs and credentials on the network"
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#kraft

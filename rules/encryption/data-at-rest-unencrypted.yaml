@@ -5,7 +5,7 @@ severity: {production: low, test: off, development: off}
 for: cluster
 when: cluster.is_msk
 require: has(cluster.managed.encryption_key)
-message: "{cluster.name}: data at rest is encrypted with the AWS managed key, so you cannot restrict access to the key or disable it after an incident"
+message: "cluster {cluster.name} has no KMS key of your own: the AWS managed key encrypts its disks, and you cannot restrict that key or disable it after an incident"
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-encryption.html

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: broker
 when: has(broker.is_autoscaled)
 require: broker.is_autoscaled == false
-message: "{broker.name}: when the load drops, an autoscaler removes pods, and the partitions on them go offline"
+message: "{broker.name}: an autoscaler removes broker pods when the load drops, which takes their partitions offline"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_cluster_expansion
 why: |

@@ -8,7 +8,7 @@ escalate:
 for: port
 when: port.is_broker_port
 require: "!port.is_public"
-message: "{port.service} {port.verb} {port.published_as} on all host interfaces: {port.misleads_others && port.verb == 'publishes' ? 'other machines can connect, even though the broker advertises localhost' : 'any machine that can reach the host can connect'}"
+message: "{port.service} {port.verb} {port.published_as} on all host interfaces: any machine that can reach the host can connect{port.misleads_others && port.verb == 'publishes' ? '. Advertising localhost does not keep attackers out' : ''}"
 references:
   - https://docs.docker.com/engine/network/port-publishing/
   - https://docs.docker.com/engine/network/packet-filtering-firewalls/

@@ -184,4 +184,4 @@ def test_a_broker_without_its_data_has_its_old_id_where_an_operator_gives_it(
     node = broker()
     replace(cluster(node), platform=platform)
     (lost,) = directories(node)
-    assert ("broker ID is lost too" in next_start(lost)) is is_new
+    assert ("gets a new ID" in next_start(lost)) is is_new

@@ -84,7 +84,7 @@ def id_problem(node: Node) -> Problems:
         if _may_clash(node, other):
             # where the image sets it, what asks for an ID is the closest line
             places = is_kraft(node).origins if mine.is_default else mine.origins
-            text = f"node ID {mine.data} is also used by {other}, so only one can join the cluster"
+            text = f"node ID {mine.data} is also used by node {other}, so only one of them can join"
             yield known(text, *places)
     for other in by_id.get(None, ()):
         if _may_clash(node, other):

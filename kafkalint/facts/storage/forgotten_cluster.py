@@ -26,9 +26,7 @@ def locked_out_broker(directory: Directory) -> str:
 def next_start(directory: Directory) -> str:
     """What keeps the cluster from working with the next container, after "data is lost"."""
     if gets_id_from_zookeeper(directory.node):
-        return (
-            ". Its generated broker ID is lost too, which leaves the topics in ZooKeeper leaderless"
-        )
+        return ". Without broker.id, the broker gets a new ID, and old partitions have no leader"
     if broker := locked_out_broker(directory):
         return f". The cluster ID then changes, so broker {broker} refuses to start"
     return ""
