@@ -165,7 +165,9 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 def consequence(auxiliary_topic: AuxiliaryTopic) -> str:
     """What follows from too few replicas, as the end of a sentence."""
     if takes_all_writes(auxiliary_topic).or_else(True):
-        return "too few replicas, so a broker failure can stop writes to this topic or lose records"
+        return (
+            "its internal topic has too few replicas to stay safe and writable when a broker fails"
+        )
     return "the brokers' min.insync.replicas is higher, so they reject all writes of this service"
 
 

@@ -26,9 +26,11 @@ def locked_out_broker(directory: Directory) -> str:
 def next_start(directory: Directory) -> str:
     """What keeps the cluster from working with the next container, after "data is lost"."""
     if gets_id_from_zookeeper(directory.node):
-        return ". Without broker.id, the broker gets a new ID, and old partitions have no leader"
+        return (
+            ". As broker.id is not set, the next container gets a new ID: topics lose their leader"
+        )
     if broker := locked_out_broker(directory):
-        return f". The cluster ID then changes, so broker {broker} refuses to start"
+        return f'. Broker "{broker}" then refuses to start, as its cluster ID no longer matches'
     return ""
 
 
