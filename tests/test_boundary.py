@@ -448,7 +448,9 @@ class TestWhatGitTracks:
         report = check("--suppressions-from", "HEAD~")
 
         assert "hunter2" not in json.dumps(report)
-        assert "not tracked by Git" in skipped(report)[read]
+        [notice] = [each for each in report["notices"] if each["path"] == read]
+        assert "not tracked by Git" in notice["message"]
+        assert notice["kind"] == ("unreadable" if links else "skipped")
 
     def test_nor_a_resource_that_a_tracked_one_names(self, project: Path) -> None:
         container = {"name": "kafka", "image": "apache/kafka:4.1.0"}

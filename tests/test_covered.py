@@ -1276,3 +1276,60 @@ def test_link_among_own_rules_shows_no_file_of_the_runner(
     write(folder, {"config.json": '{"auths": "of-the-runner"}\n'})
     assert status(*BASE, "--rules", "rules") == 2
     assert "of-the-runner" not in "".join(capsys.readouterr())
+
+
+@pytest.mark.parametrize("target", ["fd", "rendered.yaml"])
+def test_new_link_does_not_silently_hide_what_a_step_rendered(tree: Tree, target: str) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    (folder / "notes.md").symlink_to(target)
+    git("add", "-A")
+    write(folder, {"rendered.yaml": opened(STRIMZI)})
+    assert status(*BASE) == 3
+
+
+def test_untracked_override_is_not_laid_over_a_file_of_the_pull_request(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    """Its script would make topics of the words of the override's command."""
+    folder = tree({"README.md": "Shop"})
+    commit()
+    service = "  cache:\n    image: apache/kafka:4.1.0\n    volumes: ['./a.sh:/a.sh']\n"
+    service += "    entrypoint: sh /a.sh for t in\n"
+    loop = "do kafka-topics.sh --bootstrap-server kafka:9092 --create --replication-factor 3"
+    write(folder, {"compose.yml": opened(COMPOSE) + service, "a.sh": f"{loop} --topic $t; done\n"})
+    git("add", "-A")
+    write(folder, {"compose.override.yml": f"{OVERRIDE}  cache:\n    command: of-the-runner\n"})
+
+    run(["check", *BASE, "--env", "production", "--format", "json"])
+
+    assert "of-the-runner" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    "bare", [{}, {"HEAD": "ref: refs/heads/a\n", "objects/a": "", "refs/a": ""}]
+)
+def test_check_in_a_subfolder_knows_its_base_and_its_changes(
+    tree: Tree,
+    capsys: pytest.CaptureFixture[str],
+    monkeypatch: pytest.MonkeyPatch,
+    bare: Mapping[str, str],
+) -> None:
+    folder = tree({"infra/kafka/server.properties": encrypted(BROKER)}) / "infra"
+    commit()
+    write(folder, {"kafka/server.properties": f"{encrypted(BROKER)}# more\n", **bare})
+    git("add", "-A")
+    monkeypatch.chdir(folder)
+    assert run(["check", *BASE, "--select", RULE, "--format", "markdown"]) == 0
+    assert "were judged: kafka/server.properties\n" in capsys.readouterr().out
+
+
+def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> None:
+    configuration = 'environments: {production: ["**"]}\n'
+    folder = tree({".kafkalint.yaml": configuration, "deploy/notes.md": "Shop"})
+    commit()
+    git("rm", "-rq", "deploy")
+    (folder / "deploy").symlink_to(".")
+    write(folder, {"demo/server.properties": opened(BROKER)})
+    git("add", "-A")
+    assert status(*BASE, "deploy") == 1

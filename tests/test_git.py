@@ -112,6 +112,18 @@ def test_broken_repository_leaves_open_what_is_tracked(tmp_path: Path) -> None:
     assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is None
 
 
+def test_attributes_are_asked_for_once(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (repository / ".gitattributes").write_text("*.tf ident\n")
+    commit(repository)
+    run, calls = git._run, list[str]()
+    monkeypatch.setattr(git, "_run", lambda *call, **more: calls.extend(call) or run(*call, **more))
+
+    for _ in range(3):
+        git.TrackedFiles().rewrites_any()
+
+    assert calls.count("check-attr") == 1
+
+
 def test_files_count_as_rewritten_where_git_does_not_say_so_in_time(
     repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

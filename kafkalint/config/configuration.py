@@ -207,7 +207,7 @@ def find(paths: Sequence[str], revision: str = "") -> Configuration:
     Raises FileError for a mistake in it.
     """
     folder = _common_folder(paths)
-    top = _highest(folder)
+    top = _highest(folder, revision)
     notices: tuple[Notice, ...] = ()
     while True:
         path = os.path.join(folder, NAME)
@@ -238,9 +238,14 @@ def _common_folder(paths: Sequence[str]) -> str:
     return os.path.commonpath(folders) if folders else os.getcwd()
 
 
-def _highest(folder: str) -> str:
-    """The last folder to look in: the repository's, or the working directory without one."""
-    here = os.getcwd()
+def _highest(folder: str, revision: str) -> str:
+    """The last folder to look in: the repository's, or the working directory without one.
+
+    A pull request can make any folder a submodule or a link to one: the `revision`'s own counts.
+    """
+    here, own = os.getcwd(), disk.repository(".")
+    if revision and own and os.path.join(folder, "").startswith(os.path.join(own, "")):
+        return own
     is_below = os.path.join(folder, "").startswith(os.path.join(here, ""))
     return disk.repository(folder) or (here if is_below else folder)
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping
+from functools import cached_property
 
 from kafkalint.errors import UnreadableError
 from kafkalint.files import disk, git
@@ -28,7 +29,12 @@ _UNTRACKED = (
     "hold credentials of this machine"
 )
 _TOO_LONG = "its path is too long to tell where it leads: shorten it"
-_REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _TOO_LONG)
+_NEWLY_LINKED = "not tracked by Git as it is now, and a new link may lead to it: remove that link"
+_CHANGED = (
+    "changed by the pull request, so it is not read together with files that Git does not track"
+)
+_INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED)
+_REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
 """What steps of a job fill in, such as the tag of an image; they write secrets to other files."""
@@ -92,8 +98,10 @@ class Boundary:
         if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
             return content
         real = self._real_path(path)
-        if self._base and (self._committed_link(path) or self.tracked.is_linked(real)):
+        if self._base and self._committed_link(path):
             self.refuse_private(path)
+        elif self._base and self.tracked.is_linked(real):  # a step may have written through it
+            self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
         content = disk.content(path)  # first, as it refuses what is too large
         # A tool that deploys the commit without a checkout gets other characters than are here.
         return self.tracked.original(real, content) if self._base else content
@@ -104,11 +112,31 @@ class Boundary:
         self.refuse_private(path)
         return content
 
-    def refuse_private(self, path: str) -> None:
+    def refuse_private(self, path: str, reason: str = _UNTRACKED) -> None:
         """Raises UnreadableError for a file that no other one may name."""
         if self.trust_group(path):
-            self._refused[path] = _UNTRACKED
-            raise UnreadableError(_UNTRACKED, path=path)
+            self._refuse(path, reason)
+
+    def refuse_changed(self, path: str) -> None:
+        """Raises UnreadableError for a file that a stranger may have written."""
+        real = os.path.relpath(self._real_path(path))
+        names = {os.path.relpath(each) for each in (path, real, *disk.links_on_the_way(path))}
+        is_changed = self._changes is None or not names.isdisjoint(self._changes)
+        if is_changed and self.tracked.holds(self._real_path(path)):
+            self._refuse(path, _CHANGED)
+
+    def _refuse(self, path: str, reason: str) -> None:
+        if self._refused.get(path) not in _INCOMPLETE:
+            self._refused[path] = reason
+        raise UnreadableError(reason, path=path)
+
+    @cached_property
+    def _changes(self) -> Mapping[str, str] | None:
+        return git.changes(self._base)
+
+    @cached_property
+    def _has_new_link(self) -> bool:
+        return self._changes is None or any(map(disk.is_link, self._changes))
 
     def trust_group(self, path: str) -> str:
         """What the files have in common that may be read together with `path`; "" for most.
@@ -184,7 +212,7 @@ class Boundary:
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
         """`others` with one notice for each refused path, whatever its readers said of it."""
         refused = {
-            Notice("unreadable" if reason == _TOO_LONG else "skipped", visible(path), 0, reason)
+            Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
             for path, reason in self._refused.items()
         }
         return refused.union(notice for notice in others if notice.message not in _REASONS)

@@ -9,8 +9,9 @@ from __future__ import annotations
 import hashlib
 import os
 from bisect import bisect_left
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 
 from kafkalint.files import disk
 from kafkalint.regex import regex
@@ -93,7 +94,8 @@ class TrackedFiles:
 
     def _rewritten_in(self, repository: str) -> frozenset[str]:
         if repository not in self._rewritten:
-            self._rewritten[repository] = _rewritten(repository, self._ids_in(repository) or ())
+            index = tuple((self._ids_in(repository) or {}).items())
+            self._rewritten[repository] = _rewritten(repository, index)
         return self._rewritten[repository]
 
     def is_linked(self, path: str) -> bool:
@@ -153,12 +155,14 @@ def _has_id(content: bytes, blob_id: str) -> bool:
     return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
 
 
-def _rewritten(repository: str, names: Collection[str]) -> frozenset[str]:
-    """Those of the tracked files `names` that Git writes with other characters.
+@lru_cache(maxsize=8)  # files are read again for each proof, and patterns can make Git slow
+def _rewritten(repository: str, index: tuple[tuple[str, str], ...]) -> frozenset[str]:
+    """Those of the files in the `index`, a name and an id each, that Git rewrites.
 
     The index tells, as in a checkout: Git may have rewritten the `.gitattributes` on disk, too.
     All of them, where Git does not answer in time.
     """
+    names = [name for name, _ in index]
     if not any(name.endswith(".gitattributes") for name in names):
         return frozenset()
     paths = b"".join(os.fsencode(name) + b"\0" for name in names)
@@ -255,16 +259,15 @@ def deleted(revision: str) -> list[str]:
 def _differences(revision: str) -> list[tuple[str, str]] | None:
     """The earlier and the present path of each changed file, "" where it has none."""
     words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
-    output = _run(".", *words, "--name-status", "--end-of-options", revision, "--")
+    output = _run(_root(), *words, "--name-status", "--end-of-options", revision, "--")
     if output is None:
         return None
     names = iter(output.split(b"\0")[:-1])
-    root = os.path.relpath(disk.repository(".") or ".")
-    pairs = []
+    root, pairs = _root(), []
     for status in names:
-        earlier = now = os.path.normpath(os.path.join(root, os.fsdecode(next(names))))
+        earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(names))))
         if status[:1] == b"R":
-            now = os.path.normpath(os.path.join(root, os.fsdecode(next(names))))
+            now = os.path.relpath(os.path.join(root, os.fsdecode(next(names))))
         pairs.append(("" if status[:1] == b"A" else earlier, "" if status[:1] == b"D" else now))
     return pairs
 
@@ -272,14 +275,16 @@ def _differences(revision: str) -> list[tuple[str, str]] | None:
 def commit(revision: str) -> str:
     """The commit `revision` of the repository around the working directory; "" for none."""
     commit_id = _run(
-        ".", "rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}"
+        _root(), "rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}"
     )
     return (commit_id or b"").decode().strip()
 
 
 def branch_point(revision: str) -> str:
     """The commit at which the current branch left `revision`; "" where that is not here."""
-    point = _run(".", "merge-base", "--end-of-options", "HEAD", revision)  # not in shallow clones
+    point = _run(
+        _root(), "merge-base", "--end-of-options", "HEAD", revision
+    )  # not in shallow clones
     return point.decode().strip() if point else commit(revision)
 
 
@@ -315,7 +320,7 @@ def _check_out(commit_id: str, folder: str) -> bool:
     The repository around the working directory is only read. Programs that its configuration
     or the user's would start to change files (filters) are not known in the new one.
     """
-    objects = _run(".", "rev-parse", "--path-format=absolute", "--git-path", "objects")
+    objects = _run(_root(), "rev-parse", "--path-format=absolute", "--git-path", "objects")
     if objects is None or _run(folder, "init", "-q", "--template=") is None:
         return False
     repository = os.path.join(folder, ".git")
@@ -325,6 +330,11 @@ def _check_out(commit_id: str, folder: str) -> bool:
         file.write(objects)
     new = (f"--git-dir={repository}", f"--work-tree={folder}")
     return _run(folder, *new, "reset", "-q", "--hard", commit_id) is not None
+
+
+def _root() -> str:
+    """Where Git is asked: a pull request can make any other folder look like a bare repository."""
+    return disk.repository(".") or "."
 
 
 def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:

@@ -70,6 +70,7 @@ class Files:
         self.left_out: set[Notice] = set()
         self.beside: frozenset[str] = frozenset()  # claimed files that the user did not name
         self.is_excerpt = False  # single files were named: what is elsewhere may matter to them
+        self.is_private = False  # the files in work may hold secrets that a stranger is not to see
         self.charts: list[RenderedChart] = []
         self._texts: dict[str, Text | InputError | None] = {}
         self._folders: dict[str, tuple[str, ...]] = {}
@@ -85,6 +86,8 @@ class Files:
 
     def read(self, path: str) -> Text | None:
         path = report_path(path)
+        if self.is_private:
+            self._boundary.refuse_changed(path)
         if path not in self._texts:
             self._texts[path] = self._load(path)
         elif self._texts[path] is not None and path not in self._contents:

@@ -239,8 +239,10 @@ class _Readings:
         whole = Reading()
         for path in groups.keys() & {file.path for file in claimed_files}:
             whole.cut_short(path, _OVERWRITTEN)
-        for together in groups.values():
+        for group, together in groups.items():
+            self.files.is_private = bool(group)
             whole.add(self._read_together(name, together))
+        self.files.is_private = False
         return whole
 
     def _read_together(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
