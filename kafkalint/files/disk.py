@@ -185,6 +185,8 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
     It has to lie in one of the files or folders `around`, and no link may be on the way from
     there: a stranger may have put it into the checkout. Raises OSError.
     """
+    import shutil  # which takes as long to load as a small check
+
     real = real_path(path)
     for root in around:
         below = os.path.relpath(os.path.abspath(path), os.path.abspath(root))
@@ -202,7 +204,8 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
         old, new = os.stat(real), os.stat(beside)
         if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
             os.chown(beside, old.st_uid, old.st_gid)  # the broker may read it only as these
-        os.chmod(beside, stat.S_IMODE(old.st_mode))
+        shutil.copystat(real, beside)  # the mode, and lists of access on Linux
+        os.utime(beside)
         os.replace(beside, real)
     except OSError:
         os.unlink(beside)

@@ -22,7 +22,7 @@ Columns = tuple[int, int]
 Place = tuple[int, int, int]
 """The number of a line (from 0) and its columns."""
 
-_KEY = regex(r"""(?<![\w.-])([\w.-]{1,200})["']?\s*(?:=>|[:=])\s*""")
+_KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})["']?\s*(?:=>|[:=])\s*""")
 _OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)""")
 _USER_OPTION = regex(
     r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
@@ -45,9 +45,12 @@ _DATA_KEY = regex(r"""\s*["']?[\w.-]+["']?\s*:\s*""")
 _VARIABLE = regex(r"^(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)\Z")
 """A line of an env file, whose value may be used as a secret whatever it is called here."""
 _SETTING = regex(
-    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200})["']?: {1,9}["']?([^\s"',}@]{8,}+)(?!@)"""
+    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200}|[A-Z][A-Z0-9_]{2,200})"""
+    r"""["']?: {1,9}["']?(?!-)([^\s"',}@]{8,}+)(?!@)"""
 )
-"""A setting in YAML or JSON, which Kafka may not know."""
+"""A setting or variable in YAML or JSON, which Kafka may not know."""
+_PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
+"""The same as an option of Java."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
 _SLIPPED = regex(
@@ -97,9 +100,9 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
             yield number, start, len(line.rstrip())
             continues = _continuation(line[start:].strip(), column)
             named = named if line[start:].strip(" {") else number
-        for assigned in (*_VARIABLE.finditer(line), *_SETTING.finditer(line)):
-            if is_secret(*assigned.groups()):
-                yield number, *assigned.span(2)
+        for pattern in (_VARIABLE, _SETTING, _PROPERTY):
+            secrets = (each for each in pattern.finditer(line) if is_secret(*each.groups()))
+            yield from ((number, *each.span(2)) for each in secrets)
         for pattern in rare:
             for match in pattern.finditer(line):
                 yield number, *match.span(match.lastindex or 0)

@@ -36,7 +36,7 @@ _WORDS = {
     "token": 1, "jaas": 1, "passwd": 1, "authorization": 2, "apikey": 1,
 }  # fmt: skip
 """Words that name secrets, and how many letters may be wrong in them."""
-_SHORT = frozenset({"creds", "pass", "pw", "pwd", "bearer", "cookie", "storepass", "keypass"})
+_SHORT = frozenset("creds pass pw pwd pswd pword pin bearer cookie storepass keypass".split())
 _ENDS = (
     "keystorekey", "keystorecertificatechain", "truststorecertificates", "privatekey", "masterkey",
     "secretkey", "accesskey", "accountkey", "encryptionkey", "apikey", "userinfo", "jaasconfig",
@@ -77,7 +77,7 @@ CREDENTIALS = regex(
     r"|\b(?:key|flag) '([^\n]{1,200}?)' in JAAS"  # what Kafka takes a misquoted password for
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
     r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
-    r"|\b(?:password|secret|token|user_\w+)\s*=\s*\\?([\"'][^\"']*[\"'])"  # a login module's
+    r"|\b(?:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
     r"|\b(?i:password|passwd|passphrase)[ \t]+((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
     r"|\b((?:AKIA|ASIA)[A-Z0-9]{16}|gh[opsu]_\w{30,}|github_pat_\w{30,}|glpat-[\w-]{20,}"
     r"|xox[abprs]-[\w-]{10,}|(?<!-)eyJ[\w-]{10,}+\.[\w-]{10,}+\.[\w-]*|sk_live_\w{16,})"

@@ -142,9 +142,10 @@ class Redaction:
 
     def line(self, path: str, text: str) -> str:
         """A line of the file `path`, as it is or edited, without any secret."""
+        masked = self._source("", text)  # first, as a fragment may be a part of a secret's key
         for piece in self._secret_fragments(path):
-            text = text.replace(piece, MASK * len(piece))
-        return self._line(text)
+            masked = masked.replace(piece, MASK * len(piece))
+        return self.text(_MASKED.sub(HIDDEN, masked))
 
     def _line(self, text: str) -> str:
         return self.text(_MASKED.sub(HIDDEN, self._source("", text)))

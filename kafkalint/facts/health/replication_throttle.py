@@ -7,6 +7,7 @@ import shlex
 from kafkalint.facts import fact
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.model import Cluster, Node, Topic
+from kafkalint.safety.visible import visible
 from kafkalint.values import Value, absent, all_origins, known, unknown
 
 RATES = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
@@ -55,4 +56,4 @@ def throttle_removal(cluster: Cluster) -> str:
             f"kafka-configs.sh --entity-type {kind} --entity-name {shlex.quote(name)} "
             f"--alter --delete-config {','.join(keys)}"
         )
-    return "\n".join(lines)
+    return "\n".join(map(visible, lines))

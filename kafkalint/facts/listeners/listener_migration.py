@@ -155,7 +155,7 @@ def new_listeners_step(cluster: Cluster) -> str:
     new = [move for move in moves(cluster) if move.is_new]
     if not new:
         return ""
-    parts = ["Add new listeners to the brokers:", "\n".join(_ports(new))]
+    parts = ["Add new listeners to the brokers:", "\n".join(map(visible, _ports(new)))]
     if any(not _has_keystore(move.old) for move in new):
         parts.append(
             "Each broker needs a keystore with a certificate for the names that it advertises,"
@@ -185,7 +185,7 @@ def clients_step(cluster: Cluster) -> str:
         address = f"{host}:{move.port}" if host else f"port {move.port}"
         head = f"- from {move.old.name} to {move.name} (security.protocol={move.protocol})"
         ways.setdefault(head, []).append(address)
-    lines = [f"{head}: {', '.join(dict.fromkeys(each))}" for head, each in ways.items()]
+    lines = [visible(f"{head}: {', '.join(dict.fromkeys(each))}") for head, each in ways.items()]
     is_required = any(move.needs_certificate for move in own)
     start = "Give each client a certificate, then move" if is_required else "Move"
     return "\n".join([f"{start} the clients:", "", *lines]) if lines else ""
