@@ -1333,3 +1333,58 @@ def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> N
     write(folder, {"demo/server.properties": opened(BROKER)})
     git("add", "-A")
     assert status(*BASE, "deploy") == 1
+
+
+def test_link_that_a_step_has_removed_shows_nothing_that_it_wrote(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"labels.yml": "a: b\n"})
+    commit()
+    (folder / "token.txt").symlink_to("labels.yml")
+    nodes = 'broker_node_group_info { instance_type = file("labels.yml") }'
+    write(folder, {"main.tf": f'resource "aws_msk_cluster" "orders" {{\n  {nodes}\n}}\n'})
+    git("add", "-A")
+    write(folder, {"token.txt": "of-the-runner"})
+    (folder / "token.txt").unlink()
+
+    run(["check", *BASE, "--format", "json"])
+
+    assert "of-the-runner" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("use", ['env_file: ["/${V}"]', 'volumes: ["${V}"]'])
+@pytest.mark.parametrize(
+    "variable", ["V=https://hooks.example.com/in/of-the-runner/a", "V=a/../of-the-runner:b"]
+)
+def test_variable_of_the_workflow_is_not_shown_as_a_path(
+    tree: Tree, capsys: pytest.CaptureFixture[str], use: str, variable: str
+) -> None:
+    folder = tree({"README.md": "Shop"})
+    commit()
+    write(folder, {"compose.yml": f"{encrypted(COMPOSE)}    {use}\n"})
+    git("add", "-A")
+    write(folder, {"ci.env": f"{variable}\n"})
+
+    run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
+
+    assert "of-the-runner" not in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("link", "target"), [("production", "demo"), ("server.properties", "demo/server.properties")]
+)
+def test_link_can_put_a_broker_of_development_into_production(
+    tree: Tree, link: str, target: str
+) -> None:
+    folder = tree({"demo/server.properties": opened(BROKER)})
+    commit()
+    (folder / link).symlink_to(target)
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_command_that_moves_from_prose_to_a_script_is_new(tree: Tree) -> None:
+    tree({"compose.yml": encrypted(COMPOSE), "notes.md": f"{OPEN_TO_ALL}\n"})
+    commit()
+    git("mv", "notes.md", "deploy.sh")
+    assert status(*BASE) == 3

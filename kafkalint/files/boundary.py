@@ -136,7 +136,7 @@ class Boundary:
 
     @cached_property
     def _has_new_link(self) -> bool:
-        return self._changes is None or any(map(disk.is_link, self._changes))
+        return git.may_have_new_links(self._base)
 
     def trust_group(self, path: str) -> str:
         """What the files have in common that may be read together with `path`; "" for most.
@@ -166,14 +166,17 @@ class Boundary:
 
     def _is_fetched(self, path: str) -> bool:
         real = self._real_path(path)
-        return bool(_FETCHED.search(real.replace(os.sep, "/"))) and not self.tracked.is_linked(real)
+        return bool(_FETCHED.search(real.replace(os.sep, "/"))) and not self._may_be_linked(real)
+
+    def _may_be_linked(self, real: str) -> bool:
+        return self._has_new_link or self.tracked.is_linked(real)
 
     def _is_filled_in(self, real: str) -> bool:
         """Whether it is the base's own configuration, and no name for what a step writes.
 
         A pull request can commit that name: as an empty file, or as a link to any other.
         """
-        if not _CONFIGURATION.search(real) or self.tracked.is_linked(real):
+        if not _CONFIGURATION.search(real) or self._may_be_linked(real):
             return False
         return git.committed(self._base, real) is not None
 

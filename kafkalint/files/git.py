@@ -19,7 +19,7 @@ from kafkalint.regex import regex
 _SECONDS = 30
 _SHORT_ID = 40  # characters, of a repository that uses SHA-1
 _BLOB = regex(rb"[0-9a-f]+ blob \d+")
-_SUBMODULE = b"160000 "  # its mode in a tree
+_LINK, _SUBMODULE = b"120000", b"160000"  # their modes in a tree
 _SETTINGS = (
     *("core.fsmonitor=false", f"core.hooksPath={os.devnull}"),
     "safe.bareRepository=explicit",  # a checkout can contain another repository as plain files
@@ -248,28 +248,37 @@ def changes(revision: str) -> dict[str, str] | None:
     that are the same are found under another name.
     """
     differences = _differences(revision)
-    return None if differences is None else {now: then for then, now in differences if now}
+    return None if differences is None else {now: then for then, now, _ in differences if now}
 
 
 def deleted(revision: str) -> list[str]:
     """The files of `revision` that are gone or renamed; from the working directory."""
-    return [then for then, now in _differences(revision) or () if then not in ("", now)]
+    return [then for then, now, _ in _differences(revision) or () if then not in ("", now)]
 
 
-def _differences(revision: str) -> list[tuple[str, str]] | None:
-    """The earlier and the present path of each changed file, "" where it has none."""
+def may_have_new_links(revision: str) -> bool:
+    """Whether a link, or a submodule that may hold one, is new or changed since `revision`.
+
+    Git tells, as a step of the job may have written through a link and then removed it.
+    """
+    differences = _differences(revision)
+    return differences is None or any(mode in (_LINK, _SUBMODULE) for *_, mode in differences)
+
+
+def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
+    """The earlier and the present path of each changed file ("" for none), and its mode."""
     words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
-    output = _run(_root(), *words, "--name-status", "--end-of-options", revision, "--")
+    output = _run(_root(), *words, "--raw", "--end-of-options", revision, "--")
     if output is None:
         return None
-    names = iter(output.split(b"\0")[:-1])
-    root, pairs = _root(), []
-    for status in names:
-        earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(names))))
+    fields, root, differences = iter(output.split(b"\0")[:-1]), _root(), []
+    for head in fields:
+        _, mode, _, _, status = head.split()  # ":100644 100644 ID ID R90"
+        earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
         if status[:1] == b"R":
-            now = os.path.relpath(os.path.join(root, os.fsdecode(next(names))))
-        pairs.append(("" if status[:1] == b"A" else earlier, "" if status[:1] == b"D" else now))
-    return pairs
+            now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
+        differences.append(("" if status == b"A" else earlier, "" if status == b"D" else now, mode))
+    return differences
 
 
 def commit(revision: str) -> str:

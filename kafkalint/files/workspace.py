@@ -30,6 +30,7 @@ _OF_VALUES = regex(r"\.(?:env(?:\.[\w-]+)?|tfvars(?:\.json)?|ya?ml|toml|properti
 _VARIABLE = regex(r"""(?ms)^\s{0,8}"?([\w-]+)"?\s*[:=]\s*(.*?)(?=^\s{0,8}"?[\w-]+"?\s*[:=]|\Z)""")
 """A variable of a file in Terraform's language, and all that it is set to."""
 _QUOTED = regex(r'"((?:[^"\\\n]|\\.)++)"?')
+_WORD = regex(r"""[^\s"'\\/:=,;@?&\[\]{}]{5,}""")
 _FIRST_OF_MARKS = (b"\xef", b"\xff", b"\xfe", b"\x00")
 
 
@@ -166,6 +167,24 @@ class Files:
             text: f"‹{name}›"
             for name, value in variables
             for text in (value, *_QUOTED.findall(value))
+        }
+
+    def supplied_pieces(self) -> dict[str, str]:
+        """The words of what only the user has, each with the name that is shown instead.
+
+        A stranger's file can have a value cut up as a path, a mount or a listener. Words that other
+        files or their paths have, too, are known to all.
+        """
+        supplied = self.supplied_texts(only_private=True)
+        own = {report_path(path) for path in self._var_files}
+        texts = (each for each in self._texts.values() if isinstance(each, Text))
+        known = [f"{each.path}\n{each.content}".lower() for each in texts if each.path not in own]
+        return {
+            written: name
+            for text, name in supplied.items()
+            for word in _WORD.findall(text)
+            if not any(word.lower() in each for each in known)
+            for written in (word, word.lower(), word.upper())
         }
 
     def var_files(self) -> Sequence[str]:

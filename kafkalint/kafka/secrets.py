@@ -89,6 +89,8 @@ LONGEST = 0x7FFF
 """Characters of a text that Kafka's protocol can carry; patterns take long for more."""
 _OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
 """Names and IDs of resources, which are random and no secrets."""
+_KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
+_HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
 _RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
 _CHANGES = regex(r"[a-z](?=[A-Z0-9])|[A-Z](?=[a-z0-9])|[0-9](?=[A-Za-z])")
 
@@ -136,7 +138,14 @@ def without_secret(name: str, text: str) -> str:
     """
     whole = _BETWEEN.sub("", text)
     is_random = _is_random(_OF_AWS.sub("", text)) and not _is_known(name)
-    is_hidden = is_random or is_secret(name, text) or is_secret(name, whole)
+    is_key = _KEY_NAME.search(name) is not None and not _OF_AWS.search(text)
+    is_hidden = (
+        is_random
+        or is_key
+        or _HOLDS_SECRET.search(text)
+        or is_secret(name, text)
+        or is_secret(name, whole)
+    )
     return f"${{{name}}}" if is_hidden else text
 
 

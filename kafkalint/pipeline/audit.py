@@ -176,9 +176,10 @@ def _report(
     files: Files,
     read: Read | None = None,
 ) -> Report:
-    others = {**dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
     redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
     with bugs.contained(cut_short.notices, "looking for secrets", seconds=_REDACTION_SECONDS):
+        pieces = files.supplied_pieces() if options.suppressions_from else {}
+        others = {**pieces, **dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
         redaction = Redaction(clusters, others, files.content, files.contents())
     if redaction is None:
         return cut_short

@@ -10,7 +10,7 @@ from kafkalint.clusters import join, named_files
 from kafkalint.errors import InputError, UsageError
 from kafkalint.files import discovery
 from kafkalint.files.boundary import Boundary
-from kafkalint.files.environment_files import PRODUCTION, telling_word
+from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 from kafkalint.files.exclusion import Excluded
 from kafkalint.files.workspace import Files
 from kafkalint.findings import AUTO, Notice
@@ -66,7 +66,7 @@ def read_clusters(
         boundary,
         options.beside,
         configuration.alerts,
-        configuration.environment_name,
+        lambda path: configuration.environment_name(path) or _purpose(path),
     )
     notices += discovered.notices
     files.is_excerpt = bool(discovered.named_files)
@@ -270,6 +270,11 @@ class _Readings:
         if not self.named.isdisjoint(cluster.files):
             return True
         return bool(self.named_parts) and not self.named_parts.isdisjoint(cluster.used_files)
+
+
+def _purpose(path: str) -> str:
+    """What its words say that it is for: a link can put a file of development into production."""
+    return "development" if telling_word(path).lower() in DEVELOPMENT else "production"
 
 
 def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Claims:

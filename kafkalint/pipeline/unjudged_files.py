@@ -157,7 +157,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
                 continue
             committed = (git.committed(commit, earlier) if earlier else None) or b""
             known = committed.decode("utf-8", "replace")
-            lines = _new_lines(content, known)
+            was_inert = earlier != path and _only_quotes(earlier, known)
+            lines = _new_lines(content, "" if was_inert else known)
             text = "\n".join(lines.values())
             is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
             patterns = openings if path in judged or is_for_others else effects | openings

@@ -115,7 +115,10 @@ def _place(finding: Finding, repository: Repository) -> str:
 
 def _notice(notice: Notice) -> str:
     place = f"{notice.path}: " if notice.path else ""
-    return f"- {_NOTICES[notice.kind]}: {escaped(place + notice.message)}"
+    text = escaped(place + notice.message)
+    if len(text) > 3 * _MOST:  # escapes must not take the room of other notices
+        text = f"{escaped((place + notice.message)[: _MOST // 5])}…"
+    return f"- {_NOTICES[notice.kind]}: {text}"
 
 
 def escaped(text: str) -> str:

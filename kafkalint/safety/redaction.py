@@ -239,7 +239,9 @@ class Redaction:
         message = _any_of(word for word in words if word in notice.message).sub(
             HIDDEN, notice.message
         )
-        return notice._replace(message=self._sentence(message))
+        is_read = self._content(notice.path) is not None  # else a variable may have named it
+        path = notice.path if is_read else self._named(notice.path)
+        return notice._replace(path=path, message=self._sentence(message))
 
     def _lines(self, path: str) -> list[tuple[str, str]]:
         """The lines of a file that was read, each as it is and as it is shown."""
