@@ -122,7 +122,8 @@ def test_loop_of_which_a_part_would_be_hidden_is_not_shown(form: str) -> None:
     report = audited("acl-ineffective-host", authorizer=True, acls=acls)
     (finding, *_) = report.findings
     commands = tuple(each for finding in report.findings for each in finding.solution.commands)
-    solver = SimpleNamespace(solve=lambda finding: Solution(commands=commands))
+    solution = Solution(commands=commands)
+    solver = SimpleNamespace(solve=lambda _: solution, solve_together=lambda _: [solution])
     stream = io.StringIO()
 
     looped = replace(report, findings=(finding._replace(solver=solver),))
