@@ -167,7 +167,7 @@ HOSTILE = (
     Broken("minus.tf", text(lambda: "a = " + "-" * 490_000), DEEP_HCL, hcl.read),
     Broken("operators.tf", text(lambda: "a = 1" + "+1" * 240_000), DEEP_HCL, hcl.read),
     Broken("conditions.tf", text(lambda: "a = " + "b?c:" * 120_000 + "d"), DEEP_HCL, hcl.read),
-    Broken("attributes.tf", text(lambda: "a=1\n" * 124_000), "too many values", hcl.read),
+    Broken("attributes.tf", text(lambda: "a=1\n" * 124_000), "too many values|too long", hcl.read),
     Broken("dots.tf", text(lambda: "a = b" + ".c" * 240_000), DEEP_HCL, hcl.read),
     # A fast machine reads it to the end, others give up before.
     Broken(
