@@ -1388,3 +1388,56 @@ def test_command_that_moves_from_prose_to_a_script_is_new(tree: Tree) -> None:
     commit()
     git("mv", "notes.md", "deploy.sh")
     assert status(*BASE) == 3
+
+
+def calling(module: str, encryption: str) -> str:
+    return CALLER.replace("../prod", module).replace("TLS", encryption)
+
+
+def test_clusters_that_share_a_module_do_not_excuse_each_other(tree: Tree) -> None:
+    callers = {f"{name}/main.tf": calling("../modules/a", "PLAINTEXT") for name in "ab"}
+    secure = {"c/main.tf": calling("../modules/a", "TLS")}
+    module = encrypted(MSK).replace(
+        "var.encryption", 'var.encryption == "TLS" ? "TLS" : "PLAINTEXT"'
+    )
+    folder = tree({"modules/a/main.tf": module, **callers, **secure})
+    commit()
+    assert status(*BASE) == 0
+    write(folder, {"c/main.tf": calling("../modules/a", "PLAINTEXT")})
+    assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize(
+    "configuration",
+    [
+        f"suppress: [{{rule: {RULE}, files: [old/], reason: goes soon}}]",
+        "environments: {development: [old/], production: [prod/]}",
+        "environments: {development: [old/]}",
+    ],
+)
+def test_module_lends_a_new_cluster_nothing_that_its_folder_is_allowed(
+    tree: Tree, configuration: str
+) -> None:
+    folder = tree({".kafkalint.yaml": f"{configuration}\n"})
+    commit()
+    module = encrypted(MSK).replace("var.encryption", '"PLAINTEXT"')
+    write(folder, {"old/a/main.tf": module, "prod/main.tf": calling("../old/a", "TLS")})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize(("path", "read"), [("ci.sh", 'file("ci.sh")'), ("ci.tfvars", "var.given")])
+def test_var_file_is_not_shown_in_base64(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, read: str
+) -> None:
+    folder = tree({"ci.sh": "given=\n"})
+    commit()
+    shown = encrypted(MSK).replace('= "orders"', f"= base64encode(jsonencode({read}))")
+    write(folder, {"main.tf": f'{shown}variable "given" {{}}\n'})
+    git("add", "-A")
+    write(folder, {path: 'given="of-the-runner&more"\n'})
+
+    run(["check", *BASE, "--var-file", path, "--format", "json"])
+
+    name = json.loads(capsys.readouterr().out)["clusters"][0]["name"]
+    assert name in ("orders", "aws_msk_cluster.orders")

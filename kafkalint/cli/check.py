@@ -112,7 +112,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
 def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool) -> Options:
     if not var_files and not tf_var_env:
-        return replace(chosen, variables={}, var_files=())
+        return replace(chosen, variables={}, var_files=(), private_files=())
     from kafkalint.cli.var_files import of_environment, read
 
     variables = of_environment() if tf_var_env else {}
@@ -120,6 +120,7 @@ def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool)
         chosen,
         variables=variables | read(var_files, chosen.suppressions_from),
         var_files=tuple(path for path in var_files if path.endswith(TERRAFORM)),
+        private_files=tuple(var_files) if chosen.suppressions_from else (),
     )
 
 

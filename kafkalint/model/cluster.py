@@ -185,6 +185,13 @@ class Cluster(Entity):
         return place if is_there else self.anchor.path
 
     @property
+    def own_files(self) -> list[str]:
+        """Those of its files that are at its `path`: no modules, and none that it includes."""
+        path = self.path
+        own = [file for file in self.files if path in (file, file.rpartition("/")[0] or ".")]
+        return own or [*self.files[:1]]
+
+    @property
     def used_files(self) -> set[str]:
         """Its files, and those that give its nodes settings: mounted ones, and env files."""
         values = (value for node in self.nodes for value in node.settings.values())

@@ -57,6 +57,7 @@ class Options(Record):
     beside: bool = True  # take files beside those of the paths for context
     standalone: frozenset[str] = frozenset()  # property files to judge alone, too, where mounted
     writes: bool = False  # edits will be written: they are proven on all files, not on a cluster's
+    private_files: tuple[str, ...] = ()  # that gave `variables`, and no other file may read
     configuration: Configuration = Configuration()
     environments: Mapping[str, Environment] = field(default_factory=dict)
     """What clusters are for, by their path: for those that it should not be guessed of."""

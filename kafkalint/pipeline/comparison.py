@@ -177,7 +177,9 @@ class Comparison(Record):
         broker may have what all others have there, and a new node what all earlier ones had.
         """
         left = defaultdict[Hashable, list[Finding]](list)
+        failed = set[Hashable]()
         for finding in findings:
+            failed.update((cluster, finding.rule.id) for cluster in finding.clusters)
             for cluster, mark in product(finding.clusters, _marks(finding)):
                 left[cluster, finding.rule.id, mark].append(finding)
                 if node := _node(cluster, mark):
@@ -187,6 +189,8 @@ class Comparison(Record):
             clusters = [*map(self.before.get, finding.clusters)]
             keys = [*product(clusters, (finding.rule.id, *finding.rule.yields_to))]
             has_grown = self._has_grown(finding)
+            if {key[0] for key in keys if key in failed} != {*clusters}:
+                return False  # clusters that share a file share a finding, and no excuse
 
             def has(sign: Hashable) -> bool:
                 """Whether there is one left with this subject, which it then excuses no more."""
@@ -207,7 +211,7 @@ class Comparison(Record):
                     models.append(DEFAULT_TOPIC)
                 if not has(mark) and not (models and all(map(has, models))):
                     return False
-            return None not in clusters
+            return True
 
         return is_known
 

@@ -46,9 +46,8 @@ def read_clusters(
     """
     stdin = _standard_input(paths, options)
     on_disk = [path for path in paths if path != STANDARD_INPUT]
-    boundary = Boundary(
-        [*on_disk, *stdin], options.var_files, options.contents, options.suppressions_from
-    )
+    supplied = (*options.var_files, *options.private_files)
+    boundary = Boundary([*on_disk, *stdin], supplied, options.contents, options.suppressions_from)
     files = Files(options.variables, stdin, options.var_files, boundary)
     if options.suppressions_from:  # a stranger's functions could show it in pieces
         files.concealed.update(files.supplied_texts(only_private=True))

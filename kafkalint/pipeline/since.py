@@ -13,7 +13,9 @@ from pathlib import Path
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import AUTO, Environment, Finding, Notice, Report, Severity
+from kafkalint.model import Cluster
 from kafkalint.pipeline import gone_clusters, lost_records, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
 from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of
@@ -199,14 +201,20 @@ def _configured_for_production(comparison: Comparison, options: Options) -> dict
     The configuration may give another file that they use to development.
     """
     report, configuration = comparison.report, options.configuration
-    first = {each: each.files[0] for each in report.clusters if each.files}
-    judged = {first[each] for each in first if report.environment_of(each).name == PRODUCTION}
+    judged = [each for each in report.clusters if report.environment_of(each).name == PRODUCTION]
+    covered = {file for each in judged for file in each.own_files}
+
+    def is_for_production(cluster: Cluster) -> bool:
+        if names := {*map(configuration.environment_name, cluster.own_files)} - {""}:
+            return names == {PRODUCTION}
+        is_borrowed = configuration.environment(cluster) is not None
+        return is_borrowed and telling_word(cluster.path).lower() not in DEVELOPMENT
+
     return {
-        cluster.path: Environment(PRODUCTION, f"{configuration.path} says so of {file}")
-        for cluster, file in first.items()
-        if cluster not in comparison.before
-        and file not in judged
-        and configuration.environment_name(file) == PRODUCTION
+        each.path: Environment(PRODUCTION, "its own files are not for development")
+        for each in report.clusters
+        if each not in comparison.before and covered.isdisjoint(each.own_files[:1])
+        if is_for_production(each)
     }
 
 

@@ -314,7 +314,7 @@ class _ClusterJudge:
             locations=_locations(cases),
             identity=f"{mark}\n{ordinal}",
             suppressed=reason,
-            needs_base=reason is not None and not _is_accepted_at_home(first, suppressions),
+            needs_base=reason is not None and not _is_at_home(first, self._cluster, suppressions),
             subjects=tuple(environments),
             marks=tuple(sorted({case.subject.mark for case in cases})),
             impact=rule.impact_on(environments[0]),
@@ -376,10 +376,14 @@ def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
     return case._replace(accepted=reason)
 
 
-def _is_accepted_at_home(case: _Outcome, suppressions: Suppressions) -> bool:
+def _is_at_home(case: _Outcome, cluster: Cluster, suppressions: Suppressions) -> bool:
     """Whether the configuration accepts it for the subject's own file, not only for one it uses."""
-    at_home = case._replace(locations=(case.subject.entity.anchor,))
-    return case.accepted is not None and _with_reason(at_home, suppressions).accepted is not None
+    if case.accepted is None:
+        return False
+    rule, name, path = case.rule, case.subject.name, case.subject.entity.anchor.path
+    is_part = any(each.anchor.path == path for each in (cluster, *cluster.nodes))
+    homes = cluster.own_files if is_part and cluster.files else [path]
+    return any(suppressions.reason_for(rule.id, rule.group, name, home) for home in homes)
 
 
 def _subjects(cases: Sequence[_Outcome]) -> str:

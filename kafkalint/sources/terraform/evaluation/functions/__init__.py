@@ -22,6 +22,7 @@ _TAKES_APART = frozenset(
     {
         *("basename", "dirname", "format", "jsondecode", "lower", "regex", "regexall"),
         *("replace", "split", "startswith", "trimspace", "upper", "yamldecode"),
+        *("jsonencode", "yamlencode"),  # where they escape a character
     }
 )
 """Functions after which the pieces of a secret cannot be recognised."""
