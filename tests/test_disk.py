@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import os
+import shutil
 from pathlib import Path
 
 import pytest
@@ -137,3 +138,23 @@ def test_long_chain_of_links_leads_to_no_file(tmp_path: Path) -> None:
         (tmp_path / str(number + 1)).symlink_to(str(number))
 
     assert not Path(disk.real_path(str(tmp_path / "1500"))).exists()
+
+
+def test_rewriting_changes_no_file_that_a_link_is_swapped_in_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    path, other, copy = tmp_path / "server.properties", tmp_path / "other", shutil.copystat
+    path.touch(0o644)
+    other.touch(0o600)
+
+    def swap(source: str, target: str) -> None:
+        [beside] = tmp_path.glob("*.kafkalint")
+        beside.unlink()
+        beside.symlink_to(other)
+        copy(source, target)
+
+    monkeypatch.setattr(shutil, "copystat", swap)
+
+    disk.rewrite(str(path), b"node.id=2\n", [str(tmp_path)])
+
+    assert other.stat().st_mode & 0o777 == 0o600

@@ -8,7 +8,7 @@ import re
 import stat
 from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from kafkalint.errors import LimitExceeded, UnreadableError
 from kafkalint.formats.text import MAX_BYTES
@@ -201,11 +201,14 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
     try:
         with open(descriptor, "wb") as file:
             file.write(content)
-        old, new = os.stat(real), os.stat(beside)
-        if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
-            os.chown(beside, old.st_uid, old.st_gid)  # the broker may read it only as these
-        shutil.copystat(real, beside)  # the mode, and lists of access on Linux
-        os.utime(beside)
+            file.flush()
+            # Not by its name: another user of the folder could put a link there meanwhile.
+            opened: Any = descriptor if os.utime in os.supports_fd else beside
+            old, new = os.stat(real), os.stat(opened)
+            if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
+                os.chown(opened, old.st_uid, old.st_gid)  # the broker may read it only as these
+            shutil.copystat(real, opened)  # the mode, and ACLs on Linux
+            os.utime(opened)
         os.replace(beside, real)
     except OSError:
         os.unlink(beside)

@@ -291,9 +291,7 @@ def commit(revision: str) -> str:
 
 def branch_point(revision: str) -> str:
     """The commit at which the current branch left `revision`; "" where that is not here."""
-    point = _run(
-        _root(), "merge-base", "--end-of-options", "HEAD", revision
-    )  # not in shallow clones
+    point = _run(_root(), "merge-base", "--end-of-options", "HEAD", revision)  # none if shallow
     return point.decode().strip() if point else commit(revision)
 
 
