@@ -1441,3 +1441,35 @@ def test_var_file_is_not_shown_in_base64(
 
     name = json.loads(capsys.readouterr().out)["clusters"][0]["name"]
     assert name in ("orders", "aws_msk_cluster.orders")
+
+
+EXCUSES = ["", f"suppress: [{{rule: {RULE}, files: [old/], reason: goes soon}}]\n"]
+INCLUDER = "include: [{path: ../old/compose.yml, env_file: .env}]\n"
+OF_ANY_HOST = opened(COMPOSE).replace("kafka.example.com", "${HOST:-old.example.com}")
+
+
+@pytest.mark.parametrize("configuration", EXCUSES)
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ({"old/main.tf": opened(MSK)}, {"prod/main.tf": calling("../old", "PLAINTEXT")}, 1),
+        (
+            {"old/compose.yml": OF_ANY_HOST},
+            {"prod/compose.yml": INCLUDER, "prod/.env": "HOST=pay.example.com\n"},
+            1,
+        ),
+        (
+            {"old/compose.yml": OF_ANY_HOST},
+            {"prod/compose.yml": INCLUDER, "prod/.env": "HOST=old.example.com\n"},
+            0,
+        ),
+    ],
+)
+def test_new_file_that_takes_in_a_cluster_keeps_its_excuses_only_for_its_hosts(
+    tree: Tree, configuration: str, old: dict[str, str], new: dict[str, str], expected: int
+) -> None:
+    folder = tree({".kafkalint.yaml": configuration, **old})
+    commit()
+    write(folder, new)
+    git("add", "-A")
+    assert status(*BASE) == expected

@@ -120,6 +120,20 @@ class Comparison(Record):
         first = files_of(self.before[cluster])[:1]
         return not any(map(disk.exists, first)) and first[0] not in self.changes.values()
 
+    def _same(self, cluster: Cluster) -> Cluster | None:
+        """The earlier cluster whose findings it may keep.
+
+        A new file that includes or calls one for production deploys it once more, unless clients
+        know both by the same hosts.
+        """
+        earlier = self.before.get(cluster)
+        if earlier is None or self.report.environment_of(cluster).name != PRODUCTION:
+            return earlier
+        own, hosts = self._own(cluster), hosts_of(cluster)
+        is_taken_in = own and {*own}.isdisjoint(map(_from_here, cluster.entry_files))
+        is_other = is_taken_in and not self._is_moved(cluster)
+        return None if is_other and not (hosts and hosts == hosts_of(earlier)) else earlier
+
     def _own(self, cluster: Cluster) -> list[str]:
         """The files that it is still described by."""
         earlier = files_of(self.before[cluster])
@@ -151,7 +165,7 @@ class Comparison(Record):
         parts = (each.used_files - {*each.files} for each in self.report.clusters)
         return frozenset(path for each in parts for path in each if os.path.relpath(path) in own)
 
-    def own_files(self, lost: Collection[Cluster]) -> list[str]:
+    def files_without_takers(self, lost: Collection[Cluster]) -> list[str]:
         """The files of earlier clusters and those beside them, without what may take them in."""
         own, boundary = self.files_today(lost), Boundary()
         around = {file for path in own for file in boundary.files_in(posixpath.dirname(path))}
@@ -186,7 +200,7 @@ class Comparison(Record):
                     left[cluster, finding.rule.id, node].append(finding)
 
         def is_known(finding: Finding) -> bool:
-            clusters = [*map(self.before.get, finding.clusters)]
+            clusters = [*map(self._same, finding.clusters)]
             keys = [*product(clusters, (finding.rule.id, *finding.rule.yields_to))]
             has_grown = self._has_grown(finding)
             if {key[0] for key in keys if key in failed} != {*clusters}:
@@ -220,7 +234,7 @@ class Comparison(Record):
 
         These may fail at once, and talk as the single one did to its clients.
         """
-        earlier = [each for now in finding.clusters if (each := self.before.get(now))]
+        earlier = [each for now in finding.clusters if (each := self._same(now))]
         if finding.rule.id.startswith(_MISSING_ALERT):
             return bool(earlier) and not any(each.alerts for each in earlier)
         if not self._has_grown(finding):
@@ -231,7 +245,7 @@ class Comparison(Record):
         return not any(uses_tls(one).or_else(True) for one in own)
 
     def _has_grown(self, finding: Finding) -> bool:
-        pairs = [(cluster, self.before.get(cluster)) for cluster in finding.clusters]
+        pairs = [(cluster, self._same(cluster)) for cluster in finding.clusters]
         return all(
             then and described_brokers(then) == 1 < described_brokers(now) for now, then in pairs
         )
@@ -362,7 +376,11 @@ def _node(cluster: Cluster, mark: str) -> Node | None:
 
 def files_of(cluster: Cluster) -> list[str]:
     """Its files from the working directory, however the command named them."""
-    return [os.path.relpath(file).replace(os.sep, "/") for file in cluster.files]
+    return [*map(_from_here, cluster.files)]
+
+
+def _from_here(file: str) -> str:
+    return os.path.relpath(file).replace(os.sep, "/")
 
 
 def _name(cluster: Cluster) -> str:

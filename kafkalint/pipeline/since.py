@@ -118,7 +118,7 @@ class Earlier:
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         lost = comparison.lost()
-        if files := comparison.own_files(lost):
+        if files := comparison.files_without_takers(lost):
             options = replace(self._options, environment=PRODUCTION, beside=False)
             alone = replace(comparison, report=audit_paths(files, options))
             alone = replace(alone, report=_limit_suppressions(alone, comparison.revision))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from kafkalint import facts
@@ -382,8 +382,9 @@ def _is_at_home(case: _Outcome, cluster: Cluster, suppressions: Suppressions) ->
         return False
     rule, name, path = case.rule, case.subject.name, case.subject.entity.anchor.path
     is_part = any(each.anchor.path == path for each in (cluster, *cluster.nodes))
-    homes = cluster.own_files if is_part and cluster.files else [path]
-    return any(suppressions.reason_for(rule.id, rule.group, name, home) for home in homes)
+    homes = (cluster.own_files, cluster.entry_files) if is_part and cluster.files else ([path],)
+    reason_for = partial(suppressions.reason_for, rule.id, rule.group, name)
+    return all(any(map(reason_for, files)) for files in homes)
 
 
 def _subjects(cases: Sequence[_Outcome]) -> str:
