@@ -33,6 +33,7 @@ _SPECIAL = regex(r"([\\`*_{}\[\]()#+!|~-]|(?<=:)/|(?<=www)\.)", re.IGNORECASE)
 """What is Markdown, and what makes GitHub turn plain text into a link."""
 _REFERENCE = regex(r"@|#(?=\d)|(?<=GH\\)-|:(?=[\w+\\-]+:)", re.IGNORECASE)
 """What GitHub turns into a mention, a link to an issue or an emoji, even where it is escaped."""
+_PUNCTUATION = regex(r"[^\w\s,.:/]")
 _MOST = 1000  # characters of one text
 
 
@@ -117,7 +118,7 @@ def _notice(notice: Notice) -> str:
     place = f"{notice.path}: " if notice.path else ""
     text = escaped(place + notice.message)
     if len(text) > 3 * _MOST:  # escapes must not take the room of other notices
-        text = f"{escaped((place + notice.message)[: _MOST // 5])}…"
+        text = escaped(_PUNCTUATION.sub("?", place + notice.message))
     return f"- {_NOTICES[notice.kind]}: {text}"
 
 
