@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 ENVIRONMENTS = ("production", "test", "development", "large-scale")
 """What a deployment can be for."""
+FOR_PRODUCTION = frozenset({"production", "large-scale"})
 
 AUTO = "auto"
 """In the place of an environment: each cluster's own, as its files suggest."""
@@ -202,6 +203,10 @@ class Environment(NamedTuple):
     origin: Origin | None = None
     other: str = ""
     other_counts: Mapping[Severity, int] = {}
+
+    @property
+    def is_production(self) -> bool:
+        return self.name in FOR_PRODUCTION
 
 
 class Report(Record):

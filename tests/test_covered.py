@@ -767,7 +767,7 @@ def test_variable_that_only_the_base_uses_is_not_shown(
     named = encrypted(MSK).replace('= "orders"', "= var.customer") + 'variable "customer" {}\n'
     folder = tree({"main.tf": named})
     commit()
-    write(folder, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "acme-takeover"\n'})
+    write(folder, {"main.tf": encrypted(MSK), "a.tfvars": 'customer = "takeover.example"\n'})
     options = ("--select", "data-left-behind", "--var-file", "a.tfvars", "--format", form)
     assert status(*BASE, *options) == 1
     assert "takeover" not in capsys.readouterr().out
@@ -1473,3 +1473,81 @@ def test_new_file_that_takes_in_a_cluster_keeps_its_excuses_only_for_its_hosts(
     write(folder, new)
     git("add", "-A")
     assert status(*BASE) == expected
+
+
+GIVEN = 'variable "given" {}\n'
+
+
+@pytest.mark.parametrize(
+    ("value", "read"),
+    [
+        ('{ password = "Winter-Garden" }', "var.given.password"),
+        ('{ a = ["Winter-Garden"] }', "var.given.a[0]"),
+        ('"Winter-Garden"', "var.given"),
+    ],
+)
+@pytest.mark.parametrize(
+    "use",
+    [
+        'replace("${%s} ${%s}", "/ (.)(.)/", " $1.$2.")',
+        'sort(["Winter-H", %s])[0] == %s ? "before" : "after"',
+        'keys({ "Winter-H" = 1, (%s) = 2 })[0] == %s ? "before" : "after"',
+    ],
+)
+def test_expressions_learn_no_text_of_a_var_file(
+    tree: Tree, capsys: pytest.CaptureFixture[str], value: str, read: str, use: str
+) -> None:
+    named = encrypted(MSK).replace('= "orders"', "= " + use.replace("%s", read))
+    folder = tree({"main.tf": named + GIVEN})
+    commit()
+    names = []
+    for secret in ("Winter-Garden", "Winter-Meadow"):
+        write(folder, {"ci.tfvars": f"given = {value.replace('Winter-Garden', secret)}\n"})
+        run(["check", *BASE, "--var-file", "ci.tfvars", "--format", "json"])
+        names.append(json.loads(capsys.readouterr().out)["clusters"][0]["name"])
+
+    assert names[0] == names[1]
+
+
+def test_var_file_still_says_what_describes_a_cluster(tree: Tree) -> None:
+    folder = tree({"README.md": "Shop"})
+    commit()
+    write(folder, {"main.tf": encrypted(MSK)})
+    git("add", "-A")
+    write(folder, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
+    assert status(*BASE, "--var-file", "ci.tfvars") == 1
+
+
+@pytest.mark.parametrize("environment", ["production", "large-scale"])
+def test_clusters_at_large_scale_are_kept_as_those_for_production(
+    tree: Tree, environment: str
+) -> None:
+    configuration = f"environments: {{{environment}: [big/], development: [demo/]}}\n"
+    folder = tree({".kafkalint.yaml": configuration, "big/main.tf": encrypted(MSK)})
+    commit()
+    write(folder, {"big/main.tf": encrypted(MSK).replace("var.encryption", "data.a.b.c")})
+    assert status(*BASE) == 3
+    git("mv", "big", "demo")
+    write(folder, {"demo/main.tf": opened(MSK)})
+    assert status(*BASE) == 1
+
+
+def test_cluster_for_production_does_not_cover_a_new_one_beside_it(tree: Tree) -> None:
+    configuration = "environments: {development: [dev/], production: [prod/]}\n"
+    module = {"dev/a/main.tf": encrypted(MSK), "dev/main.tf": calling("./a", "TLS")}
+    own = encrypted(MSK).replace("orders", "billing")
+    folder = tree({".kafkalint.yaml": configuration, "prod/main.tf": own, **module})
+    commit()
+    write(folder, {"prod/main.tf": own + calling("../dev/a", "PLAINTEXT")})
+    assert status(*BASE) == 1
+
+
+def test_odd_names_take_no_changed_file_out_of_the_summary(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    write(folder, dict.fromkeys([*("$" * 70 + each for each in "abcd"), "tunnel"], "kafka\n"))
+    git("add", "-A")
+    status(*BASE, "--format", "markdown")
+    assert "tunnel" in capsys.readouterr().out

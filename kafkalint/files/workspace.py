@@ -187,6 +187,9 @@ class Files:
             for written in (word, word.lower(), word.upper())
         }
 
+    def is_withheld(self, var_file: str = "") -> bool:
+        return bool(self._boundary.trust_group(var_file) if var_file else self._boundary.base)
+
     def var_files(self) -> Sequence[str]:
         return self._var_files
 

@@ -89,6 +89,11 @@ LONGEST = 0x7FFF
 """Characters of a text that Kafka's protocol can carry; patterns take long for more."""
 _OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
 """Names and IDs of resources, which are random and no secrets."""
+_DESCRIPTIVE = regex(
+    r"""(?x) [a-z]{0,11} | [A-Z_]{1,30} (?: :[A-Z_]{1,30} )? | [\d.:/]{1,21} | [a-z]{2,3}\d
+    | [a-z]{2}(?:-[a-z]{4,9}){1,2}-\d[a-z]?  # a region or a zone
+    | (?:[A-Z_]{1,30}://)? [a-z\d-]{1,63} (?:\.[a-z\d-]{1,63}){1,9} (?: :\d{1,5} )?"""
+)
 _KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
 _HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
 _RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
@@ -147,6 +152,11 @@ def without_secret(name: str, text: str) -> str:
         or is_secret(name, whole)
     )
     return f"${{{name}}}" if is_hidden else text
+
+
+def describes_deployment(text: str) -> bool:
+    """Whether a text has only short words, numbers, versions, addresses and IDs of AWS."""
+    return all(_DESCRIPTIVE.fullmatch(each) or _OF_AWS.fullmatch(each) for each in text.split(","))
 
 
 def is_distinct(text: str) -> bool:

@@ -60,7 +60,7 @@ class Options(Record):
     private_files: tuple[str, ...] = ()  # that gave `variables`, and no other file may read
     configuration: Configuration = Configuration()
     environments: Mapping[str, Environment] = field(default_factory=dict)
-    """What clusters are for, by their path: for those that it should not be guessed of."""
+    """What clusters are for, by their ID: for those that it should not be guessed of."""
 
 
 def audit_paths(
@@ -199,7 +199,7 @@ def _report(
         options.environment,
         suppressions,
         is_shown,
-        lambda each: options.environments.get(each.path) or configuration.environment(each),
+        lambda each: options.environments.get(each.id) or configuration.environment(each),
     )
     places = [finding.locations for finding in judgement.findings]
     places += [undecided.locations for undecided in judgement.undecided]

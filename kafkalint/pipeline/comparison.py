@@ -66,17 +66,17 @@ class Comparison(Record):
             return sorted(own, key=lambda host: (faults[host], host))
 
         def place(cluster: Cluster) -> list[tuple[str, str]]:
-            return [(file, _name(cluster)) for file in files_of(cluster)[:1]]
+            return [(file, name_of(cluster)) for file in files_of(cluster)[:1]]
 
         kinds_of_signs: tuple[Callable[[Cluster], Iterable[Hashable]], ...] = (
             lambda each: product(own_hosts(each), place(each)),
             lambda each: place(each) if each in new or today.isdisjoint(hosts_of(each)) else (),
             own_hosts,
             place,
-            lambda each: [(posixpath.dirname(file), _name(each)) for file in files_of(each)[:1]],
-            lambda each: [(self._was(file), _name(each)) for file in files_of(each)],
+            lambda each: [(posixpath.dirname(file), name_of(each)) for file in files_of(each)[:1]],
+            lambda each: [(self._was(file), name_of(each)) for file in files_of(each)],
             lambda each: map(self._was, files_of(each)),
-            lambda each: {_name(each)}.difference(node.name for node in each.nodes),
+            lambda each: {name_of(each)}.difference(node.name for node in each.nodes),
         )
         pairs: dict[Cluster, Cluster] = {}
         new = {*self.report.clusters}
@@ -98,7 +98,7 @@ class Comparison(Record):
     @cached_property
     def _earlier_production(self) -> set[Cluster]:
         environment_of = self.earlier.environment_of
-        return {each for each in self.earlier.clusters if environment_of(each).name == PRODUCTION}
+        return {each for each in self.earlier.clusters if environment_of(each).is_production}
 
     @cached_property
     def production(self) -> Mapping[Cluster, Cluster]:
@@ -127,7 +127,7 @@ class Comparison(Record):
         know both by the same hosts.
         """
         earlier = self.before.get(cluster)
-        if earlier is None or self.report.environment_of(cluster).name != PRODUCTION:
+        if earlier is None or not self.report.environment_of(cluster).is_production:
             return earlier
         own, hosts = self._own(cluster), hosts_of(cluster)
         is_taken_in = own and {*own}.isdisjoint(map(_from_here, cluster.entry_files))
@@ -176,11 +176,11 @@ class Comparison(Record):
         return sorted(around - (takers - own))
 
     def environments(self) -> dict[str, Environment]:
-        """Those of clusters for production that do not look like it any more, by path."""
+        """Those of clusters for production that do not look like it any more, by ID."""
         return {
-            now.path: Environment(PRODUCTION, f"it is in {self.revision}")
-            for now in self.production
-            if self.report.environment_of(now).name != PRODUCTION
+            now.id: Environment(self.earlier.environment_of(then).name, f"it is in {self.revision}")
+            for now, then in self.production.items()
+            if not self.report.environment_of(now).is_production
         }
 
     def known(self, findings: Iterable[Finding]) -> Callable[[Finding], bool]:
@@ -311,7 +311,7 @@ class Comparison(Record):
             if is_new and (each.rule.severity.get(PRODUCTION) or 0) >= Severity.HIGH:
                 first.setdefault(each.cluster, each)
         for cluster, each in first.items():
-            if self.report.environment_of(cluster).name == PRODUCTION:
+            if self.report.environment_of(cluster).is_production:
                 message = f"this new cluster may be open, as {each.rule.id} is undecided: "
                 yield Notice("compared", cluster.anchor.path, 0, message + each.reason)
 
@@ -357,7 +357,7 @@ def _least(impact: str) -> int:
 
 def _marks(finding: Finding) -> list[str]:
     """Its subjects, without the names of their clusters, which may have changed."""
-    names = "|".join(re.escape(_name(cluster)) for cluster in finding.clusters)
+    names = "|".join(re.escape(name_of(cluster)) for cluster in finding.clusters)
     return [re.sub(f" in (?:{names})$", "", mark) for mark in finding.marks]
 
 
@@ -383,7 +383,7 @@ def _from_here(file: str) -> str:
     return os.path.relpath(file).replace(os.sep, "/")
 
 
-def _name(cluster: Cluster) -> str:
+def name_of(cluster: Cluster) -> str:
     """What it is called in its file: after its first node, where it has no other name."""
     return cluster.id.partition("#")[2].partition(",")[0]
 

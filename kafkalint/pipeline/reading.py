@@ -13,7 +13,7 @@ from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 from kafkalint.files.exclusion import Excluded
 from kafkalint.files.workspace import Files
-from kafkalint.findings import AUTO, Notice
+from kafkalint.findings import AUTO, FOR_PRODUCTION, Notice
 from kafkalint.formats.escapes import unescaped
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.pipeline import indirect_files
@@ -137,7 +137,7 @@ def _mounted_elsewhere(
 
     def is_for_production(path: str) -> bool:
         name = configuration.environment_name(path)
-        return name == "production" if name else telling_word(path).lower() in PRODUCTION
+        return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
 
     paths = {file.path for file in files if is_for_production(file.path)}
     if not paths or options.environment != AUTO:
@@ -146,7 +146,7 @@ def _mounted_elsewhere(
     kept = [
         each.used_files
         for each in users
-        if (configuration.environment(each) or environments.choose(each)).name == "production"
+        if (configuration.environment(each) or environments.choose(each)).is_production
     ]
     return {path for each in users for path in paths & each.used_files}.difference(*kept)
 

@@ -14,11 +14,11 @@ from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
 from kafkalint.files.environment_files import DEVELOPMENT, telling_word
-from kafkalint.findings import AUTO, Environment, Finding, Notice, Report, Severity
+from kafkalint.findings import AUTO, FOR_PRODUCTION, Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster
 from kafkalint.pipeline import gone_clusters, lost_records, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
-from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of
+from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of, name_of
 from kafkalint.pipeline.reading import STANDARD_INPUT
 from kafkalint.record import replace
 from kafkalint.regex import regex
@@ -105,7 +105,8 @@ class Earlier:
         new = self._taken_away(comparison, commit, least or Severity.LOW)
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
-        new += [Notice("compared", path, 0, _DEMOTED) for path in demoted]
+        paths = dict.fromkeys(each.path for each in report.clusters if each.id in demoted)
+        new += [Notice("compared", path, 0, _DEMOTED) for path in paths]
         notices = [*map(comparison.as_known, report.notices), *new]
         return replace(report, notices=notices, is_emptied=bool(comparison.earlier.clusters))
 
@@ -196,24 +197,26 @@ def _is_old(comparison: Comparison) -> Callable[[Finding], bool]:
 
 
 def _configured_for_production(comparison: Comparison, options: Options) -> dict[str, Environment]:
-    """New clusters, by path, whose own file is for production and is not judged so in any.
+    """New clusters, by ID, whose own file is for production, and that are not judged so.
 
-    The configuration may give another file that they use to development.
+    The configuration may give another file that they use to development. That is right where
+    it only changes a cluster which is judged for production, too, as an override does.
     """
     report, configuration = comparison.report, options.configuration
-    judged = [each for each in report.clusters if report.environment_of(each).name == PRODUCTION]
-    covered = {file for each in judged for file in each.own_files}
+    judged = [each for each in report.clusters if report.environment_of(each).is_production]
+    covered = {(file, name_of(each)) for each in judged for file in each.own_files}
 
     def is_for_production(cluster: Cluster) -> bool:
         if names := {*map(configuration.environment_name, cluster.own_files)} - {""}:
-            return names == {PRODUCTION}
+            return names <= FOR_PRODUCTION
         is_borrowed = configuration.environment(cluster) is not None
         return is_borrowed and telling_word(cluster.path).lower() not in DEVELOPMENT
 
     return {
-        each.path: Environment(PRODUCTION, "its own files are not for development")
+        each.id: Environment(PRODUCTION, "its own files are not for development")
         for each in report.clusters
-        if each not in comparison.before and covered.isdisjoint(each.own_files[:1])
+        if each not in comparison.before and not report.environment_of(each).is_production
+        if covered.isdisjoint((file, name_of(each)) for file in each.own_files[:1])
         if is_for_production(each)
     }
 

@@ -25,7 +25,7 @@ from kafkalint.findings import Notice, Report
 from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Image, Listener
-from kafkalint.pipeline.comparison import PRODUCTION, Comparison
+from kafkalint.pipeline.comparison import Comparison
 from kafkalint.record import Record
 from kafkalint.regex import regex
 from kafkalint.safety import bugs
@@ -200,7 +200,7 @@ def _changed_files(comparison: Comparison, judged: set[str]) -> list[tuple[str, 
     own = {
         file
         for cluster in report.clusters
-        if report.environment_of(cluster).name == PRODUCTION
+        if report.environment_of(cluster).is_production
         for file in cluster.files
         if posixpath.dirname(file) == posixpath.dirname(cluster.files[0])
     }

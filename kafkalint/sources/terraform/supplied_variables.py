@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import partial
 from typing import Any, NamedTuple
 
 from kafkalint.cloud import supplied_values
-from kafkalint.cloud.resource import changed
 from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError
 from kafkalint.files import environment_files
 from kafkalint.formats import hcl
 from kafkalint.formats.text import Text
-from kafkalint.kafka.secrets import without_secret
+from kafkalint.kafka.secrets import describes_deployment, is_secret, without_secret
 from kafkalint.source_interface import Workspace
+from kafkalint.sources.terraform.evaluation import terraform_values as tf
 from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.sources.terraform.evaluation.expression_scope import Scope
 from kafkalint.sources.terraform.module_files import read_variables
@@ -41,14 +40,14 @@ def variables(workspace: Workspace) -> SuppliedVariables:
     first: Values = {}
     last: Values = {}
     for name, text in workspace.variables().items():
-        value = Value(_data(text), (), Provenance.SUPPLIED)
+        value = _usable(name, Value(_data(text), (), Provenance.SUPPLIED), workspace.is_withheld())
         if name.startswith(PREFIX):
             last[name.removeprefix(PREFIX)] = value
         else:
             first[name] = value
     for path in workspace.var_files():
         for name, value in _of_file(path, workspace, is_named=True).items():
-            first[name] = changed(value, partial(_without_secret, name))
+            first[name] = _usable(name, value, workspace.is_withheld(path))
     return SuppliedVariables(first, last)
 
 
@@ -88,9 +87,26 @@ def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
     return {name: private(each) for name, each in values.items()}
 
 
-def _without_secret(name: str, value: Value[Any]) -> Value[Any]:
+def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
+    """A value without the secrets in it, by the name of its variable and the keys of its maps.
+
+    Of one that is withheld, only what describes a deployment is known: an expression can find out
+    any text that it is given, if only by comparing it with others.
+    """
     data = value.data
-    return value.with_data(without_secret(name, data)) if isinstance(data, str) else value
+    if isinstance(data, dict):
+        items = {each: _usable(name, item, is_withheld, each) for each, item in data.items()}
+        return value.with_data(items)
+    if isinstance(data, tuple):
+        return value.with_data(type(data)(_usable(name, item, is_withheld, key) for item in data))
+    if not isinstance(data, str):
+        return value
+    stand_in = f"${{{name}}}"
+    if stand_in == without_secret(name, data) or (key and is_secret(key, data)):
+        return value.with_data(stand_in)
+    if is_withheld and not describes_deployment(data):
+        return tf.unknown_from(f"the value of {name} is kept from pull requests")
+    return value
 
 
 def private(value: Value[Any]) -> Value[Any]:
