@@ -45,6 +45,26 @@ services:
 """
 LISTED = SERVICE.replace("      KAFKA_", "      - KAFKA_").replace(": 1\n", "=1\n")
 LISTED = LISTED.replace("ROLES: ", "ROLES=").replace("RS: ", "RS=").replace("NAMES: ", "NAMES=")
+MOUNTING = """\
+apiVersion: v1
+kind: {kind}
+metadata: {{name: c}}
+data:
+  server.properties: {data}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{name: kafka}}
+spec:
+  template:
+    spec:
+      containers:
+        - name: kafka
+          image: apache/kafka:3.9.0
+          command: [/opt/kafka/bin/kafka-server-start.sh, /c/server.properties]
+          volumeMounts: [{{name: c, mountPath: /c}}]
+      volumes: [{{name: c, {volume}}}]
+"""
 MSK = """\
 variable "given" {{
   type      = string
@@ -126,6 +146,7 @@ def everything(report: Report) -> str:
         reporters.load(name).write(
             report, stream, Style(width=200, show=frozenset(reporters.SHOWABLE))
         )
+    reporters.load("text").write(report, stream, Style(width=200, full=True))
     return stream.getvalue()
 
 
@@ -187,6 +208,7 @@ def elsewhere(secret: str) -> Iterator[str]:
     yield f"reporter.url=https://chat.example/hooks/{secret}x7K9"
     yield f"ssl.key.password=\n{secret}"
     yield f"ssl.key.password:\n{secret}"
+    yield f"unclean.leader.election.enable=true # LDAP's pw {secret}x7K9"
     yield f"ssl.key.password=\n{secret}=x7K9"
     yield (
         "ssl.keystore.key=-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\n"
@@ -198,11 +220,33 @@ def elsewhere(secret: str) -> Iterator[str]:
     )
 
 
-@pytest.mark.parametrize("number", range(19))
+@pytest.mark.parametrize("number", range(len([*elsewhere("")])))
 def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
     secret = password(random.Random(number))
     line = [*elsewhere(secret)][number]
     assert secret not in everything(audited(server_properties=f"{BROKER}{line}\n"))
+
+
+@pytest.mark.parametrize(
+    ("first", "later"),
+    [("\\n\\ \n", "\\n\\\n"), ("\n", "\\n\\\n"), ("\\n\n", "\\n\n"), ("\n", ""), ("\n", "\n")],
+)
+@pytest.mark.parametrize("kind", ["file", "ConfigMap", "Secret"])
+def test_no_slip_between_the_lines_of_a_private_key_shows_one(
+    first: str, later: str, kind: str
+) -> None:
+    body = b64encode(random.Random(1).randbytes(240)).decode()
+    lines = [body[at : at + 64] for at in range(0, len(body), 64)]
+    key = f"-----BEGIN PRIVATE KEY-----{first}{later.join(lines)}{later}-----END PRIVATE KEY-----"
+    text = f"{BROKER}ssl.keystore.key={key}\n"
+    data = b64encode(text.encode()).decode() if kind == "Secret" else json.dumps(text)
+    volume = "secret: {secretName: c}" if kind == "Secret" else "configMap: {name: c}"
+    files = {"kafka_yaml": MOUNTING.format(kind=kind, data=data, volume=volume)}
+
+    report = audited(**({"server_properties": text} if kind == "file" else files))
+
+    assert report.clusters
+    assert not [line for line in lines if line[:20] in everything(report)]
 
 
 @pytest.mark.parametrize("separator", ["=", ": ", " = ", " "])
@@ -304,6 +348,15 @@ def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
     stream = io.StringIO()
     reporters.load(form).write(audited(), stream, Style(width=200, full=True))
     assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
+
+
+def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
+    line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
+    report, stream = audited(server_properties=BROKER + line), io.StringIO()
+    for width in range(40, 100, 5):
+        reporters.load("text").write(report, stream, Style(width=width, full=True))
+    assert "is not true or false" in stream.getvalue()
+    assert "Garden" not in stream.getvalue()
 
 
 def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:

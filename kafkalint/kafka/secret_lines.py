@@ -53,6 +53,7 @@ _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
 """The same as an option of Java."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
+_ESCAPED_BREAK = regex(r"\\{1,2}[nr]")
 _SLIPPED = regex(
     r"""(?m)^[ \t"'-]{0,80}(?P<key>[\w.-]{1,200})"""
     r"""(?:[ \t]{0,9}[=:][ \t]{0,9}\r?\n[ \t]{0,80}|[ \t]{1,9})"""
@@ -151,7 +152,13 @@ def misplaced(text: str) -> Iterator[str]:
     """Secrets that Kafka or an image takes for keys, which messages name.
 
     These are the lines of a private key that no backslash joins, and passwords after a slip.
+    Their breaks may be escaped, as in a file that YAML has in quotes.
     """
+    for each in {text, _ESCAPED_BREAK.sub("\n", text)}:
+        yield from _misplaced(each)
+
+
+def _misplaced(text: str) -> Iterator[str]:
     for block in _KEY_BLOCK.findall(text):
         yield from _BASE64.findall(block)
     yield from _GLUED.findall(text)

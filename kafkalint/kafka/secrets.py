@@ -74,11 +74,12 @@ CREDENTIALS = regex(
     r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key))=([^\s&;\"']+)"
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200})@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
-    r"|\b(?:key|flag) '([^\n]{1,200}?)' in JAAS"  # what Kafka takes a misquoted password for
+    r"|\b(?:key|flag) \\?['\"]([^\n]{1,200}?)\\?['\"] in JAAS"  # a misquoted password
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
     r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
     r"|\b(?:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
-    r"|\b(?i:password|passwd|passphrase)[ \t]+((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
+    r"|\b(?i:password|passwd|passphrase|pwd?)[ \t]+"
+    r"((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
     r"|\b((?:AKIA|ASIA)[A-Z0-9]{16}|gh[opsu]_\w{30,}|github_pat_\w{30,}|glpat-[\w-]{20,}"
     r"|xox[abprs]-[\w-]{10,}|(?<!-)eyJ[\w-]{10,}+\.[\w-]{10,}+\.[\w-]*|sk_live_\w{16,})"
     r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999}))"

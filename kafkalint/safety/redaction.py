@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache
 from itertools import groupby
 from operator import itemgetter
 from typing import Any
@@ -17,6 +18,7 @@ from kafkalint.kafka.secrets import (
     OF_URL,
     is_distinct,
     is_sensitive,
+    random_words,
     resembles_sensitive,
 )
 from kafkalint.record import Record, replace, set_field
@@ -37,6 +39,7 @@ _PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
 _JOINED = regex(r"([\w.-]++)[\s:=]+(.+)")
+_ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _LONGEST = 10_000  # characters of a message
@@ -197,7 +200,7 @@ class Redaction:
         """All that leaves with a report."""
         return replace(
             report,
-            hide=self.hide,
+            hide=cache(self.hide),
             hide_line=self.line,
             hide_finding=self._finding,
             findings=tuple([self._finding(finding) for finding in report.findings]),
@@ -367,10 +370,15 @@ def _records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
 
 
 def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
-    """Secrets that a wrong separator makes a part of a name: `- KAFKA_SSL_KEY_PASSWORD: text`."""
-    for name in names:
-        if isinstance(name, str) and (parts := _JOINED.match(name)) and is_sensitive(parts[1]):
+    """Secrets that a slip makes a part of a name.
+
+    It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
+    """
+    for name in (each for each in names if isinstance(each, str)):
+        if (parts := _JOINED.match(name)) and is_sensitive(parts[1]):
             yield Value(parts[2], sensitive=True)
+        if any(any(random_words(each)) for each in _ENCODED.findall(name)):
+            yield Value(name, sensitive=True)
 
 
 def without_credentials(text: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import cache, partial
+from functools import partial
 from pathlib import Path
 from typing import Any, TextIO
 
@@ -32,7 +32,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.finalize = partial(_shown, cache(report.hide))
+    environment.finalize = partial(_shown, report.hide)
     environment.filters |= {"paragraphs": parts, "where": where, "plural": plural, "say": say}
     environment.globals |= {"own": _language.of, "advice": _language.advice}
     environment.globals["solution"] = partial(_solution, report)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import textwrap
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from kafkalint.findings import Severity
@@ -90,9 +90,13 @@ def wrapped(text: str, width: int, **options: Any) -> list[str]:
 
 
 class Paint:
-    """Colours (or none) and wraps text for one stream."""
+    """Colours (or none) and wraps text for one stream.
 
-    def __init__(self, style: Style) -> None:
+    `hide` takes out secrets before a text is wrapped: over two lines, none would be recognised.
+    """
+
+    def __init__(self, style: Style, hide: Callable[[str], str] = str) -> None:
+        self._hide = hide
         self.color = style.color
         self.width = max(40, style.width)
         self.page = min(self.width, MAX_PROSE)
@@ -109,7 +113,7 @@ class Paint:
     def wrap(self, text: str, indent: int, hanging: int | None = None) -> list[str]:
         """`text` as lines with `indent` spaces before them (`hanging` from the second on)."""
         return wrapped(
-            visible(text, keep="\n\t"),
+            visible(self._hide(text), keep="\n\t"),
             self.page,
             initial_indent=" " * indent,
             subsequent_indent=" " * (indent if hanging is None else hanging),

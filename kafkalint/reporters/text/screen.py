@@ -59,7 +59,7 @@ _CLAUSE = regex(r"(?:[;:]|,(?= (?:which|because|so|with|for example)\b)) (?![^()
 
 def lines(report: Report, style: Style) -> Iterator[str]:
     """All lines of the report, without their newlines."""
-    paint = Paint(style)
+    paint = Paint(style, report.hide)
     notices = report.notices
     top = [*up_to_crash(_top(report, paint), notices, "writing who is judged")]
     table = [*up_to_crash(_table(report, paint), notices, "writing the table of clusters")]

@@ -98,7 +98,7 @@ class Section:
 
 def full_report(report: Report, style: Style) -> Iterator[str]:
     """Every finding of each cluster with its source, reason and fix, then a summary."""
-    paint = Paint(style)
+    paint = Paint(style, report.hide)
     blocks = Blocks(report, paint)
     for own in report.by_cluster():
         written = Section(own, blocks).lines(style.show, closing=len(report.clusters) > 1)
