@@ -19,6 +19,8 @@ Facts = dict[Path, str]
 _NOT_WRITTEN = frozenset({"memo", "anchor", "origin", "cluster", "node", "supplied", "mirrors"})
 """Fields that no file says anything in: places, defaults, and what an entity is a part of."""
 
+_PLAIN = frozenset({str, int, bool, type(None)})
+"""What most of the model is."""
 _BY_IMAGE = ("version", "image defaults", "container/image", "container/volumes_from_image")
 """What comes with an image, as paths below the node."""
 
@@ -31,7 +33,9 @@ def facts(clusters: Sequence[Cluster]) -> Facts:
         path, part = pending.pop()
         if isinstance(part, Value):
             part = part.provenance.value if not part.is_known else part.data
-        if isinstance(part, Process):
+        if type(part) in _PLAIN:
+            result[path] = str(part).rstrip("\n")
+        elif isinstance(part, Process):
             pending += _of_process(path, part)
         elif isinstance(part, Record):
             pending += [

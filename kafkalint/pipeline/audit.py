@@ -232,7 +232,7 @@ def _report(
     if cut_short.notices:
         return cut_short
     read = read or (lambda names, contents: clusters)
-    solver = Solver(read, files.source, redaction.line, is_unlimited=options.writes)
+    solver = Solver(read, files.source, report.hide_line, is_unlimited=options.writes)
     return replace(report, findings=solver.take(report.findings))
 
 

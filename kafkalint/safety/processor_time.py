@@ -10,6 +10,7 @@ import gc
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager
+from threading import current_thread, main_thread
 from time import thread_time
 from types import FrameType
 
@@ -53,11 +54,11 @@ def limited(seconds: float = 0) -> Iterator[None]:
     """
     global _left, _end
     begun, around = thread_time(), _end
-    try:
-        signal.signal(signal.SIGPROF, _stop)
-    except (AttributeError, ValueError):
+    if not hasattr(signal, "SIGPROF") or current_thread() is not main_thread():
         yield
         return
+    if not around:
+        signal.signal(signal.SIGPROF, _stop)
     try:
         share = max((around - begun if around else _left) / 2, _LEAST)
         _end = begun + (seconds if seconds and not around else share)

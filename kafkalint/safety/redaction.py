@@ -42,6 +42,7 @@ _JOINED = regex(r"([\w.-]++)[\s:=]+(.+)")
 _ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
+_NOTHING = r"\A(?!)"  # which is not tried at every character
 _LONGEST = 10_000  # characters of a message
 _LEAVES = frozenset({str, bool, int, type(None), Origin})
 """What most fields of the model hold, and no secret is in."""
@@ -66,7 +67,7 @@ class Redaction:
         passwords = "|".join(
             re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
         )
-        self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else r"(?!)")
+        self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
         self._shown: dict[str, str] = {}
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
         self._fragments: dict[str, list[str]] = {}
@@ -201,7 +202,7 @@ class Redaction:
         return replace(
             report,
             hide=cache(self.hide),
-            hide_line=self.line,
+            hide_line=cache(self.line),
             hide_finding=self._finding,
             findings=tuple([self._finding(finding) for finding in report.findings]),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
@@ -277,7 +278,7 @@ class _Sources(Mapping[str, str]):
 
 def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
     longest_first = sorted(texts, key=len, reverse=True)
-    return re.compile("|".join(map(re.escape, longest_first)) or r"(?!)")
+    return re.compile("|".join(map(re.escape, longest_first)) or _NOTHING)
 
 
 def _values(properties: str) -> Iterator[str]:

@@ -299,6 +299,7 @@ class TestTls:
             (f"ssl.keystore.location={STORES}/own.jks\nssl.keystore.type=BCFKS\n", "BCFKS"),
             (f"ssl.certificate.location={STORES}/client.pem\n", "needs its key"),
             (f"ssl.keystore.key={PLANTED}\n", "no private key"),
+            (f"ssl.key.location={'a' * 300}\n", "cannot be read"),
             ("ssl.engine.factory.class=com.example.Pinned\n", "runs no Java"),
         ],
     )  # fmt: skip
