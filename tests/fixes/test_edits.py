@@ -609,3 +609,7 @@ def test_full_report_has_the_edits_of_all_brokers_as_one_set(
     added = re.findall(r"(?m)^ +\+ (.+)", capsys.readouterr().out)
     assert added[-3:] == ["volumes:", "  kafka1-data:", "  kafka2-data:"]
     assert added.count("volumes:") == 1
+
+    run(["check", "--format", "html", "--env", "production", "--select", "data-not-persistent"])
+
+    assert re.findall(r'"new">\+ (.+)</', capsys.readouterr().out) == added

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any, TextIO
@@ -17,7 +17,7 @@ from kafkalint.reporters.html.cluster_section import sections
 from kafkalint.reporters.text.blocks import where
 from kafkalint.reporters.text.paint import Paint, plural
 from kafkalint.reporters.text.screen import verdict
-from kafkalint.safety.bugs import up_to_crash
+from kafkalint.safety.bugs import contained, up_to_crash
 from kafkalint.safety.visible import visible
 
 
@@ -54,10 +54,13 @@ def _shown(hide: Callable[[str], str], value: Any) -> Any:
     return visible(hide(value), keep="\n\t") if type(value) is str else value
 
 
-def _solution(report: Report, finding: Finding) -> list[str]:
-    """The lines of the edits and commands that cure the finding."""
-    work = (line for line in finding.solution.lines())
-    return [*up_to_crash(work, report.notices, f"writing the fix of {finding.rule.id}")]
+def _solution(report: Report, findings: Sequence[Finding]) -> list[str]:
+    """The lines of the edits and commands that cure findings of one rule."""
+    first, lines = findings[0], list[str]()
+    with contained(report.notices, f"writing the fix of {first.rule.id}"):
+        for solution in first.solver.solve_together(findings) if first.solver else ():
+            lines += solution.lines()
+    return lines
 
 
 def _quoted(lines: Lines, finding: Finding) -> str:
