@@ -109,7 +109,8 @@ class Configuration(Record):
         if name not in clusters:
             names = f"it has {', '.join(clusters)}" if clusters else "add it below `live:`"
             where = self.path or NAME
-            raise UsageError(f"{where} names no running cluster '{name}'", remedy=names)
+            # The name is not repeated: `-X sasl.password PASSWORD` makes one of a password.
+            raise UsageError(f"{where} has no running cluster of that name", remedy=names)
         cluster = {**clusters[name], "bootstrap": [clusters[name]["bootstrap"]]}
         if "command-config" in cluster:
             cluster["command-config"] = _shown(os.path.join(self.folder, cluster["command-config"]))
