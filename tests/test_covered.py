@@ -1551,3 +1551,23 @@ def test_odd_names_take_no_changed_file_out_of_the_summary(
     git("add", "-A")
     status(*BASE, "--format", "markdown")
     assert "tunnel" in capsys.readouterr().out
+
+
+def test_cluster_does_not_open_a_listener_because_another_has_it_open(tree: Tree) -> None:
+    shared = COMPOSE.replace("CLIENTS://:9092", "A://:9092,B://:9094").replace(
+        "CLIENTS://kafka.example.com:9092", "A://${HOST}:9092,B://${HOST}:9094"
+    )
+    extending = "services:\n  kafka:\n    extends: {file: ../shared.yml, service: kafka}\n"
+    folder = tree(
+        {
+            "shared.yml": shared.replace("CLIENTS:{}", "A:PLAINTEXT,B:${B:-SSL}"),
+            "a/compose.yml": extending,
+            "a/.env": "HOST=a.example.com\nB=PLAINTEXT\n",
+            "b/compose.yml": extending,
+            "b/.env": "HOST=b.example.com\n",
+        }
+    )
+    commit()
+    assert status(*BASE) == 0
+    write(folder, {"b/.env": "HOST=b.example.com\nB=PLAINTEXT\n"})
+    assert status(*BASE) == 1

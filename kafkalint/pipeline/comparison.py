@@ -212,7 +212,8 @@ class Comparison(Record):
                     for each in known:
                         if excuses(each, finding, has_grown):
                             if isinstance(sign, str) and sign != DEFAULT_TOPIC:
-                                known.remove(each)
+                                for cluster in each.clusters:  # which share it
+                                    left[cluster, each.rule.id, sign].remove(each)
                             return True
                 return False
 
