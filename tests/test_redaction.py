@@ -208,6 +208,10 @@ def elsewhere(secret: str) -> Iterator[str]:
     yield f"reporter.url=https://chat.example/hooks/{secret}x7K9"
     yield f"ssl.key.password=\n{secret}"
     yield f"ssl.key.password:\n{secret}"
+    yield f"zookeeper.auth=digest:admin:Winter-{secret}"
+    yield f"broker.rack=AccountKey={secret};AccountName=logs"
+    yield f"compression.type=X-Api-Key: {secret}"
+    yield f"compression.type=https://keys.example/jwks?code={secret}"
     yield f"unclean.leader.election.enable=true # LDAP's pw {secret}x7K9"
     yield f"ssl.key.password=\n{secret}=x7K9"
     yield (
@@ -348,6 +352,13 @@ def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
     stream = io.StringIO()
     reporters.load(form).write(audited(), stream, Style(width=200, full=True))
     assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
+
+
+@pytest.mark.parametrize("key", ["LISTENER_SECURITY_PROTOCOL_MAP", "INTER_BROKER_LISTENER_NAME"])
+def test_login_module_that_a_name_has_swallowed_is_hidden_in_capitals(key: str) -> None:
+    jaas = f'{LOGIN} username="admin" user_admin="9f3c71be04d2a6c8";'
+    slip = f"      - KAFKA_{key}=PLAINTEXT:PLAINTEXT\n        KAFKA_SASL_JAAS_CONFIG={jaas}\n"
+    assert "9f3c71be04d2a6c8" not in everything(audited(compose_yml=LISTED + slip)).lower()
 
 
 def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:

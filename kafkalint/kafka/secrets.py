@@ -71,13 +71,14 @@ CREDENTIALS = regex(
     rf"(?:{_OF_URL}"
     r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
     r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
-    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key))=([^\s&;\"']+)"
+    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code))=([^\s&;\"']+)"
+    r"|\b(?:(?:Account|SharedAccess)Key=|(?i:x-api-key):[ \t]{0,9})([^\s&;\"']{8,})"
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200})@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
     r"|\b(?:key|flag) \\?['\"]([^\n]{1,200}?)\\?['\"] in JAAS"  # a misquoted password
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
     r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
-    r"|\b(?:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
+    r"|\b(?i:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
     r"|\b(?i:password|passwd|passphrase|pwd?)[ \t]+"
     r"((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
     r"|\b((?:AKIA|ASIA)[A-Z0-9]{16}|gh[opsu]_\w{30,}|github_pat_\w{30,}|glpat-[\w-]{20,}"
@@ -85,7 +86,7 @@ CREDENTIALS = regex(
     r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999}))"
 )
 """Secrets that show what they are wherever they stand; one group holds each."""
-_USER_AND_PASSWORD = regex(r"[\w.@+-]{1,80}:(?!\d{1,5}$)(?![A-Z_]+$)[^\s:/,;]{4,200}")
+_USER_AND_PASSWORD = regex(r"(?:digest:)?[\w.@+-]{1,80}:(?!\d{1,5}$)(?![A-Z_]+$)[^\s:/,;]{4,200}")
 LONGEST = 0x7FFF
 """Characters of a text that Kafka's protocol can carry; patterns take long for more."""
 _OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")

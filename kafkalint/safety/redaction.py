@@ -91,7 +91,8 @@ class Redaction:
             self._replacements |= {
                 text: HIDDEN
                 for whole in _secret_texts(item.data)
-                for secret in (whole, *whole.splitlines())
+                for line in (whole, *whole.splitlines())
+                for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
                 if is_distinct(secret)
                 for text in (secret, visible(secret), " ".join(secret.split()), repr(secret)[1:-1])
             }
