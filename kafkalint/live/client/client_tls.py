@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from pathlib import Path
 from typing import TypeVar
 
-from kafkalint.files import disk
 from kafkalint.live.client import keystores, limited_files
 from kafkalint.live.client.client_properties import Properties
 from kafkalint.live.client.connection_settings import Tls
@@ -138,7 +138,7 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
     except keystores.KeystoreProblem as problem:
         remedy = problem.remedy
         beside = Path(properties.file).parent / path
-        if not disk.exists(path) and properties.file and disk.exists(str(beside)):
+        if not os.path.exists(path) and properties.file and os.path.exists(beside):
             remedy = f"Relative paths start at the current folder. Did you mean {beside}?"
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None
 
