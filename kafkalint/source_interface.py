@@ -80,8 +80,8 @@ class Workspace(Protocol):
     def var_file(self, path: str) -> Text | None:
         """One of `var_files`, which `read` may refuse to other files. Raises InputError."""
 
-    def is_withheld(self, var_file: str = "") -> bool:
-        """Whether a stranger wrote the files, who is not to learn this one, or `variables`."""
+    def is_withheld(self, var_file: str) -> bool:
+        """Whether a stranger wrote the files, who is not to learn what this one says."""
 
     def var_files(self) -> Sequence[str]:
         """Files given with --var-file that are in a language of their own: Terraform's .tfvars."""

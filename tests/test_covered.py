@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 import re
+import subprocess
 import sys
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from textwrap import indent
+from unittest import mock
 
 import pytest
 from effort import effort
@@ -1571,3 +1573,65 @@ def test_cluster_does_not_open_a_listener_because_another_has_it_open(tree: Tree
     assert status(*BASE) == 0
     write(folder, {"b/.env": "HOST=b.example.com\nB=PLAINTEXT\n"})
     assert status(*BASE) == 1
+
+
+def role(expression: str) -> dict[str, str]:
+    return {
+        "roles/kafka/defaults/main.yml": f"partitions: {json.dumps(expression)}\n",
+        "roles/kafka/templates/server.properties.j2": encrypted(BROKER)
+        + "num.partitions={{ partitions }}\n",
+    }
+
+
+SPLITTING_STACK = """\
+Parameters: {given: {Type: CommaDelimitedList}}
+Resources:
+  Kafka:
+    Type: AWS::MSK::Cluster
+    Properties:
+      ClusterName: !Join ["_", !Split ["e", !Join [";", !Ref given]]]
+      KafkaVersion: 3.9.x
+"""
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        role("{{ given }}"),
+        role("{{ given | upper }}"),
+        role("{{ given[9] }}"),
+        role("{{ (given > 'a:Winter-H') | string }}"),
+        role("{{ none_such | d('\\') }}' and (given[9])) }}"),
+        {"stack.yaml": SPLITTING_STACK},
+    ],
+)
+def test_report_is_the_same_whatever_text_the_workflow_gives(
+    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str]
+) -> None:
+    folder = tree({"README.md": "Shop"})
+    commit()
+    write(folder, files)
+    git("add", "-A")
+    reports = []
+    for secret in ("a:Winter-Garden,b:c", "a:Winter-Meadow,b:c"):
+        write(folder, {"ci.env": f"given={secret}\n"})
+        run(["check", *BASE, "--var-file", "ci.env", "--format", "json"])
+        reports.append(json.loads(capsys.readouterr().out))
+
+    assert reports[0]["clusters"]
+    assert reports[0] == reports[1]
+
+
+def test_git_is_not_asked_again_for_each_proof_of_an_edit(
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A pattern in .gitignore can make each answer take half a minute."""
+    files = {"main.tf": encrypted(MSK), "terraform.tfvars": 'encryption = "PLAINTEXT"\n'}
+    tree({f"{folder}/{name}": text for folder in "abc" for name, text in files.items()})
+    commit()
+    started = mock.Mock(wraps=subprocess.run)
+    monkeypatch.setattr(subprocess, "run", started)
+
+    assert run(["check", "--no-gitignore", "--format", "json"]) == 1
+
+    assert sum("--ignored" in call.args[0] for call in started.call_args_list) == 1

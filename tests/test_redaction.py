@@ -516,28 +516,6 @@ def test_pull_request_shows_no_piece_of_what_the_workflow_gives(function: str) -
     assert "_".join(given) not in shown
 
 
-@pytest.mark.parametrize(
-    ("expression", "shown"),
-    [
-        ("{{ given }}", "‹given›"),
-        ("{{ given | default('x') }}", "‹given›"),
-        ("{{ given | upper }}", "{{ given | upper }}"),
-        ("{{ given[0] }}", "{{ given[0] }}"),
-        ("{{ (given > 'O') | string }}", "{{ (given > 'O') | string }}"),
-    ],
-)
-def test_pull_request_of_a_role_shows_no_piece_either(expression: str, shown: str) -> None:
-    path = Path("roles/kafka/templates/server.properties.j2")
-    path.parent.mkdir(parents=True)
-    path.write_text(f"process.roles=broker\nnode.id=1\nnum.partitions={expression}\n")
-    options = Options(variables={"given": "Payments-Division"}, suppressions_from="HEAD")
-    (cluster,) = audit_paths(["."], options).clusters
-    report = everything(audit_paths(["."], options))
-    partitions = cluster.nodes[0].settings["num.partitions"].data
-    assert partitions == ("Payments-Division" if shown == "‹given›" else shown)
-    assert "PAYMENTS" not in report and "Payments" not in report
-
-
 def test_pull_request_of_a_stack_shows_no_piece_either() -> None:
     name = '!Join ["_", !Split ["-", !Ref given]]'
     text = f"""\

@@ -115,7 +115,7 @@ def _with_variables(chosen: Options, var_files: Sequence[str], tf_var_env: bool)
         return replace(chosen, variables={}, var_files=(), private_files=())
     from kafkalint.cli.var_files import of_environment, read
 
-    variables = of_environment() if tf_var_env else {}
+    variables = of_environment(chosen.suppressions_from) if tf_var_env else {}
     return replace(
         chosen,
         variables=variables | read(var_files, chosen.suppressions_from),

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from kafkalint.cli.check import TERRAFORM
 from kafkalint.errors import InputError, UsageError
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.workspace import Files
 from kafkalint.formats import dotenv
+from kafkalint.kafka.secrets import describes_deployment, stand_in
 
 TF_VAR = "TF_VAR_"
 
@@ -18,13 +19,14 @@ def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
     """The variables of all files, later ones first.
 
     A file in Terraform's language is only looked at: it is read where its variables are
-    known. With a `base` revision, no link leads to what Git does not track. Raises UsageError where
-    one cannot be read.
+    known. With a `base` revision, no link leads to what Git does not track, and texts that it does
+    not track are withheld. Raises UsageError where one cannot be read.
     """
     variables: dict[str, str] = {}
     for path in paths:
         try:
-            text = Files(boundary=Boundary(files=[path], base=base)).var_file(path)
+            files = Files(boundary=Boundary(files=[path], base=base))
+            text = files.var_file(path)
             if text is None:
                 raise UsageError("file of --var-file does not exist", path=path)
             if path.endswith(TERRAFORM):
@@ -32,12 +34,22 @@ def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
 
                 read_variables(text)
                 continue
-            variables |= {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
+            supplied = {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
+            variables |= _withheld(supplied) if files.is_withheld(path) else supplied
         except InputError as problem:
             raise UsageError(problem.message, path=path, line=problem.line) from None
     return variables
 
 
-def of_environment() -> dict[str, str]:
+def of_environment(base: str = "") -> dict[str, str]:
     """What the environment gives to Terraform's variables, under the names that it has there."""
-    return {name: value for name, value in os.environ.items() if name.startswith(TF_VAR)}
+    supplied = {name: value for name, value in os.environ.items() if name.startswith(TF_VAR)}
+    return _withheld(supplied) if base else supplied
+
+
+def _withheld(supplied: Mapping[str, str]) -> dict[str, str]:
+    """Only what describes a deployment: a stranger's template can find out any text it gets."""
+    return {
+        name: text if describes_deployment(text) else stand_in(name)
+        for name, text in supplied.items()
+    }

@@ -16,6 +16,7 @@ from kafkalint.errors import InputError, SyntaxProblem
 from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.exclusion import Excluded
+from kafkalint.files.git import TrackedFiles
 from kafkalint.files.walk import Walk
 from kafkalint.findings import Notice
 from kafkalint.formats.text import Text, decode
@@ -140,8 +141,12 @@ class Files:
         """See `Boundary.trust_group`; standard input is the user's own."""
         return "" if path in self._contents else self._boundary.trust_group(path)
 
+    @property
+    def tracked(self) -> TrackedFiles:
+        return self._boundary.tracked
+
     def is_ignored(self, path: str) -> bool:
-        return self._boundary.tracked.ignores(path)
+        return self.tracked.ignores(path)
 
     def is_rendered(self, chart: str) -> bool:
         return any(each.has(chart) for each in self.charts)
@@ -161,7 +166,7 @@ class Files:
         for path in self._var_files:
             with suppress(InputError):
                 text = self.var_file(path)
-                if text and (not only_private or self._boundary.trust_group(path)):
+                if text and (not only_private or self.is_withheld(path)):
                     variables += _VARIABLE.findall(text.content)
         return {
             text: f"‹{name}›"
@@ -187,8 +192,8 @@ class Files:
             for written in (word, word.lower(), word.upper())
         }
 
-    def is_withheld(self, var_file: str = "") -> bool:
-        return bool(self._boundary.trust_group(var_file) if var_file else self._boundary.base)
+    def is_withheld(self, var_file: str) -> bool:
+        return bool(self._boundary.trust_group(var_file))
 
     def var_files(self) -> Sequence[str]:
         return self._var_files

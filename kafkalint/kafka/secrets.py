@@ -94,7 +94,9 @@ _OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
 _DESCRIPTIVE = regex(
     r"""(?x) [a-z]{0,11} | [A-Z_]{1,30} (?: :[A-Z_]{1,30} )? | [\d.:/]{1,21} | [a-z]{2,3}\d
     | [a-z]{2}(?:-[a-z]{4,9}){1,2}-\d[a-z]?  # a region or a zone
-    | (?:[A-Z_]{1,30}://)? [a-z\d-]{1,63} (?:\.[a-z\d-]{1,63}){1,9} (?: :\d{1,5} )?"""
+    | [a-z\d-]{1,63} (?:\.[a-z\d-]{1,63}){1,9}  # a host, a version or a type of machine
+    | (?: [A-Z_]{1,30}:// | \d{1,9}@ )? [a-z\d.-]{0,253} :\d{1,5}
+    | [a-z\d.-]{1,63} (?:/[a-z-]{1,63}){1,3} (?: :v?\d[\d.]{0,20} | :latest )  # an image"""
 )
 _KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
 _HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
@@ -153,12 +155,18 @@ def without_secret(name: str, text: str) -> str:
         or is_secret(name, text)
         or is_secret(name, whole)
     )
-    return f"${{{name}}}" if is_hidden else text
+    return stand_in(name) if is_hidden else text
+
+
+def stand_in(name: str) -> str:
+    """What a variable holds in place of a value that is not to be used."""
+    return f"${{{name}}}"
 
 
 def describes_deployment(text: str) -> bool:
-    """Whether a text has only short words, numbers, versions, addresses and IDs of AWS."""
-    return all(_DESCRIPTIVE.fullmatch(each) or _OF_AWS.fullmatch(each) for each in text.split(","))
+    """Whether a text has only short words, numbers, versions, addresses, images and IDs of AWS."""
+    items = (each.strip('[]" ') for each in text.split(","))
+    return all(_DESCRIPTIVE.fullmatch(each) or _OF_AWS.fullmatch(each) for each in items)
 
 
 def is_distinct(text: str) -> bool:

@@ -75,10 +75,10 @@ def audit_paths(
     with no_collection():
         rules = rules or load_rules(options)
         clusters, notices, files = read_clusters(paths, options)
-        return _report(rules, clusters, notices, options, files, _reader(paths, options))
+        return _report(rules, clusters, notices, options, files, _reader(paths, options, files))
 
 
-def _reader(paths: Sequence[str], options: Options) -> Read:
+def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
     """What reads files again with edits in them, for `fixes` to see what these change."""
 
     def read(names: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:
@@ -92,10 +92,9 @@ def _reader(paths: Sequence[str], options: Options) -> Read:
         stdin_paths = (
             {report_path(options.stdin_filename): STANDARD_INPUT} if stdin is not None else {}
         )
+        named = [stdin_paths.get(name, name) for name in names or paths]
         with no_collection():
-            return read_clusters([stdin_paths.get(name, name) for name in names or paths], changed)[
-                0
-            ]
+            return read_clusters(named, changed, files.tracked)[0]
 
     return read
 

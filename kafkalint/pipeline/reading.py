@@ -12,6 +12,7 @@ from kafkalint.files import discovery
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 from kafkalint.files.exclusion import Excluded
+from kafkalint.files.git import TrackedFiles
 from kafkalint.files.workspace import Files
 from kafkalint.findings import AUTO, FOR_PRODUCTION, Notice
 from kafkalint.formats.escapes import unescaped
@@ -38,16 +39,19 @@ _PACKED = "packed charts are not read: check the output of `helm template`"
 
 
 def read_clusters(
-    paths: Sequence[str], options: Options
+    paths: Sequence[str], options: Options, tracked: TrackedFiles | None = None
 ) -> tuple[tuple[Cluster, ...], tuple[Notice, ...], Files]:
     """The clusters described at `paths`, what there is to say about the files, and these.
 
+    `tracked` is what Git has said already, which a stranger's patterns can make it slow to say.
     Raises UsageError for paths that do not exist.
     """
     stdin = _standard_input(paths, options)
     on_disk = [path for path in paths if path != STANDARD_INPUT]
     supplied = (*options.var_files, *options.private_files)
-    boundary = Boundary([*on_disk, *stdin], supplied, options.contents, options.suppressions_from)
+    boundary = Boundary(
+        [*on_disk, *stdin], supplied, options.contents, options.suppressions_from, tracked
+    )
     files = Files(options.variables, stdin, options.var_files, boundary)
     if options.suppressions_from:  # a stranger's functions could show it in pieces
         files.concealed.update(files.supplied_texts(only_private=True))
@@ -115,7 +119,7 @@ def read_clusters(
         mounted = _mounted_elsewhere(claimed.get(server_properties.NAME, ()), judged, options)
         options = replace(options, standalone=options.standalone | mounted)
     if options.standalone != readings.standalone:
-        return read_clusters(paths, options)
+        return read_clusters(paths, options, files.tracked)
     judged_files = {path for cluster in clusters for path in cluster.files}
     notices += [
         Notice("skipped", path, 0, _PACKED)

@@ -16,7 +16,7 @@ from kafkalint.files import environment_files
 from kafkalint.formats import yaml
 from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
-from kafkalint.kafka.secrets import is_distinct
+from kafkalint.kafka.secrets import stand_in
 from kafkalint.property_files.jinja_expressions import UnresolvedError, holds, render
 from kafkalint.regex import regex
 from kafkalint.source_interface import Workspace
@@ -35,9 +35,6 @@ _DELIMITERS = frozenset(
 """Options of Ansible's `template` task."""
 _SETTING = ("tasks", "inventory", "inventories")
 _WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
-_WHOLE = regex(
-    r"\{\{\s*\w+\s*(?:\|\s*(?:d|default|mandatory)\s*(?:\((?:\w+|'[^']*'|\"[^\"]*\")\)\s*)?)?\}\}"
-)
 
 
 class Resolved(NamedTuple):
@@ -63,7 +60,6 @@ class Variables:
         self._roots = dict.fromkeys([self._role, *around])
         self._depth = 0
         self._left = _MOST_EXPRESSIONS
-        self._is_whole = False
         self._is_partial = False  # variables of the role could not be read
         self._used: list[Origin] = []
         self.resolve = cache(self._resolve)
@@ -72,7 +68,6 @@ class Variables:
     def _resolve(self, expression: str) -> Resolved | None:
         """What `{{ … }}` becomes, None where that cannot be known."""
         self._used = []
-        self._is_whole = _is_whole(expression)
         try:
             self._spend()
             text = render(expression, self._data)
@@ -82,7 +77,6 @@ class Variables:
 
     def _decide(self, condition: str) -> bool | None:
         """Whether a condition holds, None where that cannot be known."""
-        self._is_whole = False
         try:
             self._spend()
             return holds(condition, self._data)
@@ -99,8 +93,7 @@ class Variables:
             raise UnresolvedError(name)
         supplied = self._workspace.variables()
         if name in supplied:
-            is_private = supplied[name] in self._workspace.concealed and is_distinct(supplied[name])
-            if is_private and not self._is_whole:  # a piece of it would not be recognised
+            if supplied[name] == stand_in(name):
                 raise UnresolvedError(name)
             return supplied[name]
         node = self._node(name)
@@ -203,13 +196,7 @@ class Variables:
             raise UnresolvedError(node.text)
         if "{{" not in node.text:
             return _typed(node)
-        self._is_whole &= _is_whole(node.text)
         return render(node.text, self._data)
-
-
-def _is_whole(text: str) -> bool:
-    """Whether the expressions in a text do nothing to their variables."""
-    return "{{" not in _WHOLE.sub("", text)
 
 
 def _typed(node: Scalar) -> Any:

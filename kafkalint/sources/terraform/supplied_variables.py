@@ -11,7 +11,13 @@ from kafkalint.errors import InputError
 from kafkalint.files import environment_files
 from kafkalint.formats import hcl
 from kafkalint.formats.text import Text
-from kafkalint.kafka.secrets import describes_deployment, is_secret, without_secret
+from kafkalint.kafka.secrets import (
+    describes_deployment,
+    is_secret,
+    is_sensitive,
+    stand_in,
+    without_secret,
+)
 from kafkalint.source_interface import Workspace
 from kafkalint.sources.terraform.evaluation import terraform_values as tf
 from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
@@ -40,7 +46,9 @@ def variables(workspace: Workspace) -> SuppliedVariables:
     first: Values = {}
     last: Values = {}
     for name, text in workspace.variables().items():
-        value = _usable(name, Value(_data(text), (), Provenance.SUPPLIED), workspace.is_withheld())
+        value = _usable(name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False)
+        if text == stand_in(name) and not is_sensitive(name):
+            value = tf.unknown_from(f"the value of {name} may be a secret")
         if name.startswith(PREFIX):
             last[name.removeprefix(PREFIX)] = value
         else:
@@ -101,9 +109,8 @@ def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> V
         return value.with_data(type(data)(_usable(name, item, is_withheld, key) for item in data))
     if not isinstance(data, str):
         return value
-    stand_in = f"${{{name}}}"
-    if stand_in == without_secret(name, data) or (key and is_secret(key, data)):
-        return value.with_data(stand_in)
+    if stand_in(name) == without_secret(name, data) or (key and is_secret(key, data)):
+        return value.with_data(stand_in(name))
     if is_withheld and not describes_deployment(data):
         return tf.unknown_from(f"the value of {name} is kept from pull requests")
     return value
