@@ -27,7 +27,9 @@ inputs:
     description: Folder with your own rules.
     default: ""
   var-file:
-    description: File of NAME=value lines with values for variables that the files leave open.
+    description: >-
+      File of NAME=value lines with values for variables that the files leave open. If Git does
+      not track it, a pull request gets only its short words, numbers, versions and addresses.
     default: ""
   allow-incomplete:
     description: Pass even if a Kafka file could not be read or there was nothing to check.

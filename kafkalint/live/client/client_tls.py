@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar
 
@@ -138,8 +138,9 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
     except keystores.KeystoreProblem as problem:
         remedy = problem.remedy
         beside = Path(properties.file).parent / path
-        if not os.path.exists(path) and properties.file and os.path.exists(beside):
-            remedy = f"Relative paths start at the current folder. Did you mean {beside}?"
+        with suppress(OSError):  # a key in the place of its path is too long for a name
+            if not Path(path).exists() and properties.file and beside.exists():
+                remedy = f"Relative paths start at the current folder. Did you mean {beside}?"
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None
 
 
