@@ -8,7 +8,6 @@ import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from time import thread_time
 from typing import Any
 
 import pytest
@@ -20,7 +19,7 @@ from kafkalint.errors import TimeExceeded
 from kafkalint.facts import SUBJECTS
 from kafkalint.facts.availability import failure_outcomes
 from kafkalint.facts.topics import topic_list
-from kafkalint.files import discovery, disk
+from kafkalint.files import discovery, disk, git
 from kafkalint.fixes.solver import EditProver
 from kafkalint.live.snapshot import (
     Acl,
@@ -238,9 +237,16 @@ class TestProcessorTime:
         with processor_time.limited():
             processor_time._stop(0, None)  # the timer goes off before this thread used its share
 
+    def test_git_is_not_started_once_programs_have_taken_the_time(self) -> None:
+        busy = "import time\nwhile time.process_time() < 0.3: pass"
+        with pytest.raises(TimeExceeded), processor_time.limited(0.2):
+            with processor_time.of_program():
+                subprocess.run([sys.executable, "-c", busy], check=True)
+            git.tracked_files(".")
+
     def test_time_that_runs_out_while_garbage_is_collected_ends_the_block(self) -> None:
         def slow(phase: str, _: object) -> None:
-            while thread_time() < processor_time._end + 0.05:
+            while processor_time._now() < processor_time._end + 0.05:
                 pass  # an exception here would be lost
 
         gc.callbacks.append(slow)

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Mapping
-from functools import cached_property
 
 from kafkalint.errors import UnreadableError
 from kafkalint.files import disk, git
@@ -122,7 +121,8 @@ class Boundary:
         """Raises UnreadableError for a file that a stranger may have written."""
         real = os.path.relpath(self._real_path(path))
         names = {os.path.relpath(each) for each in (path, real, *disk.links_on_the_way(path))}
-        is_changed = self._changes is None or not names.isdisjoint(self._changes)
+        changes = self.tracked.changes(self._base)
+        is_changed = changes is None or not names.isdisjoint(changes)
         if is_changed and self.tracked.holds(self._real_path(path)):
             self._refuse(path, _CHANGED)
 
@@ -131,13 +131,9 @@ class Boundary:
             self._refused[path] = reason
         raise UnreadableError(reason, path=path)
 
-    @cached_property
-    def _changes(self) -> Mapping[str, str] | None:
-        return git.changes(self._base)
-
-    @cached_property
+    @property
     def _has_new_link(self) -> bool:
-        return git.may_have_new_links(self._base)
+        return self.tracked.may_have_new_links(self._base)
 
     def trust_group(self, path: str) -> str:
         """What the files have in common that may be read together with `path`; "" for most.

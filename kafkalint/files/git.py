@@ -11,10 +11,11 @@ import os
 from bisect import bisect_left
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from kafkalint.files import disk
 from kafkalint.regex import regex
+from kafkalint.safety import processor_time
 
 _SECONDS = 30
 _SHORT_ID = 40  # characters, of a repository that uses SHA-1
@@ -52,6 +53,8 @@ class TrackedFiles:
         self._rewritten: dict[str, frozenset[str]] = {}
         self._submodules: dict[str, bool] = {}
         self._linked: dict[str, tuple[str, ...]] = {}
+        self.changes = cache(changes)
+        self.may_have_new_links = cache(may_have_new_links)
 
     def holds(self, path: str) -> bool | None:
         """Whether Git tracks the file `path`, or a file below the folder `path`.
@@ -355,15 +358,16 @@ def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
     environment = {k: v for k, v in os.environ.items() if k not in _OF_ONE_REPOSITORY}
     options = [word for setting in _SETTINGS for word in ("-c", setting)]
     try:
-        process = subprocess.run(
-            [program, *options, *arguments],
-            cwd=folder or ".",
-            env={**environment, **_ENVIRONMENT},
-            input=stdin,
-            capture_output=True,
-            timeout=_SECONDS,
-            check=False,
-        )
+        with processor_time.of_program():
+            process = subprocess.run(
+                [program, *options, *arguments],
+                cwd=folder or ".",
+                env={**environment, **_ENVIRONMENT},
+                input=stdin,
+                capture_output=True,
+                timeout=_SECONDS,
+                check=False,
+            )
     except (OSError, ValueError, subprocess.TimeoutExpired):
         return None
     return process.stdout if process.returncode == 0 else None

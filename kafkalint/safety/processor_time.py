@@ -7,6 +7,7 @@ of what is left, a part of that part half of its rest: something is left for all
 from __future__ import annotations
 
 import gc
+import os
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -31,6 +32,30 @@ _MANAGERS = (__name__, "contextlib", "kafkalint.safety.bugs")
 _left = SECONDS
 _end = 0.0
 """The processor time of this thread at which the innermost block has to end; 0 outside of one."""
+_of_programs = 0.0
+"""What programs have taken that this one waited for."""
+
+
+def _now() -> float:
+    return thread_time() + _of_programs
+
+
+@contextmanager
+def of_program() -> Iterator[None]:
+    """Count what a program takes that runs within the block, which the timer does not see.
+
+    Raises TimeExceeded instead of starting it where the block around has no time left.
+    """
+    global _of_programs
+    if _end and _end - _now() <= _LEAST:
+        raise TimeExceeded
+    before = os.times()
+    try:
+        yield
+    finally:
+        after = os.times()
+        _of_programs += after.children_user - before.children_user
+        _of_programs += after.children_system - before.children_system
 
 
 def allow(files: int, topics: int = 0) -> None:
@@ -53,7 +78,7 @@ def limited(seconds: float = 0) -> Iterator[None]:
     It takes what it needs where there is no such timer: on Windows, and in threads.
     """
     global _left, _end
-    begun, around = thread_time(), _end
+    begun, around = _now(), _end
     if not hasattr(signal, "SIGPROF") or current_thread() is not main_thread():
         yield
         return
@@ -65,7 +90,7 @@ def limited(seconds: float = 0) -> Iterator[None]:
         signal.setitimer(signal.ITIMER_PROF, _end - begun)
         yield
     finally:
-        _end, now = around, thread_time()
+        _end, now = around, _now()
         signal.setitimer(signal.ITIMER_PROF, max(around - now, _LEAST) if around else 0)
         _left -= 0 if around or seconds else now - begun
 
@@ -73,7 +98,7 @@ def limited(seconds: float = 0) -> Iterator[None]:
 def _stop(signal_number: int, frame: FrameType | None) -> None:
     if not _end:
         return  # the outermost block ended meanwhile
-    left = _end - thread_time()  # the timer counts what other threads take, too
+    left = _end - _now()  # the timer counts what other threads take, too
     if left > 0 or _is_not_to_stop(frame):
         signal.setitimer(signal.ITIMER_PROF, max(left, _LEAST))
     else:
