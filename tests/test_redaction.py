@@ -361,6 +361,30 @@ def test_login_module_that_a_name_has_swallowed_is_hidden_in_capitals(key: str) 
     assert "9f3c71be04d2a6c8" not in everything(audited(compose_yml=LISTED + slip)).lower()
 
 
+@pytest.mark.parametrize(
+    "line",
+    [
+        r"""    command: sh -c "curl -d '{\"password\":\"%s\"}' vault; /etc/kafka/docker/run" """,
+        r"""    command: [sh, -c, "curl -d '{\"apiKey\": \"%s\"}' vault; /etc/kafka/docker/run"]""",
+        """      KAFKA_NUM_PARTITIONS: '{"password":"%s"}'""",
+    ],
+)
+def test_password_in_json_is_hidden_however_that_is_quoted(line: str) -> None:
+    shown = everything(audited(compose_yml=f"{SERVICE}{line % 'Winter-is!here'}\n"))
+    assert "‹hidden›" in shown
+    assert "is!here" not in shown
+
+
+def test_what_looks_like_a_reference_in_a_password_is_not_repeated() -> None:
+    variable = "          env: [{name: KAFKA_SSL_KEY_PASSWORD, value: a$(Wint3r)b}]\n"
+    text = MOUNTING.format(kind="ConfigMap", data=json.dumps(BROKER), volume="configMap: {name: c}")
+    shown = everything(
+        audited(kafka_yaml=text.replace("          command", f"{variable}          command"))
+    )
+    assert "does not expand" in shown
+    assert "Wint3r" not in shown
+
+
 def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
     line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
     report, stream = audited(server_properties=BROKER + line), io.StringIO()

@@ -22,17 +22,19 @@ Columns = tuple[int, int]
 Place = tuple[int, int, int]
 """The number of a line (from 0) and its columns."""
 
-_KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})["']?\s*(?:=>|[:=])\s*""")
-_OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)""")
+_KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})\\{0,7}["']?\s*(?:=>|[:=])\s*""")
+_OPTION = regex(
+    r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})(?:\\{0,7}["'])?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)"""
+)
 _USER_OPTION = regex(
     r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
     r"""[^\s:"']{1,200}:(\S+)|\bsshpass -p ?(\S+)"""
 )
 _LAST_OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?,?\s*$""")
 _NAME = regex(
-    r"""(?i)\b(?:(?:name|key|parameterkey)["']?\s*[:=]|variable\b)\s*["']?([\w.-]{1,200})"""
+    r"""(?i)\b(?:(?:name|key|parameterkey)\\?["']?\s*[:=]|variable\b)\s*\\?["']?([\w.-]{1,200})"""
 )
-_VALUE = regex(r"""(?i)\b(?:\w*value|default)["']?\s*[:=]\s*""")
+_VALUE = regex(r"""(?i)\b(?:\w*value|default)\\?["']?\s*[:=]\s*""")
 _DEFAULT = regex(r"""(?i)\bdefault["']?\s*[:=]\s*""")
 _SEALED = regex(r"""(?i)\b(?:noecho|sensitive|ephemeral)["']?\s*[:=]\s*["']?true\b""")
 _SEALING = regex(r"""\bsensitive\(\s*""")

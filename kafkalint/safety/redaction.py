@@ -27,7 +27,7 @@ from kafkalint.safety import processor_time
 from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN, MASK, Origin, Span, Value
 
-_KEY = regex(r"(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?)")
+_KEY = regex(r'(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?|\\?": ?)')
 _VALUE = regex(r""""[^"\n]*"|'[^'\n]*'|[^\s"']\S*""")
 _REFERENCE = regex(
     r"""["']?(?:[$‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\.)"""
@@ -293,9 +293,9 @@ def _without_assigned(text: str) -> str:
     What another key is set to may begin with one of these: `a=password=…`.
     """
     out, at = [], 0
-    for assigned in _KEY.finditer(text) if "=" in text or "_" in text else ():
+    for assigned in _KEY.finditer(text) if "=" in text or "_" in text or '":' in text else ():
         key, separator = assigned.groups()
-        is_code = "=" in separator or (key.isupper() and "_" in key)  # else a sentence goes on
+        is_code = separator.strip() != ":" or (key.isupper() and "_" in key)  # or a sentence
         if (
             assigned.start() < at
             or not is_code

@@ -14,7 +14,9 @@ from kafkalint.facts.quorum.node_ids import node_id
 from kafkalint.facts.settings.effective_settings import text_of
 from kafkalint.facts.storage.data_directories import directories, mount_of
 from kafkalint.kafka import versions
+from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Node
+from kafkalint.regex import regex
 from kafkalint.values import Value, absent, known
 
 _TO_RECOVER = 180
@@ -30,6 +32,10 @@ def _siblings(node: Node) -> tuple[Node, ...]:
     )
 
 
+_VARIABLE = regex(r"\$[({]?[A-Z][A-Z_]*[)}]?")
+"""A reference that is no piece of a password."""
+
+
 @fact
 def pod_count(node: Node) -> Value[int]:
     """How many pods its workload or pool starts."""
@@ -41,6 +47,9 @@ def unresolved_reference(node: Node) -> Value[str]:
     """A variable with a reference that Kubernetes does not replace; "" where there is none."""
     for name, reference in node.pod.unresolved if node.pod else ():
         if name.startswith(("KAFKA_", "ZOO")):
+            if is_sensitive(name) and not _VARIABLE.fullmatch(reference.data):
+                sentence = f"{name} has a reference that Kubernetes does not expand"
+                return known(sentence, *reference.origins)
             why = "which is not defined before it"
             if not reference.data.startswith("$("):
                 wanted = reference.data.strip("${}")
