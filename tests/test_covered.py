@@ -16,7 +16,9 @@ from effort import effort
 from folders import commit, git, write
 
 from kafkalint.cli import run
+from kafkalint.pipeline import unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.safety import processor_time
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -1635,3 +1637,52 @@ def test_git_is_not_asked_again_for_each_proof_of_an_edit(
     assert run(["check", "--no-gitignore", "--format", "json"]) == 1
 
     assert sum("--ignored" in call.args[0] for call in started.call_args_list) == 1
+
+
+STORED = f"{encrypted(COMPOSE)}      KAFKA_LOG_DIRS: /data\n    volumes: [old:/data]\n".replace(
+    "kafka.example.com", "kafka"
+)
+OF_DATA = ("check", *BASE, "--select", "data-left-behind")
+
+
+@pytest.mark.parametrize(
+    ("path", "new_path", "text", "new_text"),
+    [
+        ("prod/main.tf", "prod/msk.tf", encrypted(MSK), encrypted(MSK).replace('= "or', '= "bor')),
+        ("prod/compose.yml", "prod/compose.yaml", STORED, STORED.replace("old:", "new:")),
+        ("prod/compose.yml", "production/compose.yml", STORED, STORED),
+    ],
+)
+def test_data_is_left_behind_in_a_renamed_file_too(
+    tree: Tree, path: str, new_path: str, text: str, new_text: str
+) -> None:
+    folder = tree({path: text})
+    commit()
+    (folder / path).unlink()
+    write(folder, {new_path: new_text})
+    git("add", "-A")
+    assert run([*OF_DATA]) == 1
+
+
+def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) -> None:
+    folder = tree({"prod/compose.yml": STORED})
+    commit()
+    decoy = {"dev/compose.yml": f"name: prod\n{STORED}"}
+    write(folder, {"prod/compose.yml": STORED.replace("old:", "new:"), **decoy})
+    git("add", "-A")
+    assert run([*OF_DATA]) == 1
+
+
+def test_data_is_compared_where_other_files_have_taken_all_time(
+    tree: Tree, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def take_all_time(*_: object) -> list[object]:
+        monkeypatch.setattr(processor_time, "_left", 0)
+        return []
+
+    folder = tree({"prod/compose.yml": STORED})
+    commit()
+    write(folder, {"prod/compose.yml": STORED.replace("old:", "new:")})
+    git("add", "-A")
+    monkeypatch.setattr(unjudged_files, "notices", take_all_time)
+    assert run([*OF_DATA]) == 1

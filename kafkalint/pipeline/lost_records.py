@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import posixpath
-from collections import Counter
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
 
 from kafkalint.facts.storage.separated_data import data_places
 from kafkalint.files.boundary import Boundary
 from kafkalint.findings import Notice
 from kafkalint.model import Cluster, Topic
-from kafkalint.pipeline.comparison import Comparison, hosts_of
+from kafkalint.pipeline.comparison import Comparison, files_of, hosts_of
 from kafkalint.pipeline.unjudged_files import text_of
 from kafkalint.record import set_field
 from kafkalint.regex import regex
@@ -21,18 +21,22 @@ _MOVED = regex(r"(?m)^(?:moved|import) *\{[^}]{0,300}?\bto *= *([\w.\[\]\"-]+)")
 
 
 def with_earlier(comparison: Comparison) -> list[Cluster]:
-    """The clusters whose earlier data no other cluster has now, each with its earlier self."""
-    compared, boundary, clusters = (
-        list[Cluster](),
-        Boundary(base=comparison.revision),
-        comparison.report.clusters,
-    )
-    places = Counter(place for each in clusters for place in data_places(each))
+    """The clusters whose earlier data no other cluster has now, each with its earlier self.
+
+    One for development does not take over the data of one for production.
+    """
+    compared, boundary = list[Cluster](), Boundary(base=comparison.revision)
+    report, holders = comparison.report, defaultdict[str, set[Cluster]](set)
+    for cluster in report.clusters:
+        for place in data_places(cluster):
+            holders[place].add(cluster)
     for now, earlier in comparison.before.items():
-        if {*now.files, *hosts_of(now)}.isdisjoint({*earlier.files, *hosts_of(earlier)}):
-            continue  # the same name elsewhere may be another deployment
-        own = data_places(now)
-        if all(places[place] == (place in own) for place in data_places(earlier)):
+        if not _is_redeployed(now, earlier, comparison.changes):
+            continue
+        others = {each for place in data_places(earlier) for each in holders[place]} - {now}
+        if report.environment_of(now).is_production:
+            others = {each for each in others if report.environment_of(each).is_production}
+        if not others:
             folders = {*map(posixpath.dirname, now.files)}
             near = [path for folder in folders for path in boundary.files_in(folder)]
             texts = [text_of(path, boundary) for path in near if path.endswith(".tf")]
@@ -40,6 +44,20 @@ def with_earlier(comparison: Comparison) -> list[Cluster]:
             set_field(now, "moved", [to for text in texts for to in _MOVED.findall(text)])
             compared.append(now)
     return compared
+
+
+def _is_redeployed(now: Cluster, earlier: Cluster, changes: Mapping[str, str]) -> bool:
+    """Whether it has the same host, folder or file, which may be renamed.
+
+    The same name elsewhere may be another deployment.
+    """
+
+    def signs(cluster: Cluster) -> set[str]:
+        folders = (posixpath.dirname(file) for file in cluster.entry_files)
+        return {*files_of(cluster), *folders, *hosts_of(cluster)}
+
+    earlier_names = {changes.get(file) or file for file in files_of(now)}
+    return not signs(earlier).isdisjoint(signs(now) | earlier_names)
 
 
 def notices(comparison: Comparison) -> Iterator[Notice]:

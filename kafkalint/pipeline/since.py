@@ -23,7 +23,7 @@ from kafkalint.pipeline.reading import STANDARD_INPUT
 from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.rules import engine
-from kafkalint.safety import bugs
+from kafkalint.safety import bugs, processor_time
 
 _COMMIT = regex(r"[0-9a-f]{40}")
 _SEPARATED = "data-left-behind"
@@ -80,9 +80,11 @@ class Earlier:
             return report
         comparison = Comparison(earlier, report, revision, git.changes(commit) or {})
         clusters = lost_records.with_earlier(comparison)
-        findings = engine.judge(clusters, rules, AUTO, configured=report.environment_of).findings
-        shown = [report.hide_finding(earlier.hide_finding(each)) for each in findings]
-        return replace(report, findings=(*shown, *report.findings))
+        processor_time.allow(len(clusters))  # other files may have taken all that there was
+        judged = engine.judge(clusters, rules, AUTO, configured=report.environment_of)
+        shown = [report.hide_finding(earlier.hide_finding(each)) for each in judged.findings]
+        notices = [*report.notices, *judged.notices]
+        return replace(report, findings=(*shown, *report.findings), notices=notices)
 
     def protect(self, report: Report, revision: str, least: Severity | None) -> Report:
         """`report` of a pull request, which takes away nothing that is known of `revision`.
