@@ -385,6 +385,26 @@ def test_what_looks_like_a_reference_in_a_password_is_not_repeated() -> None:
     assert "Wint3r" not in shown
 
 
+@pytest.mark.parametrize(
+    "option",
+    [
+        "-agentpath:/opt/agent.so=tenant=a,tenanttoken=",
+        "-javaagent:/opt/agent.jar=account=",
+        "-Dotel.exporter.otlp.headers=x-team=",
+        "-Dagent.config.license_key=",
+    ],
+)
+@pytest.mark.parametrize("token", ["SuKaacX1txJayaVj", "cdbefaab11223344cdbefaab11223344"])
+def test_token_of_an_agent_is_hidden_beside_the_options_of_a_finding(
+    option: str, token: str
+) -> None:
+    jmx = "-Dcom.sun.management.jmxremote"
+    options = f"{jmx}.port=9999 {jmx}.authenticate=false {option}{token}"
+    shown = everything(audited(compose_yml=f"{SERVICE}      KAFKA_JMX_OPTS: {options}\n"))
+    assert f"KAFKA_JMX_OPTS: {jmx}" in shown
+    assert token not in shown
+
+
 def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
     line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
     report, stream = audited(server_properties=BROKER + line), io.StringIO()

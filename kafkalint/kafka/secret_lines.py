@@ -53,6 +53,9 @@ _SETTING = regex(
 """A setting or variable in YAML or JSON, which Kafka may not know."""
 _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
 """The same as an option of Java."""
+_OF_JAVA = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
+_TOKEN = regex(r"(?<![A-Za-z\d])(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}")
+"""What agents of monitoring services log in with, under whichever name."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
 _ESCAPED_BREAK = regex(r"\\{1,2}[nr]")
@@ -71,8 +74,8 @@ _FREE_TEXT = regex(r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["'
 _PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
 _CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
 _ID_LENGTH = 22
-_OPTION_ENDS = ("storepass", "keypass", "passin", "passout")
-"""Of keytool and OpenSSL."""
+_OPTION_ENDS = ("storepass", "keypass", "passin", "passout", "token")
+"""Of keytool, OpenSSL and agents of Java."""
 _NEAR = 3
 """Lines between a name and its value, where both have keys of their own."""
 _FAR = 20
@@ -106,6 +109,8 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
         for pattern in (_VARIABLE, _SETTING, _PROPERTY):
             secrets = (each for each in pattern.finditer(line) if is_secret(*each.groups()))
             yield from ((number, *each.span(2)) for each in secrets)
+        for option in _OF_JAVA.finditer(line):
+            yield from ((number, *each.span()) for each in _TOKEN.finditer(line, *option.span(1)))
         for pattern in rare:
             for match in pattern.finditer(line):
                 yield number, *match.span(match.lastindex or 0)

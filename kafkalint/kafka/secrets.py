@@ -40,7 +40,7 @@ _SHORT = frozenset("creds pass pw pwd pswd pword pin bearer cookie storepass key
 _ENDS = (
     "keystorekey", "keystorecertificatechain", "truststorecertificates", "privatekey", "masterkey",
     "secretkey", "accesskey", "accountkey", "encryptionkey", "apikey", "userinfo", "jaasconfig",
-    "password", "secret", "authorization", "license",
+    "password", "secret", "authorization", "license", "licensekey",
 )  # fmt: skip
 """How names of secrets end, without what separates their words."""
 _HINTS = regex(
@@ -101,6 +101,7 @@ _DESCRIPTIVE = regex(
 _KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
 _HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
 _RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
+_HEX = regex(r"(?<![0-9a-f])(?<!sha256:)(?=[a-f]{0,31}\d)(?=\d{0,31}[a-f])[0-9a-f]{32}")
 _CHANGES = regex(r"[a-z](?=[A-Z0-9])|[A-Z](?=[a-z0-9])|[0-9](?=[A-Za-z])")
 
 
@@ -220,7 +221,7 @@ def _differ(one: str, other: str, limit: int) -> int:
 
 def _looks_secret(text: str) -> bool:
     """`user:password`, or letters and digits that look random."""
-    return _USER_AND_PASSWORD.fullmatch(text) is not None or _is_random(text)
+    return bool(_USER_AND_PASSWORD.fullmatch(text) or _HEX.search(text)) or _is_random(text)
 
 
 def _is_random(text: str) -> bool:

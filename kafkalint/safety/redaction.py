@@ -377,7 +377,8 @@ def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
     It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
     """
     for name in (each for each in names if isinstance(each, str)):
-        if (parts := _JOINED.match(name)) and is_sensitive(parts[1]):
+        parts = _JOINED.match(name)
+        if parts and (is_sensitive(parts[1]) or resembles_sensitive(parts[1])):
             yield Value(parts[2], sensitive=True)
         if any(any(random_words(each)) for each in _ENCODED.findall(name)):
             yield Value(name, sensitive=True)
