@@ -45,6 +45,7 @@ services:
 """
 LISTED = SERVICE.replace("      KAFKA_", "      - KAFKA_").replace(": 1\n", "=1\n")
 LISTED = LISTED.replace("ROLES: ", "ROLES=").replace("RS: ", "RS=").replace("NAMES: ", "NAMES=")
+UUID = "aabbccdd-1122-3344-eeff-aabbcc112233"
 MOUNTING = """\
 apiVersion: v1
 kind: {kind}
@@ -394,7 +395,7 @@ def test_what_looks_like_a_reference_in_a_password_is_not_repeated() -> None:
         "-Dagent.config.license_key=",
     ],
 )
-@pytest.mark.parametrize("token", ["SuKaacX1txJayaVj", "cdbefaab11223344cdbefaab11223344"])
+@pytest.mark.parametrize("token", ["SuKaacX1txJayaVj", "cdbefaab11223344" * 2, UUID])
 def test_token_of_an_agent_is_hidden_beside_the_options_of_a_finding(
     option: str, token: str
 ) -> None:
@@ -403,6 +404,13 @@ def test_token_of_an_agent_is_hidden_beside_the_options_of_a_finding(
     shown = everything(audited(compose_yml=f"{SERVICE}      KAFKA_JMX_OPTS: {options}\n"))
     assert f"KAFKA_JMX_OPTS: {jmx}" in shown
     assert token not in shown
+
+
+@pytest.mark.parametrize("key", ["vault.secret.id", "vault.secret_id", "collector.key"])
+def test_uuid_is_hidden_where_it_is_a_password(key: str) -> None:
+    shown = everything(audited(server_properties=f"{BROKER}{key}={UUID}\n"))
+    assert f"{key}=‹hidden›" in shown
+    assert UUID not in shown
 
 
 def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:

@@ -10,6 +10,7 @@ from itertools import takewhile
 
 from kafkalint.kafka.secrets import (
     CREDENTIALS,
+    UUID,
     is_secret,
     is_sensitive,
     random_words,
@@ -54,7 +55,10 @@ _SETTING = regex(
 _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
 """The same as an option of Java."""
 _OF_JAVA = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
-_TOKEN = regex(r"(?<![A-Za-z\d])(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}")
+_TOKEN = regex(
+    r"(?<![A-Za-z\d])(?:(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}"
+    rf"|{UUID})"
+)
 """What agents of monitoring services log in with, under whichever name."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")

@@ -101,7 +101,12 @@ _DESCRIPTIVE = regex(
 _KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
 _HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
 _RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
-_HEX = regex(r"(?<![0-9a-f])(?<!sha256:)(?=[a-f]{0,31}\d)(?=\d{0,31}[a-f])[0-9a-f]{32}")
+UUID = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
+_HEX = regex(
+    rf"(?<![0-9a-f])(?<!sha256:)(?=[a-f]{{0,31}}\d)(?=\d{{0,31}}[a-f])[0-9a-f]{{32}}|\A{UUID}\Z"
+)
+_OF_VAULT = regex(r"(?i)secret[._-]?id\Z")
+"""The password of an AppRole, which points to nothing."""
 _CHANGES = regex(r"[a-z](?=[A-Z0-9])|[A-Z](?=[a-z0-9])|[0-9](?=[A-Za-z])")
 
 
@@ -136,7 +141,8 @@ def is_secret(key: str, text: object = "") -> bool:
     if text.startswith(("http://", "https://")):  # a part of it may be a token
         is_suspect = _is_random(text.replace("/", " "))
     else:
-        is_suspect = _looks_secret(text) and not _points(key)
+        is_password = _OF_VAULT.search(key) is not None and not _OF_AWS.match(text)
+        is_suspect = _looks_secret(text) and (is_password or not _points(key))
     return resembles_sensitive(key) or (is_suspect and not _is_known(key))
 
 
