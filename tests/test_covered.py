@@ -1686,3 +1686,30 @@ def test_data_is_compared_where_other_files_have_taken_all_time(
     git("add", "-A")
     monkeypatch.setattr(unjudged_files, "notices", take_all_time)
     assert run([*OF_DATA]) == 1
+
+
+@pytest.mark.parametrize(
+    "configuration",
+    [
+        "",
+        "environments: {development: [dev/]}\n",
+        "environments: {development: [dev/], production: [prod/]}\n",
+    ],
+)
+@pytest.mark.parametrize(
+    ("new", "expected"),
+    [
+        ({"prod/main.tf": calling("../dev", "PLAINTEXT")}, 1),
+        ({"prod/compose.yml": "include: [../dev/compose.yml]\n"}, 1),
+        ({"compose.yml": "include: [dev/compose.yml]\n"}, 0),
+    ],
+)
+def test_file_for_production_brings_a_cluster_of_development_there(
+    tree: Tree, configuration: str, new: dict[str, str], expected: int
+) -> None:
+    files = {"dev/main.tf": opened(MSK), "dev/compose.yml": opened(COMPOSE)}
+    folder = tree({".kafkalint.yaml": configuration, **files})
+    commit()
+    write(folder, new)
+    git("add", "-A")
+    assert status(*BASE) == expected

@@ -13,8 +13,9 @@ from typing import TYPE_CHECKING, Any
 from kafkalint.errors import FileError, InputError, UsageError
 from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
+from kafkalint.files.environment_files import PRODUCTION, telling_word
 from kafkalint.files.exclusion import PathPatterns
-from kafkalint.findings import Environment, Notice
+from kafkalint.findings import FOR_PRODUCTION, Environment, Notice
 from kafkalint.record import Record, field, replace, set_field
 from kafkalint.rules import catalogue
 from kafkalint.rules.suppression import Entry
@@ -141,6 +142,11 @@ class Configuration(Record):
     def environment_name(self, path: str) -> str:
         """What the file says that a path is for; "" if nothing."""
         return next((name for name, each in self.environments.items() if each.match(path)), "")
+
+    def is_for_production(self, path: str) -> bool:
+        """Whether the file says so of a path, or else a word of that path does."""
+        name = self.environment_name(path)
+        return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
 
     def judge_by(self, rules: Sequence[Rule]) -> None:
         """Give `rules` the severities of the file. Raises FileError for an unknown rule."""

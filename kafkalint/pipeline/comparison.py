@@ -129,10 +129,13 @@ class Comparison(Record):
         earlier = self.before.get(cluster)
         if earlier is None or not self.report.environment_of(cluster).is_production:
             return earlier
-        own, hosts = self._own(cluster), hosts_of(cluster)
-        is_taken_in = own and {*own}.isdisjoint(map(_from_here, cluster.entry_files))
-        is_other = is_taken_in and not self._is_moved(cluster)
-        return None if is_other and not (hosts and hosts == hosts_of(earlier)) else earlier
+        is_known = (hosts := hosts_of(cluster)) and hosts == hosts_of(earlier)
+        return None if self.is_taken_in(cluster) and not is_known else earlier
+
+    def is_taken_in(self, cluster: Cluster) -> bool:
+        """Whether it is an earlier one that another file now includes or calls."""
+        own, entries = {*self._own(cluster)}, map(_from_here, cluster.entry_files)
+        return bool(own) and own.isdisjoint(entries) and not self._is_moved(cluster)
 
     def _own(self, cluster: Cluster) -> list[str]:
         """The files that it is still described by."""

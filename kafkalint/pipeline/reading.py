@@ -10,11 +10,11 @@ from kafkalint.clusters import join, named_files
 from kafkalint.errors import InputError, UsageError
 from kafkalint.files import discovery
 from kafkalint.files.boundary import Boundary
-from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.files.exclusion import Excluded
 from kafkalint.files.git import TrackedFiles
 from kafkalint.files.workspace import Files
-from kafkalint.findings import AUTO, FOR_PRODUCTION, Notice
+from kafkalint.findings import AUTO, Notice
 from kafkalint.formats.escapes import unescaped
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.pipeline import indirect_files
@@ -138,12 +138,7 @@ def _mounted_elsewhere(
 ) -> set[str]:
     """Those of `files` that are for production, and that only other environments use."""
     configuration = options.configuration
-
-    def is_for_production(path: str) -> bool:
-        name = configuration.environment_name(path)
-        return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
-
-    paths = {file.path for file in files if is_for_production(file.path)}
+    paths = {file.path for file in files if configuration.is_for_production(file.path)}
     if not paths or options.environment != AUTO:
         return set()
     users = [each for each in clusters if not paths.isdisjoint(each.used_files)]

@@ -209,6 +209,10 @@ def _configured_for_production(comparison: Comparison, options: Options) -> dict
     covered = {(file, name_of(each)) for each in judged for file in each.own_files}
 
     def is_for_production(cluster: Cluster) -> bool:
+        for entry in cluster.entry_files[:1]:
+            is_elsewhere = Path(entry).parent != Path(cluster.own_files[0]).parent
+            if is_elsewhere and configuration.is_for_production(entry):
+                return True  # it includes the file that describes the cluster
         if names := {*map(configuration.environment_name, cluster.own_files)} - {""}:
             return names <= FOR_PRODUCTION
         is_borrowed = configuration.environment(cluster) is not None
@@ -217,7 +221,8 @@ def _configured_for_production(comparison: Comparison, options: Options) -> dict
     return {
         each.id: Environment(PRODUCTION, "its own files are not for development")
         for each in report.clusters
-        if each not in comparison.before and not report.environment_of(each).is_production
+        if each not in comparison.before or comparison.is_taken_in(each)
+        if not report.environment_of(each).is_production
         if covered.isdisjoint((file, name_of(each)) for file in each.own_files[:1])
         if is_for_production(each)
     }
