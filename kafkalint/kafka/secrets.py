@@ -99,7 +99,8 @@ _DESCRIPTIVE = regex(
     | [a-z\d.-]{1,63} (?:/[a-z-]{1,63}){1,3} (?: :v?\d[\d.]{0,20} | :latest )  # an image"""
 )
 _KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
-_HOLDS_SECRET = regex(r"(?i)\b(?:password|pwd) ?=")
+HOLDS_PASSWORD = regex(r'(?i)\b(?:password|pwd)(?: ?=|" ?:)')
+"""A setting within a value, as in connection strings and JSON."""
 _RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
 UUID = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 _HEX = regex(
@@ -158,7 +159,7 @@ def without_secret(name: str, text: str) -> str:
     is_hidden = (
         is_random
         or is_key
-        or _HOLDS_SECRET.search(text)
+        or HOLDS_PASSWORD.search(text)
         or is_secret(name, text)
         or is_secret(name, whole)
     )

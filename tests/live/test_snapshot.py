@@ -110,6 +110,11 @@ def test_value_longer_than_kafka_can_send_is_dropped() -> None:
     assert config("broker.rack", "://" * LONGEST, "STATIC_BROKER_CONFIG").value is None
 
 
+@pytest.mark.parametrize("value", ["user=a password=winter", '{"password": "winter"}'])
+def test_value_with_a_password_in_it_is_dropped(value: str) -> None:
+    assert config("broker.rack", value, STATIC).value is None
+
+
 def test_what_a_broker_calls_sensitive_is_dropped() -> None:
     assert config("my.plugin.key", "s3cret", STATIC, sensitive=True).value is None
 

@@ -57,8 +57,8 @@ def _from_endpoint(tokens: Tokens) -> str:
         urllib.parse.urlencode(form).encode(),
         {"Accept": "application/json"},
     )
-    basic = f"Basic {base64.b64encode(login.encode()).decode()}"
-    request.add_header("Authorization", basic)
+    LOGINS.append(basic := base64.b64encode(login.encode()).decode())
+    request.add_header("Authorization", f"Basic {basic}")
     try:
         with urllib.request.build_opener(Redirects).open(request, timeout=SECONDS) as response:
             answer = json.loads(response.read(MAX_ANSWER))

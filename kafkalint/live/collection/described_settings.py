@@ -8,7 +8,7 @@ from typing import Any
 import kafka.protocol.admin as messages
 from kafka.admin import ConfigSourceType
 
-from kafkalint.kafka.secrets import is_secret
+from kafkalint.kafka.secrets import HOLDS_PASSWORD, is_secret
 from kafkalint.live.read_only_client import called
 from kafkalint.live.snapshot import Config, Synonym
 
@@ -50,13 +50,18 @@ def config(
     synonyms: Iterable[Synonym] = (),
 ) -> Config:
     """Whatever a broker sends, the value of a secret is dropped."""
-    hidden = sensitive or is_secret(key, value)
+    hidden = sensitive or _is_dropped(key, value)
     kept = tuple(
         Synonym(
             other.name,
-            None if hidden or is_secret(other.name, other.value) else other.value,
+            None if hidden or _is_dropped(other.name, other.value) else other.value,
             other.source,
         )
         for other in synonyms
     )
     return Config(None if hidden else value, source, hidden, read_only, kept)
+
+
+def _is_dropped(key: str, value: str | None) -> bool:
+    """A report hides a password within a value, but a snapshot keeps values whole."""
+    return is_secret(key, value) or HOLDS_PASSWORD.search(value or "") is not None
