@@ -1713,3 +1713,21 @@ def test_file_for_production_brings_a_cluster_of_development_there(
     write(folder, new)
     git("add", "-A")
     assert status(*BASE) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "values", "opening"),
+    [
+        ("main.tf", encrypted(MSK), "terraform.tfvars", 'encryption = "PLAINTEXT"\n'),
+        ("compose.yml", COMPOSE.format("${PROTOCOL:-SSL}"), ".env", "PROTOCOL=PLAINTEXT\n"),
+    ],
+)
+def test_linked_file_is_judged_with_the_values_beside_the_link(
+    tree: Tree, name: str, text: str, values: str, opening: str
+) -> None:
+    folder = tree({f"shared/{name}": text, f"prod/{values}": ""})
+    (folder / "prod" / name).symlink_to(f"../shared/{name}")
+    commit()
+    assert status(*BASE) == 0
+    write(folder, {f"prod/{values}": opening})
+    assert status(*BASE) == 1

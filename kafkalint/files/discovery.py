@@ -50,6 +50,7 @@ _MANIFESTS = (".yaml", ".yml", ".properties", ".tf")
 
 _RENAME = "reports cannot show its name as it is: rename it"
 _IGNORED = "ignored by Git; pass the file itself as PATH to check it"
+_OF_TERRAFORM = regex(r"\.(?:tf|tofu)(?:\.json)?\Z")
 _MOST_IGNORED = 10
 _MOST_BYTES, _MOST_SECONDS = 200_000_000, 60
 """Copies and links cost a repository nothing, so what is read of them has a limit."""
@@ -267,15 +268,21 @@ class _Search:
         """Forget links to files that were found under their own names."""
         if not self.links:
             return
-        own = {
-            (disk.real_path(path), self.purpose(path))
-            for path in self.claimed.keys() - set(self.links)
-        }
+        own = {*map(self._identity, self.claimed.keys() - set(self.links))}
         for path in self.links:
-            identity = (disk.real_path(path), self.purpose(path))
+            identity = self._identity(path)
             if identity in own:
                 del self.claimed[path]
             own.add(identity)
+
+    def _identity(self, path: str) -> tuple[str, str, str]:
+        """What the names of one deployment share.
+
+        Terraform, and Compose with an env file, take their values from the folder of a link.
+        """
+        real, folder = disk.real_path(path), disk.real_path(os.path.dirname(path) or ".")
+        has_values = _OF_TERRAFORM.search(path) or disk.exists(os.path.join(folder, ".env"))
+        return real, self.purpose(path), folder if has_values else os.path.dirname(real)
 
     def report_ignored(self) -> None:
         """Say which files could have been judged, where there are no others."""
