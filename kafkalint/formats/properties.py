@@ -115,11 +115,11 @@ def _skip(body: str, index: int) -> int:
 
 
 def _bad_escape(text: Text, lines: Lines, content: str, escape: str, offset: int) -> SyntaxProblem:
-    """The element from `offset` on holds `escape`, which is not one."""
+    """The element from `offset` on holds `escape`, which is not one, and may be a password's."""
     index = max(content.find(escape, offset), offset)
     span = lines.span(index, index)
     return SyntaxProblem(
-        f"{escape} is not a Unicode escape: \\u needs four hexadecimal digits",
+        "\\u here is not a Unicode escape: it needs four hexadecimal digits",
         path=text.path,
         line=span.line,
         column=span.column,

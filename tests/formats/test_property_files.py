@@ -135,7 +135,7 @@ def test_a_text_inside_another_file_is_placed_in_that_file() -> None:
 def test_a_bad_unicode_escape_is_refused_as_java_does(escape: str) -> None:
     content = f"a=\\u0041\n# \\u12\nb=1,\\\n  C:{escape}\nc=3\n"
 
-    with pytest.raises(SyntaxProblem, match="is not a Unicode escape") as caught:
+    with pytest.raises(SyntaxProblem, match=r"\\u here is not a Unicode escape") as caught:
         read(content)
 
     assert (caught.value.path, caught.value.line, caught.value.column) == (
