@@ -14,7 +14,7 @@ from urllib.parse import parse_qs, urlparse
 import pytest
 
 from kafkalint.live.client.bearer_tokens import TokenProblem, token
-from kafkalint.live.client.connection_settings import Settings, Tokens
+from kafkalint.live.client.connection_settings import LOGINS, Settings, Tokens
 
 PLANTED = "Xu7-planted-secret"
 
@@ -88,6 +88,7 @@ class TestEndpoint:
         ((authorization, body),) = asked
         login = base64.b64decode(authorization.removeprefix("Basic ")).decode()
         assert login == f"me:{PLANTED}"
+        assert authorization.removeprefix("Basic ") in LOGINS  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
     def test_a_token_need_not_be_a_jwt(self, endpoint: Endpoint) -> None:
