@@ -1731,3 +1731,34 @@ def test_linked_file_is_judged_with_the_values_beside_the_link(
     assert status(*BASE) == 0
     write(folder, {f"prod/{values}": opening})
     assert status(*BASE) == 1
+
+
+def test_example_that_calls_production_does_not_make_it_development(tree: Tree) -> None:
+    folder = tree({"prod/main.tf": encrypted(MSK), "examples/main.tf": CALLER})
+    commit()
+    write(folder, {"prod/main.tf": opened(MSK)})
+    assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize(
+    ("link", "target"), [("prod/compose.yml", "../kafka/compose.yml"), ("prod", "kafka")]
+)
+def test_link_for_production_is_judged_where_the_path_of_its_target_says_nothing(
+    tree: Tree, link: str, target: str
+) -> None:
+    text = opened(COMPOSE).replace("kafka.example.com", "localhost")
+    folder = tree({"kafka/compose.yml": text})
+    commit()
+    (folder / link).parent.mkdir(exist_ok=True)
+    (folder / link).symlink_to(target)
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_unit_for_production_brings_an_example_there(tree: Tree) -> None:
+    folder = tree({"examples/a/main.tf": encrypted(MSK)})
+    commit()
+    unit = 'terraform { source = "../examples/a" }\ninputs = { encryption = "PLAINTEXT" }\n'
+    write(folder, {"prod/terragrunt.hcl": unit})
+    git("add", "-A")
+    assert status(*BASE) == 1

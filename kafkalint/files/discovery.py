@@ -269,6 +269,8 @@ class _Search:
         if not self.links:
             return
         own = {*map(self._identity, self.claimed.keys() - set(self.links))}
+        # A link whose path does not say what it is for adds nothing to a file for production.
+        own |= {(real, "", folder) for real, purpose, folder in own if purpose == "production"}
         for path in self.links:
             identity = self._identity(path)
             if identity in own:

@@ -272,7 +272,8 @@ class _Readings:
 
 def _purpose(path: str) -> str:
     """What its words say that it is for: a link can put a file of development into production."""
-    return "development" if telling_word(path).lower() in DEVELOPMENT else "production"
+    word = telling_word(path).lower()
+    return word and ("development" if word in DEVELOPMENT else "production")
 
 
 def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Claims:

@@ -11,6 +11,7 @@ from kafkalint.cloud import platforms
 from kafkalint.cloud.assembled_text import Written
 from kafkalint.cloud.resource import Stack
 from kafkalint.errors import InputError
+from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 from kafkalint.findings import Notice
 from kafkalint.formats.text import Text
 from kafkalint.safety.budget import BudgetExceeded
@@ -109,13 +110,21 @@ def _build_stack(root: RootModule) -> Stack | None:
 
 
 def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
-    """The folders that no other one calls, of those that speak of Kafka or call ones that do."""
+    """The folders that no other one calls, of those that speak of Kafka or call ones that do.
+
+    A folder for production stays a root where only examples or tests call it.
+    """
     named = sorted({posixpath.dirname(file.path) for file in files})
     reached = {folder: folders.reached_from(folder) for folder in named}
     called: set[str] = set()
     for folder in named:  # of folders that call each other in a circle the first one is the root
         if folder not in called:
-            called |= reached[folder] - {folder}
+            is_trial = telling_word(folder).lower() in DEVELOPMENT
+            called |= {
+                each
+                for each in reached[folder] - {folder}
+                if not (is_trial and telling_word(each).lower() in PRODUCTION)
+            }
     return [
         folder
         for folder in named
