@@ -194,11 +194,12 @@ def test_settings_in_a_new_file_are_not_hidden(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
     variable, _, cluster = opened(MSK).partition("\n")
-    folder = tree({"prod/main.tf": encrypted(MSK), "other/server.properties": encrypted(BROKER)})
+    caller = CALLER.replace("prod", "core")  # a folder for production would stay a root
+    folder = tree({"core/main.tf": encrypted(MSK), "other/server.properties": encrypted(BROKER)})
     commit()
     write(
         folder,
-        {"prod/main.tf": cluster, "prod/variables.tf": variable, "examples/main.tf": CALLER},
+        {"core/main.tf": cluster, "core/variables.tf": variable, "examples/main.tf": caller},
     )
     git("add", "-A")
     assert status() == 0
