@@ -1763,3 +1763,18 @@ def test_unit_for_production_brings_an_example_there(tree: Tree) -> None:
     write(folder, {"prod/terragrunt.hcl": unit})
     git("add", "-A")
     assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize("module", ["examples/a", "modules/m"])
+@pytest.mark.parametrize("earlier", ["", "prod/old/terragrunt.hcl"])
+def test_new_unit_without_inputs_is_a_new_deployment(tree: Tree, module: str, earlier: str) -> None:
+    unit = f'terraform {{ source = "../../{module}" }}\n'
+    files = {f"{module}/main.tf": opened(MSK).replace("var.encryption", '"PLAINTEXT"')}
+    folder = tree(files | ({earlier: unit} if earlier else {}))
+    commit()
+    write(folder, {"prod/vpc/terragrunt.hcl": unit.replace(module, "modules/vpc")})
+    git("add", "-A")
+    assert status(*BASE) == 0
+    write(folder, {"prod/new/terragrunt.hcl": unit})
+    git("add", "-A")
+    assert status(*BASE) == 1

@@ -36,8 +36,7 @@ def _by_path(cluster: Cluster) -> Environment | None:
     One file for production, such as an overlay, is enough to make the cluster one for production.
     """
     for path in (*cluster.files, cluster.path):
-        name = path.rpartition("/")[2]
-        word = telling_word(path if path == cluster.path or name == "terragrunt.hcl" else name)
+        word = telling_word(path if path == cluster.path else path.rpartition("/")[2])
         if word.lower() in PRODUCTION:
             return Environment("production", f"its path contains '{word}'")
     word = telling_word(cluster.path)

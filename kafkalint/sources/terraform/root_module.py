@@ -21,6 +21,7 @@ from kafkalint.values import Provenance, Value
 
 if TYPE_CHECKING:
     from kafkalint.sources.terraform.module import Module
+    from kafkalint.sources.terraform.terragrunt import Unit
 
 MAX_MODULES = 500
 CHOSEN_WORKSPACE = ".terraform/environment"
@@ -57,7 +58,7 @@ class RootModule:
     """Everything that the modules of one root share.
 
     `supplied` are the values that the user gave for its variables; Terragrunt may give others to a
-    module `in_units`, and what belongs to it may be in other units.
+    module `in_units`, and what belongs to it may be in other units. `unit` deploys it.
     """
 
     def __init__(
@@ -66,11 +67,13 @@ class RootModule:
         loader: ModuleLoader,
         variables: SuppliedVariables,
         in_units: bool = False,
+        unit: Unit | None = None,
     ) -> None:
         self.folder = folder
         self.loader = loader
         self.supplied = variables
         self.in_units = in_units
+        self.unit = unit
         self.budget = Budget()
         self.registry: dict[str, DeclaredBlock | Module | UnreadableModule] = {}
         self.files: dict[str, None] = {}

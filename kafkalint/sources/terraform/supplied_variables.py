@@ -60,12 +60,11 @@ def variables(workspace: Workspace) -> SuppliedVariables:
 
 
 def with_production(
-    folder: str, workspace: Workspace, chosen: SuppliedVariables, units: Mapping[str, Values]
+    folder: str, workspace: Workspace, chosen: SuppliedVariables
 ) -> SuppliedVariables:
     """Where none are chosen, also those of the files that Terraform is given for production.
 
-    Files for no environment may be given too, or each for a part of it. `units` are what
-    Terragrunt's units give to the module.
+    Files for no environment may be given too, or each for a part of it.
     """
     if chosen.overriding:
         return chosen
@@ -74,8 +73,22 @@ def with_production(
         for path in environment_files.alternatives(folder, workspace.list)
         if path.endswith(_ENDINGS) and not is_variables(path)
     }
-    selected = supplied_values.chosen(folder, {**files, **units})
+    selected = supplied_values.chosen(folder, files)
     return SuppliedVariables(selected.production, selected.others | chosen.fallback, selected.files)
+
+
+def with_unit(
+    folder: str, inputs: Values, workspace: Workspace, chosen: SuppliedVariables
+) -> SuppliedVariables:
+    """The same for a unit of Terragrunt in `folder`, whose files it copies to the module.
+
+    It passes `inputs` as TF_VAR_NAME, unless that is set: they are the weakest.
+    """
+    own: Values = {}
+    for path in sorted(filter(is_variables, workspace.list(folder)), key=lambda p: ".auto." in p):
+        own |= _of_file(path, workspace)
+    overriding, fallback, offered = with_production(folder, workspace, chosen)
+    return SuppliedVariables(own | overriding, inputs | fallback, offered)
 
 
 def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:

@@ -14,6 +14,7 @@ from kafkalint.errors import InputError
 from kafkalint.files.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 from kafkalint.findings import Notice
 from kafkalint.formats.text import Text
+from kafkalint.record import replace
 from kafkalint.safety.budget import BudgetExceeded
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources.terraform import (
@@ -42,6 +43,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 continue
             described = platforms.clusters(stack)
             clusters = [*described.clusters, *helm_releases.clusters(stack)]
+            if root.unit:
+                first = (root.unit.path,)
+                clusters = [replace(c, files=(*dict.fromkeys(first + c.files),)) for c in clusters]
             reading.clusters.extend(clusters)
             reading.alerts.extend(described.alerts)
             reading.notices.extend(described.notices)
@@ -73,24 +77,31 @@ def read_stacks(
 ) -> Iterator[tuple[RootModule, Stack | None]]:
     """Each root module with its resources, None where it takes too much to evaluate.
 
-    A module that a root calls in a file that cannot be read is read by itself.
+    A module that a root calls in a file that cannot be read is read by itself. So is one that
+    Terragrunt deploys only for development, or in units that are not understood.
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
     folders = Folders(workspace)
-    units = [file for file in files if is_unit(file.path)]
-    called = {name for unit in units for name in terragrunt.modules(unit)}
-    inputs = terragrunt.inputs(units)
+    of_terragrunt = [file for file in files if is_unit(file.path)]
+    called = {name for file in of_terragrunt for name in terragrunt.modules(file)}
+    deployed: set[str] = set()
+    for unit in terragrunt.units(of_terragrunt):
+        folder = posixpath.dirname(unit.path)
+        if folders.leads_to_kafka(unit.module):
+            supplied = supplied_variables.with_unit(folder, unit.inputs, workspace, chosen)
+            root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
+            yield root, _build_stack(root)
+        if folder == unit.module or not _is_trial(unit.path):
+            deployed.add(unit.module)
     files = [file for file in files if not is_unit(file.path)]
-    waiting = root_folders(files, folders)
+    waiting = [folder for folder in root_folders(files, folders) if folder not in deployed]
     entered: set[str] = set()
     while waiting:
         lost: set[str] = set()
         for folder in waiting:
-            of_units = inputs.get(folder, {})
-            supplied = supplied_variables.with_production(folder, workspace, chosen, of_units)
-            in_units = bool(of_units) or posixpath.basename(folder) in called
-            root = RootModule(folder, loader, supplied, in_units)
+            supplied = supplied_variables.with_production(folder, workspace, chosen)
+            root = RootModule(folder, loader, supplied, posixpath.basename(folder) in called)
             stack = _build_stack(root)
             yield root, stack
             entered |= root.folders
@@ -98,6 +109,10 @@ def read_stacks(
                 lost |= folders.reached_from(folder)
         left = [file for file in files if posixpath.dirname(file.path) in lost - entered]
         waiting = root_folders(left, folders)
+
+
+def _is_trial(path: str) -> bool:
+    return telling_word(path).lower() in DEVELOPMENT
 
 
 def _build_stack(root: RootModule) -> Stack | None:
@@ -119,17 +134,12 @@ def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
     called: set[str] = set()
     for folder in named:  # of folders that call each other in a circle the first one is the root
         if folder not in called:
-            is_trial = telling_word(folder).lower() in DEVELOPMENT
             called |= {
                 each
                 for each in reached[folder] - {folder}
-                if not (is_trial and telling_word(each).lower() in PRODUCTION)
+                if not (_is_trial(folder) and telling_word(each).lower() in PRODUCTION)
             }
-    return [
-        folder
-        for folder in named
-        if folder not in called and any(folders.speaks(held) for held in reached[folder])
-    ]
+    return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
 
 
 class Folders:
@@ -139,9 +149,9 @@ class Folders:
         self.workspace = workspace
         self.seen: dict[str, tuple[bool, tuple[str, ...]]] = {}
 
-    def speaks(self, folder: str) -> bool:
-        """Whether a file of the module speaks of Kafka."""
-        return self._look(folder)[0]
+    def leads_to_kafka(self, folder: str) -> bool:
+        """Whether a file of the module, or of one that it calls, speaks of Kafka."""
+        return any(self._look(each)[0] for each in self.reached_from(folder))
 
     def reached_from(self, folder: str) -> set[str]:
         """The folder and all that it calls, directly or not."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError
@@ -17,16 +18,30 @@ from kafkalint.findings import Notice
 from kafkalint.formats import hcl
 from kafkalint.regex import regex
 from kafkalint.source_interface import SourceFile
+from kafkalint.sources.terraform import module_calls
 from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.sources.terraform.evaluation.expression_scope import Scope
 from kafkalint.sources.terraform.terraform_files import UNIT, speaks_of_kafka
-from kafkalint.values import absent
 
 _UNREAD = "Terragrunt units are not evaluated: check the output of `terragrunt show -json`"
 _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
 )
-_LOCAL = regex(r'(?m)^[^#\n]*\bsource\s*=\s*"(\.\.?(?:/[^"\n$]*)?)"')
+_LOCAL = regex(r'"(?:\$\{get_terragrunt_dir\(\)\}/+)?(\.\.?(?:/[^"\n$]*)?)"')
+
+
+class Unit(NamedTuple):
+    """A deployment of the module in the folder `module`, by the file at `path`."""
+
+    path: str
+    module: str
+    inputs: Values
+
+    @property
+    def name(self) -> str:
+        """Its folder, or the file where that is one of several there."""
+        folder, file = posixpath.split(self.path)
+        return (folder or ".") if file == UNIT else self.path
 
 
 def modules(unit: SourceFile) -> set[str]:
@@ -37,26 +52,26 @@ def modules(unit: SourceFile) -> set[str]:
     return {*_MODULE.findall(unit.text.content), *_folder(unit)}
 
 
-def inputs(units: Iterable[SourceFile]) -> dict[str, dict[str, Values]]:
-    """What each unit gives to a module of the project, by the module's folder and its own path."""
-    by_module: dict[str, dict[str, Values]] = {}
-    for unit in units:
-        here = posixpath.dirname(unit.path)
-        source = _LOCAL.search(unit.text.content)
-        folder = posixpath.normpath(posixpath.join(here, source[1])) if source else here
+def units(files: Iterable[SourceFile]) -> Iterator[Unit]:
+    """The units that write out the folder of their module, or lie in it."""
+    for file in files:
         try:
-            written = hcl.read(unit.text).attributes.get("inputs")
+            body = hcl.read(file.text)
         except InputError:
             continue
-        value = evaluate_or_unknown(written.value, Scope()) if written is not None else absent()
-        if isinstance(value.data, dict):
-            by_module.setdefault(folder.strip("."), {})[unit.path] = value.data
-    return by_module
+        here = posixpath.dirname(file.path)
+        written = [block.body.expression("source") for block in body.of_type("terraform")]
+        source = _LOCAL.fullmatch(written[0].source) if written and written[0] else None
+        if source or _folder(file):
+            module = module_calls.folder(here, source[1] if source else ".")
+            attribute = body.attributes.get("inputs")
+            inputs = evaluate_or_unknown(attribute.value, Scope()).data if attribute else None
+            yield Unit(file.path, module, inputs if isinstance(inputs, dict) else {})
 
 
-def notices(units: Iterable[SourceFile]) -> Iterator[Notice]:
+def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
     """One for each unit that calls a module of Kafka's."""
-    for unit in units:
+    for unit in files:
         calls = [match[0] for match in _MODULE.finditer(unit.text.content)]
         if speaks_of_kafka(" ".join([*calls, *_folder(unit)]).encode()):
             yield Notice("unresolved", unit.path, 1, _UNREAD)

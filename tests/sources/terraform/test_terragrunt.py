@@ -1,4 +1,4 @@
-"""Units of Terragrunt are not evaluated, and no default of the modules that they call is taken."""
+"""Each unit of Terragrunt deploys its module with its inputs, and no default of it is taken."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from terraform_folders import Read
 
-from kafkalint.findings import Report
+from kafkalint.findings import AUTO, Report
 from kafkalint.pipeline import audit
 from kafkalint.sources import terraform
 
@@ -57,7 +57,7 @@ def check(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Check:
         for path, content in files.items():
             (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / path).write_text(content)
-        return audit.audit_paths(["."], audit.Options())
+        return audit.audit_paths(["."], audit.Options(environment=AUTO))
 
     return checked
 
@@ -118,6 +118,55 @@ def test_default_of_a_module_that_no_unit_calls_is_taken(read: Read) -> None:
     value = read(files).value(CLUSTER, "encryption_info", "encryption_in_transit", "client_broker")
 
     assert value.data == "PLAINTEXT"
+
+
+def unit(inputs: str) -> str:
+    return f'terraform {{\n  source = "../../modules//msk"\n}}\ninputs = {{ {inputs} }}\n'
+
+
+def open_clusters(report: Report) -> dict[str, str]:
+    """The environments of those that take clients without TLS, by their folders."""
+    found = [each for each in report.findings if each.rule.id == "client-listener-plaintext"]
+    clusters = [cluster for each in found for cluster in each.clusters]
+    return {each.path: report.environment_of(each).name for each in clusters}
+
+
+def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment(check: Check) -> None:
+    report = check(
+        {
+            "modules/msk/main.tf": MODULE,
+            "dev/msk/terragrunt.hcl": unit('encryption = "PLAINTEXT"'),
+            "prod/orders/terragrunt.hcl": unit('encryption = "TLS"'),
+            "prod/logs/terragrunt.hcl": unit('encryption = "PLAINTEXT"'),
+        }
+    )
+
+    environments = {each.path: report.environment_of(each).name for each in report.clusters}
+    assert environments == {
+        "dev/msk": "development",
+        "prod/logs": "production",
+        "prod/orders": "production",
+    }
+    assert open_clusters(report).keys() - {"dev/msk"} == {"prod/logs"}
+
+
+@pytest.mark.parametrize("folder", ["prod/msk", "modules/msk"])
+def test_file_of_variables_comes_before_the_inputs(check: Check, folder: str) -> None:
+    report = check(
+        {
+            "modules/msk/main.tf": MODULE,
+            "prod/msk/terragrunt.hcl": unit('encryption = "TLS"'),
+            f"{folder}/terraform.tfvars": 'encryption = "PLAINTEXT"\n',
+        }
+    )
+
+    assert open_clusters(report) == {"prod/msk": "production"}
+
+
+def test_module_that_only_development_deploys_is_judged_by_itself_too(check: Check) -> None:
+    report = check({"modules/msk/main.tf": MODULE, "dev/msk/terragrunt.hcl": unit("")})
+
+    assert {each.path for each in report.clusters} == {"dev/msk", "modules/msk"}
 
 
 def test_unit_of_a_published_module_is_reported(check: Check) -> None:
