@@ -56,4 +56,8 @@ def java_properties(client: dict[str, str]) -> str:
         f"sasl.mechanism={client['sasl.mechanism']}\n"
         f'sasl.jaas.config={module} required username="{user}" password="{password}";\n'
         f"ssl.truststore.type=PEM\nssl.truststore.location={client['ssl.ca.location']}\n"
+        # On a busy machine a handshake takes longer than the 10 seconds that Java waits.
+        f"socket.connection.setup.timeout.ms={SECONDS * 1000}\n"
+        f"socket.connection.setup.timeout.max.ms={SECONDS * 1000}\n"
+        f"request.timeout.ms={SECONDS * 1000}\ndefault.api.timeout.ms={SECONDS * 1000}\n"
     )
