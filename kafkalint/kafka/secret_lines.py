@@ -29,7 +29,9 @@ _OPTION = regex(
 )
 _USER_OPTION = regex(
     r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
-    r"""[^\s:"']{1,200}:(\S+)|\bsshpass -p ?(\S+)"""
+    r"""[^\s:"']{1,200}:(\S+)"""
+    r"|\b(?:sshpass|login|mysql|mariadb)\b[^\n;&|]{0,200}? -p ?(\S+)"
+    r"|\b(?:echo|printf) ([^\n;&|>]{1,200}+)[|>][^\n;&]{0,200}?(?i:passw|cred(?:ential)?s\b)"
 )
 _LAST_OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?,?\s*$""")
 _NAME = regex(

@@ -353,6 +353,10 @@ class TestCommandLine:
     def test_what_is_no_setting_is_refused(self, wrong: str) -> None:
         assert "key=value" in refusal("", wrong).message
 
+    @pytest.mark.parametrize("between", [" ", ":"])
+    def test_password_without_its_equals_sign_is_not_repeated(self, between: str) -> None:
+        assert PLANTED not in refusal("", f"sasl.password{between}{PLANTED}").message
+
     def test_a_slip_of_the_pen_is_told_from_what_is_of_no_use_here(self) -> None:
         refused = refusal("", "security.protocl=SSL")
         assert "security.protocol" in refused.remedy
