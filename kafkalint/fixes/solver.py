@@ -83,7 +83,8 @@ class Solver:
         if len(findings) == 1 or first.rule.fix_template.is_text or first.cluster.running:
             return [*dict.fromkeys(map(self.solve, findings))]
         prover = self._prover_of(first)
-        is_proven = prover.proves(prover.ways_for(*findings))
+        ways = prover.ways_for(*findings)
+        is_proven = prover.were_proven_at_once(ways) or prover.proves(ways)
         return [self._solution(findings) if is_proven else self.solve(first)]
 
     def _solution(self, findings: Sequence[Finding]) -> Solution:
@@ -202,7 +203,7 @@ class EditProver:
         self._solver = solver
         self._paths = paths
         self._reads = 0
-        self._proven: Plan = {}
+        self._proven: list[Plan] = [{}]
 
     def prove(self, findings: Sequence[Finding]) -> None:
         """Find the `ways` for all changes that the fixes of `findings` ask for."""
@@ -276,7 +277,7 @@ class EditProver:
         values = {(*change[:2], change.key, change.old): change.new for change in plan}
         if any(values[*change[:2], change.key, change.old] != change.new for change in plan):
             return False  # two values for one key
-        if plan == self._proven:
+        if plan in self._proven:
             return True
         if self._reads >= MOST_READS or self._solver.is_spent:
             return False
@@ -286,8 +287,12 @@ class EditProver:
         self._reads += bool(contents)
         after = proof.facts(self._solver.read(self._paths, contents)) if contents else self._before
         is_proven = proof.proves(plan, self._places, self._before, after)
-        self._proven = plan if is_proven else self._proven
+        self._proven += [plan] if is_proven else []
         return is_proven
+
+    def were_proven_at_once(self, plan: Plan) -> bool:
+        """Whether one reading had all of these edits: none is in another's way then."""
+        return any(plan.items() <= each.items() for each in self._proven)
 
     def together(self, wanted: Sequence[Change]) -> Sequence[Change]:
         """Those of some changes, each proven, that can be made at the same time."""

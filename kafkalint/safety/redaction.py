@@ -68,7 +68,8 @@ class Redaction:
             re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
         )
         self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
-        self._shown: dict[str, str] = {}
+        self.hide = cache(self._hide)  # many findings have one advice, and every format asks
+        self._line = cache(self._lone_line)
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
         self._fragments: dict[str, list[str]] = {}
         self._spans: dict[str, list[Span]] = {}
@@ -123,7 +124,7 @@ class Redaction:
         """
         return self._supplied.sub(lambda match: self._names[match[0]], text)
 
-    def hide(self, text: str) -> str:
+    def _hide(self, text: str) -> str:
         """`text` without known secrets, what keys of secrets are set to, and credentials.
 
         A command is shown whole or not at all: hiding a part could take a quote with it.
@@ -135,9 +136,7 @@ class Redaction:
 
     def text(self, text: str) -> str:
         """A sentence or an advice without any secret, in characters that can be seen."""
-        if text not in self._shown:  # many findings have one advice
-            self._shown[text] = visible(self.hide(text), keep="\n\t")
-        return self._shown[text]
+        return visible(self.hide(text), keep="\n\t")
 
     def _sentence(self, text: str) -> str:
         """The same, cut to a readable length: a command can have a megabyte."""
@@ -152,7 +151,7 @@ class Redaction:
             masked = masked.replace(piece, MASK * len(piece))
         return self.text(_MASKED.sub(HIDDEN, masked))
 
-    def _line(self, text: str) -> str:
+    def _lone_line(self, text: str) -> str:
         return self.text(_MASKED.sub(HIDDEN, self._source("", text)))
 
     def _secret_fragments(self, path: str) -> list[str]:
@@ -202,7 +201,7 @@ class Redaction:
         """All that leaves with a report."""
         return replace(
             report,
-            hide=cache(self.hide),
+            hide=self.hide,
             hide_line=cache(self.line),
             hide_finding=self._finding,
             findings=tuple([self._finding(finding) for finding in report.findings]),

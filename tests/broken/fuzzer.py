@@ -25,7 +25,7 @@ from typing import NamedTuple
 from unittest import mock
 
 from kafkalint import reporters
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.pipeline.audit import Options, audit_paths, no_collection
 from kafkalint.rules import catalogue
 
 Deployment = Mapping[str, str]
@@ -55,6 +55,7 @@ def check(deployment: Deployment) -> Outcome:
         tempfile.TemporaryDirectory() as folder,
         contextlib.chdir(folder),
         mock.patch.object(catalogue, "load", _rules),
+        no_collection(),  # as the command runs
     ):
         write(deployment)
         begun = time.process_time()
