@@ -1778,3 +1778,32 @@ def test_new_unit_without_inputs_is_a_new_deployment(tree: Tree, module: str, ea
     write(folder, {"prod/new/terragrunt.hcl": unit})
     git("add", "-A")
     assert status(*BASE) == 1
+
+
+def test_folder_for_production_stays_so_with_a_module_of_development(tree: Tree) -> None:
+    configuration = "environments: {development: [shared/], production: [live/]}\n"
+    caller = {"live/main.tf": calling("../shared", "TLS")}
+    folder = tree({".kafkalint.yaml": configuration, "shared/main.tf": encrypted(MSK), **caller})
+    commit()
+    write(folder, {"live/main.tf": calling("../shared", "PLAINTEXT")})
+    assert status(*BASE) == 1
+
+
+def test_var_file_of_other_variables_leaves_the_values_for_production(tree: Tree) -> None:
+    folder = tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
+    commit()
+    write(folder, {"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    git("add", "-A")
+    assert status(*BASE, "--var-file", "ci.env") == 1
+
+
+@pytest.mark.parametrize(("caller", "is_named"), [("examples", True), ("live", False)])
+def test_cluster_that_only_an_example_deploys_from_now_on_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str], caller: str, is_named: bool
+) -> None:
+    folder = tree({"kafka/main.tf": encrypted(MSK)})
+    commit()
+    write(folder, {f"{caller}/main.tf": calling("../kafka", "TLS")})
+    git("add", "-A")
+    assert status(*BASE, "--format", "json") == 0
+    assert ("it looks like development" in capsys.readouterr().out) == is_named

@@ -133,9 +133,14 @@ class Configuration(Record):
                 yield Notice("suppression", self.path, line, message)
 
     def environment(self, cluster: Cluster) -> Environment | None:
-        """What the file says that a cluster is for."""
+        """What the file says that a cluster is for: the first that names one of its files.
+
+        A folder for production stays so, wherever the modules lie that it calls.
+        """
+        is_folder = cluster.path not in cluster.files
+        own = [each for each in cluster.own_files if self.environment_name(each) in FOR_PRODUCTION]
         for name, patterns in self.environments.items():
-            if any(map(patterns.match, cluster.files)):
+            if any(map(patterns.match, own if is_folder and own else cluster.files)):
                 return Environment(name, f"{patterns} in {self.path}")
         return None
 

@@ -6,7 +6,7 @@ Both revisions are judged whole, as a finding may follow from unchanged files.
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import chdir
 from pathlib import Path
 
@@ -128,6 +128,7 @@ class Earlier:
             notices += alone.worse(least)
             notices += filter(bugs.is_crash, alone.report.notices)  # else it may hide the rest
             lost -= {*alone.before.values()}
+            notices += sorted(_left_to_development(comparison, alone.before.values()))
         return [*notices, *gone_clusters.notices(comparison, lost)]
 
     def _compare(self, report: Report, revision: str, commit: str, otherwise: str) -> Comparison:
@@ -188,6 +189,16 @@ class Earlier:
             moved = os.path.relpath(disk.real_path(old.configuration.folder or here), repository)
             configuration = replace(old.configuration, folder=str(Path(root, moved)))
             return audit_paths(present, replace(old, configuration=configuration), rules)
+
+
+def _left_to_development(comparison: Comparison, earlier: Iterable[Cluster]) -> Iterator[Notice]:
+    """Of earlier clusters that others take in, those that nothing deploys to production now."""
+    report = comparison.report
+    judged = (each for each in report.clusters if report.environment_of(each).is_production)
+    files = {file for each in judged for file in files_of(each)}
+    for cluster in comparison.lost().intersection(earlier):
+        if files.isdisjoint(comparison.files_today([cluster])):
+            yield Notice("compared", cluster.path, 0, _DEMOTED)
 
 
 def _is_old(comparison: Comparison) -> Callable[[Finding], bool]:

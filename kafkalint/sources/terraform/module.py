@@ -178,7 +178,7 @@ class Module(Surroundings):
         if value is not None and value.is_known and value.data is None:
             value = None if _says(block.body, "nullable", False) else value
         default = block.body.attributes.get("default")
-        may_be_set_by_unit = self.call_arguments is None and self.root.in_units
+        may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
         if value is None:

@@ -41,7 +41,7 @@ def build_stack(root: RootModule) -> Stack:
     files = tuple(sorted({*root.files, *root.read}))
     named = {posixpath.basename(path): path for path in reversed(configuration.files)}
     main = named.get("main.tf") or next(iter(configuration.files), "")
-    name = root.unit.name if root.unit else root.folder or "."
+    name = (root.unit.folder if root.unit else root.folder) or "."
     return Stack(name, Origin(main, Span(1, 1, 1, 1)), resources, files, root.partial, outputs)
 
 

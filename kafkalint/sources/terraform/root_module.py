@@ -74,6 +74,7 @@ class RootModule:
         self.supplied = variables
         self.in_units = in_units
         self.unit = unit
+        self.takes_defaults = unit.is_whole if unit else not in_units
         self.budget = Budget()
         self.registry: dict[str, DeclaredBlock | Module | UnreadableModule] = {}
         self.files: dict[str, None] = {}
@@ -82,7 +83,7 @@ class RootModule:
         self.read: dict[str, None] = {}
         self.notices: dict[Notice, None] = {}
         self.left_out: dict[Notice, None] = {}  # clusters that the values here make none of
-        self.partial = "Terragrunt units are not evaluated" if in_units else ""
+        self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
 
     def supplied_value(self, name: str) -> Value[Any] | None:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Mapping
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from kafkalint.cloud import supplied_values
 from kafkalint.cloud.supplied_values import Values
@@ -25,6 +26,9 @@ from kafkalint.sources.terraform.evaluation.expression_scope import Scope
 from kafkalint.sources.terraform.module_files import read_variables
 from kafkalint.sources.terraform.terraform_files import is_variables
 from kafkalint.values import Provenance, Value
+
+if TYPE_CHECKING:
+    from kafkalint.sources.terraform.terragrunt import Unit
 
 PREFIX = "TF_VAR_"
 _ENDINGS = (".tfvars", ".tfvars.json")
@@ -62,11 +66,11 @@ def variables(workspace: Workspace) -> SuppliedVariables:
 def with_production(
     folder: str, workspace: Workspace, chosen: SuppliedVariables
 ) -> SuppliedVariables:
-    """Where none are chosen, also those of the files that Terraform is given for production.
+    """Where no .tfvars is chosen, also those of the files that Terraform gets for production.
 
     Files for no environment may be given too, or each for a part of it.
     """
-    if chosen.overriding:
+    if workspace.var_files():
         return chosen
     files = {
         path: _of_file(path, workspace)
@@ -74,21 +78,21 @@ def with_production(
         if path.endswith(_ENDINGS) and not is_variables(path)
     }
     selected = supplied_values.chosen(folder, files)
-    return SuppliedVariables(selected.production, selected.others | chosen.fallback, selected.files)
+    overriding = selected.production | chosen.overriding
+    return SuppliedVariables(overriding, selected.others | chosen.fallback, selected.files)
 
 
-def with_unit(
-    folder: str, inputs: Values, workspace: Workspace, chosen: SuppliedVariables
-) -> SuppliedVariables:
-    """The same for a unit of Terragrunt in `folder`, whose files it copies to the module.
+def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+    """Also those of a unit of Terragrunt, which copies the files beside it to its module.
 
-    It passes `inputs` as TF_VAR_NAME, unless that is set: they are the weakest.
+    It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest.
     """
-    own: Values = {}
-    for path in sorted(filter(is_variables, workspace.list(folder)), key=lambda p: ".auto." in p):
-        own |= _of_file(path, workspace)
-    overriding, fallback, offered = with_production(folder, workspace, chosen)
-    return SuppliedVariables(own | overriding, inputs | fallback, offered)
+    paths = [*workspace.list(unit.module), *workspace.list(unit.folder)]
+    by_name = {posixpath.basename(path): path for path in paths if is_variables(path)}
+    values: Values = {}
+    for name in sorted(by_name, key=lambda name: (".auto." in name, name)):
+        values |= _of_file(by_name[name], workspace)
+    return SuppliedVariables(values | chosen.overriding, unit.inputs | chosen.fallback)
 
 
 def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:

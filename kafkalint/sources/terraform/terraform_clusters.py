@@ -36,6 +36,7 @@ RECURSION = 20_000
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """The clusters of every root module among `files`."""
     reading = Reading()
+    understood: set[str] = set()
     with _deep_calls():
         for root, stack in read_stacks(files, workspace):
             if stack is None:
@@ -44,7 +45,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             described = platforms.clusters(stack)
             clusters = [*described.clusters, *helm_releases.clusters(stack)]
             if root.unit:
-                first = (root.unit.path,)
+                understood.update(root.unit.files if root.unit.is_whole else ())
+                first = tuple(root.unit.files[:1])
                 clusters = [replace(c, files=(*dict.fromkeys(first + c.files),)) for c in clusters]
             reading.clusters.extend(clusters)
             reading.alerts.extend(described.alerts)
@@ -55,7 +57,8 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             if not any(resource.type in module_resources.CLUSTERS for resource in stack.resources):
                 reading.notices.extend(root.left_out)
             reading.consumed.update(_configurations(root, stack), _states(root, workspace))
-    reading.notices.extend(terragrunt.notices(file for file in files if is_unit(file.path)))
+    others = (file for file in files if is_unit(file.path) and file.path not in understood)
+    reading.notices.extend(terragrunt.notices(others))
     reading.notices[:] = dict.fromkeys(reading.notices)
     return reading
 
@@ -78,30 +81,32 @@ def read_stacks(
     """Each root module with its resources, None where it takes too much to evaluate.
 
     A module that a root calls in a file that cannot be read is read by itself. So is one that
-    Terragrunt deploys only for development, or in units that are not understood.
+    Terragrunt deploys, unless it lies among other modules and all its units are understood.
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
     folders = Folders(workspace)
     of_terragrunt = [file for file in files if is_unit(file.path)]
-    called = {name for file in of_terragrunt for name in terragrunt.modules(file)}
-    deployed: set[str] = set()
-    for unit in terragrunt.units(of_terragrunt):
-        folder = posixpath.dirname(unit.path)
-        if folders.leads_to_kafka(unit.module):
-            supplied = supplied_variables.with_unit(folder, unit.inputs, workspace, chosen)
-            root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
-            yield root, _build_stack(root)
-        if folder == unit.module or not _is_trial(unit.path):
-            deployed.add(unit.module)
+    all_units = terragrunt.units(of_terragrunt, workspace)
+    units = [unit for unit in all_units if folders.leads_to_kafka(unit.module)]
+    for unit in units:
+        supplied = supplied_variables.with_unit(unit, workspace, chosen)
+        root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
+        yield root, _build_stack(root)
+    read = {path for unit in units for path in unit.files}
+    named = {n for file in of_terragrunt if file.path not in read for n in terragrunt.modules(file)}
+    called = {unit.module for unit in units}
+    parts = {f for f in called if "modules" in f.split("/") and posixpath.basename(f) not in named}
+    parts |= {unit.module for unit in units if unit.module == unit.folder}
     files = [file for file in files if not is_unit(file.path)]
-    waiting = [folder for folder in root_folders(files, folders) if folder not in deployed]
+    waiting = [folder for folder in root_folders(files, folders) if folder not in parts]
     entered: set[str] = set()
     while waiting:
         lost: set[str] = set()
         for folder in waiting:
             supplied = supplied_variables.with_production(folder, workspace, chosen)
-            root = RootModule(folder, loader, supplied, posixpath.basename(folder) in called)
+            is_called = folder in called or posixpath.basename(folder) in named
+            root = RootModule(folder, loader, supplied, is_called and not _is_production(folder))
             stack = _build_stack(root)
             yield root, stack
             entered |= root.folders
@@ -111,8 +116,8 @@ def read_stacks(
         waiting = root_folders(left, folders)
 
 
-def _is_trial(path: str) -> bool:
-    return telling_word(path).lower() in DEVELOPMENT
+def _is_production(folder: str) -> bool:
+    return telling_word(folder).lower() in PRODUCTION
 
 
 def _build_stack(root: RootModule) -> Stack | None:
@@ -134,11 +139,9 @@ def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
     called: set[str] = set()
     for folder in named:  # of folders that call each other in a circle the first one is the root
         if folder not in called:
-            called |= {
-                each
-                for each in reached[folder] - {folder}
-                if not (_is_trial(folder) and telling_word(each).lower() in PRODUCTION)
-            }
+            is_trial = telling_word(folder).lower() in DEVELOPMENT
+            others = reached[folder] - {folder}
+            called |= {each for each in others if not (is_trial and _is_production(each))}
     return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
 
 

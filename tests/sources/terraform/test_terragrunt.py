@@ -1,4 +1,4 @@
-"""Each unit of Terragrunt deploys its module with its inputs, and no default of it is taken."""
+"""Each unit of Terragrunt deploys its module; defaults count only where all inputs are known."""
 
 from __future__ import annotations
 
@@ -37,13 +37,14 @@ terraform {
 locals {
   env = read_terragrunt_config(find_in_parent_folders("env.hcl"))
 }
-inputs = merge(local.env.locals, { encryption = "TLS" })
+inputs = merge({ encryption = "TLS" }, local.env.locals)
 """
 COMMON = """\
 include "common" {
   path = "${dirname(find_in_parent_folders("root.hcl"))}/_envcommon/msk.hcl"
 }
 """
+RULE = "client-listener-plaintext"
 CLUSTER = "aws_msk_cluster.this"
 
 Check = Callable[[Mapping[str, str]], Report]
@@ -107,8 +108,8 @@ def test_default_of_a_module_that_units_call_is_no_finding(
     report = check({"modules/msk/main.tf": MODULE, **units})
     findings = {finding.rule.id for finding in report.findings}
 
-    assert "client-listener-plaintext" in {undecided.rule.id for undecided in report.undecided}
-    assert not findings & {"client-listener-plaintext", "no-deletion-protection"}
+    assert RULE in {undecided.rule.id for undecided in report.undecided}
+    assert not findings & {RULE, "no-deletion-protection"}
     assert "broker-count-below-three" in findings
     assert any("terragrunt show -json" in notice.message for notice in report.notices)
 
@@ -126,7 +127,7 @@ def unit(inputs: str) -> str:
 
 def open_clusters(report: Report) -> dict[str, str]:
     """The environments of those that take clients without TLS, by their folders."""
-    found = [each for each in report.findings if each.rule.id == "client-listener-plaintext"]
+    found = [each for each in report.findings if each.rule.id == RULE]
     clusters = [cluster for each in found for cluster in each.clusters]
     return {each.path: report.environment_of(each).name for each in clusters}
 
@@ -163,10 +164,57 @@ def test_file_of_variables_comes_before_the_inputs(check: Check, folder: str) ->
     assert open_clusters(report) == {"prod/msk": "production"}
 
 
-def test_module_that_only_development_deploys_is_judged_by_itself_too(check: Check) -> None:
-    report = check({"modules/msk/main.tf": MODULE, "dev/msk/terragrunt.hcl": unit("")})
+SOURCE = 'terraform {\n  source = "${get_repo_root()}/modules//msk"\n}\n'
+INCLUDE = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
+OPEN, SAFE = (f'inputs = {{ encryption = "{each}" }}\n' for each in ("PLAINTEXT", "TLS"))
+ELSEWHERE = 'read_terragrunt_config("env.hcl").locals'
+ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n}\n'
 
-    assert {each.path for each in report.clusters} == {"dev/msk", "modules/msk"}
+
+@pytest.mark.parametrize(
+    ("own", "shared", "is_open"),
+    [
+        (SOURCE, "", True),
+        (SOURCE + SAFE, "", False),
+        (SOURCE + 'locals { e = "TLS" }\ninputs = { encryption = local.e }\n', "", False),
+        (SOURCE + "locals { e = local.e }\ninputs = { encryption = local.e }\n", "", None),
+        (SOURCE + f'inputs = merge({ELSEWHERE}, {{ encryption = "TLS" }})\n', "", False),
+        (INCLUDE, SOURCE + SAFE, False),
+        (INCLUDE + OPEN, SOURCE + SAFE, True),
+        (INCLUDE + OPEN, SOURCE + f"inputs = {ELSEWHERE}\n", True),
+        (INCLUDE, SOURCE + f"inputs = {ELSEWHERE}\n", None),
+        (INCLUDE + f"inputs = {ELSEWHERE}\n", SOURCE + SAFE, None),
+        (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-lock-timeout=20m", False),
+        (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-var=encryption=PLAINTEXT", None),
+        (COMMON, "", False),
+    ],
+)
+def test_unit_is_evaluated_with_its_locals_and_what_it_includes(
+    check: Check, own: str, shared: str, is_open: bool | None
+) -> None:
+    files = {"prod/msk/terragrunt.hcl": own, "root.hcl": shared}
+    report = check({"modules/msk/main.tf": MODULE, "_envcommon/msk.hcl": SOURCE + SAFE, **files})
+    undecided = {each.cluster.path for each in report.undecided if each.rule.id == RULE}
+
+    assert "prod/msk" in {each.path for each in report.clusters}
+    assert (None if "prod/msk" in undecided else "prod/msk" in open_clusters(report)) == is_open
+
+
+def test_root_that_a_unit_calls_is_judged_by_itself_too(check: Check) -> None:
+    calling = unit('encryption = "TLS"').replace("modules//msk", "prod/kafka")
+    report = check({"prod/kafka/main.tf": MODULE, "qa/kafka/terragrunt.hcl": calling})
+
+    assert {each.path for each in report.clusters} == {"qa/kafka", "prod/kafka"}
+    assert open_clusters(report) == {"prod/kafka": "production"}
+
+
+def test_unit_that_expands_without_end_is_named_and_no_crash(check: Check) -> None:
+    doubled = "".join(f"  l{n + 1} = [local.l{n}, local.l{n}]\n" for n in range(40))
+    bomb = f"locals {{\n  l0 = 1\n{doubled}}}\ninputs = {{ a = local.l40 }}\n"
+    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + bomb})
+
+    assert not report.crashes
+    assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
 
 
 def test_unit_of_a_published_module_is_reported(check: Check) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from kafkalint.cloud.resource import Reference
@@ -69,6 +69,9 @@ class Surroundings:
     def attribute(self, reference: Reference, name: str) -> Value[Any]:
         """`name` of the resource or module that a reference to the whole of it stands for."""
         raise EvaluationError(f"{name} cannot be used here")
+
+    def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
+        """What a function returns that Terraform does not have; None where that is unknown."""
 
     def file(self, path: str) -> Text | None:
         """A file that a function names; None where there is none, or where it is not ours."""

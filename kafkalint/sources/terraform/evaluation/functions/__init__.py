@@ -64,7 +64,8 @@ def call(expression: tree.Call, scope: Scope) -> Value[Any]:
     budget = scope.world.budget
     budget.spend(1 + sum(budget.weigh(argument) for argument in arguments) // 4)
     if name not in table():
-        return tf.unknown_from(f"{name}() is not evaluated", *arguments)
+        own = scope.world.function(name, arguments)
+        return own or tf.unknown_from(f"{name}() is not evaluated", *arguments)
     try:
         result = _applied(*table()[name], arguments, scope)
     except tf.NotKnown as stopped:
