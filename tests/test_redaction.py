@@ -714,6 +714,7 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "test: curl -fsu admin:hunter2 http://localhost",
         "run: keytool -importkeystore -deststorepass hunter2",
         "run: sshpass -p hunter2 scp a b",
+        "ENV DB_PASSWORD hunter2",
         "run: docker login -u ci -p hunter2 example.com",
         "test: mysql -h db -u root -phunter2 -e 'select 1'",
         "run: echo hunter2 | docker login --password-stdin example.com",
@@ -856,3 +857,49 @@ def test_advertised_host_begins_no_line_of_advice() -> None:
     report = audited(Options(environment="production"), server_properties=text)
     assert any("$ curl" in finding.fix for finding in report.findings)
     assert not any("\n  $ curl" in finding.fix for finding in report.findings)
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {
+            "compose.yml": "services: {kafka: {build: .}}\n",
+            "Dockerfile": "FROM bitnami/kafka:3.6\nENV AWS_SECRET_ACCESS_KEY Winter!24\n",
+        },
+        {
+            "kafka.yaml": """\
+apiVersion: v1
+kind: Pod
+metadata: {name: kafka}
+spec:
+  containers:
+  - name: kafka
+    image: bitnami/kafka:3.6
+    env:
+    - name: KAFKA_INTER_BROKER_PASSWORD
+      valueFrom: {configMapKeyRef: {name: users, key: admin}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: users}
+data:
+  admin: Winter!24
+"""
+        },
+    ],
+)
+def test_secret_in_a_variable_that_is_no_setting_is_hidden(
+    tree: Tree, files: dict[str, str]
+) -> None:
+    tree(files)
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style())
+
+    assert "is stored in plain text" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()
+
+
+@pytest.mark.parametrize(("value", "is_shown"), [("$PASSWORD", True), ("$Winter24", False)])
+def test_password_that_begins_with_a_dollar_is_no_reference(value: str, is_shown: bool) -> None:
+    assert (value in Redaction((), {}).hide(f"'kafka://app:{value}@broker'")) == is_shown

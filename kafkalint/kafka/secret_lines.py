@@ -27,6 +27,7 @@ _KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})\\{0,7}["']?\s*(
 _OPTION = regex(
     r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})(?:\\{0,7}["'])?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)"""
 )
+_OF_DOCKERFILE = regex(r"(?i)^[\s#]{0,80}ENV\s{1,80}([\w.-]{1,200})\s+")
 _USER_OPTION = regex(
     r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
     r"""[^\s:"']{1,200}:(\S+)"""
@@ -211,7 +212,7 @@ def _below_data(lines: Sequence[str], start: int, end: int) -> Iterator[Place]:
 
 def _starts(line: str) -> Iterator[Columns]:
     """Where values of secrets begin, and the columns of their keys."""
-    for pattern in (_KEY, _OPTION):
+    for pattern in (_KEY, _OPTION, _OF_DOCKERFILE):
         for match in pattern.finditer(line):
             if _is_secrets(match[1]):
                 yield match.end(), match.start(1)

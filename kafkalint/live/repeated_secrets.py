@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cache, partial
 from typing import Any
 
 import msgspec
@@ -19,18 +20,22 @@ _SHORTEST_IN_NAMES = 8  # characters: shorter passwords are parts of honest name
 
 def in_error(text: str, settings: Settings) -> str:
     """An error's text without any secret of `settings`, also where it is escaped."""
-    secrets = [form for each in settings.secrets() for form in (each, visible(each))]
-    return _without(text, secrets)
+    return _without(text, _forms(settings))
+
+
+def _forms(settings: Settings) -> set[str]:
+    return {form for each in settings.secrets() for form in (each, visible(each))}
 
 
 def in_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
     """`snapshot` without secrets in its errors, nor in names and values unless they are words."""
-    refusals = (replace(each, error=in_error(each.error, settings)) for each in snapshot.refusals)
+    hidden = cache(partial(_without, secrets=_forms(settings)))
+    refusals = (replace(each, error=hidden(each.error)) for each in snapshot.refusals)
     snapshot = replace(snapshot, refusals=tuple(refusals))
     encoded = msgspec.json.encode(snapshot)
     repeated = [
         each
-        for each in settings.secrets()
+        for each in {*settings.secrets()}  # a broker can ask for the same login again and again
         if len(each) >= _SHORTEST_IN_NAMES and is_distinct(each)
         if msgspec.json.encode(each)[1:-1] in encoded
     ]

@@ -7,45 +7,40 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import groupby
 from operator import itemgetter
-from typing import Any
 
 from kafkalint.errors import TimeExceeded
 from kafkalint.findings import Finding, Notice, Report, Undecided
 from kafkalint.formats.text import split_lines
-from kafkalint.kafka import jaas, secret_lines
+from kafkalint.kafka import secret_lines
 from kafkalint.kafka.secrets import (
     CREDENTIALS,
     OF_URL,
     is_distinct,
     is_sensitive,
-    random_words,
     resembles_sensitive,
 )
 from kafkalint.record import Record, replace, set_field
 from kafkalint.regex import regex
 from kafkalint.safety import processor_time
+from kafkalint.safety.model_secrets import CLASS, records_and_secrets, secret_texts
 from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN, MASK, Origin, Span, Value
 
 _KEY = regex(r'(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?|\\?": ?)')
 _VALUE = regex(r""""[^"\n]*"|'[^'\n]*'|[^\s"']\S*""")
 _REFERENCE = regex(
-    r"""["']?(?:[$‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\.)"""
+    r"""["']?(?:[‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\."""
+    r"|\${1,2}(?:[{(‹]|(?:[A-Z\d_]++|[a-z_]++)\b))"
 )
-_CLASS = regex(r"(?:[a-z]\w*\.)+[A-Z]\w*;?")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
-_JOINED = regex(r"([\w.-]++)[\s:=]+(.+)")
-_ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _NOTHING = r"\A(?!)"  # which is not tried at every character
 _LONGEST = 10_000  # characters of a message
-_LEAVES = frozenset({str, bool, int, type(None), Origin})
-"""What most fields of the model hold, and no secret is in."""
 
 
 class Redaction:
@@ -82,7 +77,7 @@ class Redaction:
         misplaced = (each for text in contents for each in secret_lines.misplaced(text))
         self._replacements = names | dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
         records = []
-        for item in _records_and_secrets(entities):
+        for item in records_and_secrets(entities):
             if not isinstance(item, Value):
                 records.append(item)
                 continue
@@ -91,7 +86,7 @@ class Redaction:
                     self._spans.setdefault(path, []).append(span)
             self._replacements |= {
                 text: HIDDEN
-                for whole in _secret_texts(item.data)
+                for whole in secret_texts(item.data)
                 for line in (whole, *whole.splitlines())
                 for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
                 if is_distinct(secret)
@@ -302,7 +297,7 @@ def _without_assigned(text: str) -> str:
         ):
             continue
         value = _VALUE.match(text, assigned.end())
-        if value and not _REFERENCE.match(value[0]) and not _CLASS.fullmatch(value[0]):
+        if value and not _REFERENCE.match(value[0]) and not CLASS.fullmatch(value[0]):
             out += [text[at : assigned.end()], HIDDEN]
             at = value.end()
     return "".join([*out, text[at:]])
@@ -328,59 +323,6 @@ def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
     if separator is None and text[end : end + 1] == ":":
         return (end, end)  # a key below which the value stands, or an image's own that is nowhere
     return (separator.end() if separator else start, end)
-
-
-def _secret_texts(data: object) -> Iterator[str]:
-    """A secret, and the secrets in a login configuration; the name of a class alone is none."""
-    if isinstance(data, str):
-        if "=" in data or not _CLASS.match(data):
-            yield data
-        for module in jaas.modules(data) if "=" in data else ():
-            for name, text in module.options.items():
-                if name.startswith("user_") or is_sensitive(name) or resembles_sensitive(name):
-                    yield text
-    elif isinstance(data, (tuple, list)):
-        for item in data:
-            yield from _secret_texts(item.data if isinstance(item, Value) else item)
-    elif isinstance(data, dict):
-        yield from _secret_texts(tuple(data.values()))
-
-
-def _records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
-    """Every record of the model, and every sensitive value that one holds."""
-    seen: set[int] = set()
-    pending: list[Any] = [*entities]
-    while pending:
-        item = pending.pop()
-        kind = type(item)
-        if kind in _LEAVES:
-            continue
-        if kind is Value:
-            if item.sensitive:
-                yield item
-        elif kind is dict:
-            pending += item.values()
-            yield from _secrets_in_names(item)
-        elif isinstance(item, (tuple, list)):
-            pending += item
-        elif isinstance(item, Record) and id(item) not in seen:
-            seen.add(id(item))
-            yield item
-            yield from _secrets_in_names([vars(item).get("name")])
-            pending += [value for name, value in vars(item).items() if name != "memo"]
-
-
-def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
-    """Secrets that a slip makes a part of a name.
-
-    It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
-    """
-    for name in (each for each in names if isinstance(each, str)):
-        parts = _JOINED.match(name)
-        if parts and (is_sensitive(parts[1]) or resembles_sensitive(parts[1])):
-            yield Value(parts[2], sensitive=True)
-        if any(any(random_words(each)) for each in _ENCODED.findall(name)):
-            yield Value(name, sensitive=True)
 
 
 def without_credentials(text: str) -> str:

@@ -14,6 +14,7 @@ from typing import Any
 
 import kafka.errors as kafka_errors
 import pytest
+from effort import effort
 from fake_cluster import (
     CLOSE,
     CLUSTER_ID,
@@ -31,9 +32,11 @@ from fake_cluster import (
 )
 
 from kafkalint.live import cluster_reading, read_only_client
+from kafkalint.live.client import connection_settings
 from kafkalint.live.client.connection_settings import Sasl, Settings
 from kafkalint.live.client.single_connection import BrokerConnection
 from kafkalint.live.cluster_reading import UnreachableCluster, take
+from kafkalint.live.repeated_secrets import in_snapshot
 from kafkalint.live.snapshot import Refusal, Snapshot
 
 PATIENT = 60.0  # seconds for a call, which only those that hang take
@@ -403,6 +406,20 @@ def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make) -> No
     snapshot = take(logging_in(fake, "Xk39fLq2Zr"), SECONDS, PATIENT, probe=False)
 
     assert [each.name for each in snapshot.topics or ()] == ["of-‹hidden›"]
+
+
+def test_hiding_takes_no_longer_where_a_broker_asks_for_many_logins(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    settings = Settings(("kafka:9092",))
+    refusals = (Refusal("Connect", f"group Xk39fLq2Zr-{n}", "timeout", "") for n in range(5000))
+    monkeypatch.setattr(connection_settings, "LOGINS", ["Xk39fLq2Zr"] * 5000)
+
+    with effort() as spent:
+        hidden = in_snapshot(Snapshot(refusals=tuple(refusals)), settings)
+
+    assert "Xk39fLq2Zr" not in repr(hidden)
+    assert spent.seconds < 2
 
 
 @pytest.mark.parametrize("password", ["Xk3##a[9fLq2Zr", "changeit-9fLq2Zr"])

@@ -228,7 +228,8 @@ class BrokerConnection:
         )
         while not mechanism.is_done():
             message = mechanism.auth_bytes()
-            LOGINS.append(base64.b64encode(message).decode())
+            if not sasl.mechanism.startswith("SCRAM"):  # which sends no password, and none twice
+                LOGINS.append(base64.b64encode(message).decode())
             answer = self.fetch(SaslAuthenticateRequest(auth_bytes=message))
             if answer.error_code:
                 raise SaslRefusedError(answer.error_code, answer.error_message or "", offered)
