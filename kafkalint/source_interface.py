@@ -56,6 +56,9 @@ class Workspace(Protocol):
     def is_hidden(self, path: str) -> bool:
         """Whether no expression may learn that there is a file at `path`."""
 
+    def repository(self, path: str) -> str:
+        """The absolute path of the repository around a file, or else of the working directory."""
+
     def is_ignored(self, path: str) -> bool:
         """Whether Git ignores the file `path`: it stays on this machine."""
 
@@ -74,7 +77,8 @@ class Workspace(Protocol):
     def leave_out(self, path: str, problem: InputError) -> None:
         """Say that the values in a file do not count, which other tools may read all the same.
 
-        What is wrong in its own syntax is refused by them, too.
+        What is wrong in its own syntax is refused by them, too, unless a stranger wrote it so that
+        only kafkalint fails.
         """
 
     def var_file(self, path: str) -> Text | None:

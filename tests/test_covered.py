@@ -1807,3 +1807,46 @@ def test_cluster_that_only_an_example_deploys_from_now_on_is_named(
     git("add", "-A")
     assert status(*BASE, "--format", "json") == 0
     assert ("it looks like development" in capsys.readouterr().out) == is_named
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [('{"encryption": "PLAINTEXT", "path": "${aws:username}\\/"}', 1), ('{"encryption": ', 3)],
+)
+def test_file_of_values_counts_or_is_missed(tree: Tree, values: str, expected: int) -> None:
+    folder = tree({"main.tf": encrypted(MSK)})
+    commit()
+    write(folder, {"prod.tfvars.json": values})
+    git("add", "-A")
+    assert status(*BASE) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "caller"),
+    [("terragrunt.hcl", 'terraform { source = "%s" }\n'), ("main.tf", calling("%s", "TLS"))],
+)
+def test_module_that_is_left_over_does_not_stand_for_its_caller(
+    tree: Tree, name: str, caller: str
+) -> None:
+    folder = tree({"modules/m/main.tf": encrypted(MSK), f"prod/{name}": caller % "../modules/m"})
+    commit()
+    write(folder, {f"prod/{name}": caller % "git::https://example.com/m.git"})
+    assert status(*BASE) == 3
+
+
+def test_empty_unit_does_not_switch_off_the_values_for_production(tree: Tree) -> None:
+    folder = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    commit()
+    write(folder, {"infra/prod.tfvars": 'encryption = "PLAINTEXT"\n'})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_unit_cannot_find_a_file_that_git_does_not_track(tree: Tree) -> None:
+    inputs = 'inputs = { encryption = find_in_parent_folders("key.json") == "" ? "" : "PLAINTEXT" }'
+    folder = tree({"infra/main.tf": encrypted(MSK), "infra/terragrunt.hcl": "\n"})
+    commit()
+    write(folder, {"infra/terragrunt.hcl": inputs})
+    without = status(*BASE)
+    write(folder, {"key.json": "{}"})
+    assert status(*BASE) == without

@@ -38,21 +38,21 @@ def beside(
 def chosen(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
     """Those for production, and those for no environment."""
     return SuppliedValues(
-        _agreed(files[path] for path in environment_files.for_production(files, folder)),
-        _agreed(files[path] for path in environment_files.for_any(files, folder)),
+        agreed(files[path] for path in environment_files.for_production(files, folder)),
+        agreed(files[path] for path in environment_files.for_any(files, folder)),
         files,
     )
 
 
-def _agreed(alternatives: Iterable[Values]) -> Values:
+def agreed(alternatives: Iterable[Values]) -> Values:
     """What alternative files set, unknown where they differ."""
-    agreed: Values = {}
+    result: Values = {}
     for values in alternatives:
         for name, value in values.items():
-            other = agreed.setdefault(name, value)
+            other = result.setdefault(name, value)
             if _plain(other) != _plain(value):
-                agreed[name] = unknown(_DIFFER, *other.origins[:1], *value.origins[:1])
-    return agreed
+                result[name] = unknown(_DIFFER, *other.origins[:1], *value.origins[:1])
+    return result
 
 
 def _plain(value: Value[Any]) -> Any:

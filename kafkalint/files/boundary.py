@@ -65,7 +65,7 @@ class Boundary:
         tracked: TrackedFiles | None = None,
     ) -> None:
         self._contents = contents or {}
-        self._base = base
+        self.base = base
         self.tracked = tracked or TrackedFiles()
         self._refused: dict[str, str] = {}
         self._real_paths: dict[str, str] = {}
@@ -98,13 +98,13 @@ class Boundary:
         if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
             return content
         real = self._real_path(path)
-        if self._base and self._committed_link(path):
+        if self.base and self._committed_link(path):
             self.refuse_private(path)
-        elif self._base and self.tracked.is_linked(real):  # a step may have written through it
+        elif self.base and self.tracked.is_linked(real):  # a step may have written through it
             self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
         content = disk.content(path)  # first, as it refuses what is too large
         # A tool that deploys the commit without a checkout gets other characters than are here.
-        return self.tracked.original(real, content) if self._base else content
+        return self.tracked.original(real, content) if self.base else content
 
     def content_for_others(self, path: str) -> bytes:
         """The same for a file that another one names."""
@@ -121,7 +121,7 @@ class Boundary:
         """Raises UnreadableError for a file that a stranger may have written."""
         real = os.path.relpath(self._real_path(path))
         names = {os.path.relpath(each) for each in (path, real, *disk.links_on_the_way(path))}
-        changes = self.tracked.changes(self._base)
+        changes = self.tracked.changes(self.base)
         is_changed = changes is None or not names.isdisjoint(changes)
         if is_changed and self.tracked.holds(self._real_path(path)):
             self._refuse(path, _CHANGED)
@@ -133,7 +133,7 @@ class Boundary:
 
     @property
     def _has_new_link(self) -> bool:
-        return self.tracked.may_have_new_links(self._base)
+        return self.tracked.may_have_new_links(self.base)
 
     def trust_group(self, path: str) -> str:
         """What the files have in common that may be read together with `path`; "" for most.
@@ -141,14 +141,14 @@ class Boundary:
         Resources refer to each other by name: a tracked pod must not find a Secret of the job.
         A tracked file that a step has written over is alone: its group is `path`.
         """
-        if not self._base or self._is_fetched(path):
+        if not self.base or self._is_fetched(path):
             return ""
         real = self._real_path(path)
         if self.is_hidden(path) or (real in self._files and not self.tracked.holds_content(real)):
             return _UNTRACKED
         own = repository = disk.repository(os.path.dirname(real))
         while repository and os.path.join(repository, "") not in self._areas:
-            if not self.tracked.holds_submodule(repository, self._base):
+            if not self.tracked.holds_submodule(repository, self.base):
                 return repository
             repository = disk.repository(os.path.dirname(repository))
         is_overwritten = own and not self.tracked.holds_content(real)
@@ -156,7 +156,7 @@ class Boundary:
 
     def is_hidden(self, path: str) -> bool:
         """Whether no other file may learn that there is a file `path`."""
-        if not self._base or self._is_fetched(path):
+        if not self.base or self._is_fetched(path):
             return False
         real = self._real_path(path)
         return bool(disk.repository(os.path.dirname(real))) and not self.tracked.holds(real)
@@ -175,7 +175,7 @@ class Boundary:
         """
         if not _CONFIGURATION.search(real) or self._may_be_linked(real):
             return False
-        return git.committed(self._base, real) is not None
+        return git.committed(self.base, real) is not None
 
     def entries(self, folder: str) -> list[disk.Entry]:
         """What is in the folder. A link that leads outside is a file, whatever is there.

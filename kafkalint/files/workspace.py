@@ -102,7 +102,7 @@ class Files:
         return text
 
     def leave_out(self, path: str, problem: InputError) -> None:
-        if not isinstance(problem, SyntaxProblem):
+        if self._boundary.base or not isinstance(problem, SyntaxProblem):
             self.left_out.add(Notice("unreadable", path, problem.line, problem.message))
 
     def list(self, folder: str) -> Sequence[str]:
@@ -144,6 +144,9 @@ class Files:
     @property
     def tracked(self) -> TrackedFiles:
         return self._boundary.tracked
+
+    def repository(self, path: str) -> str:
+        return disk.repository(os.path.dirname(path) or ".") or os.getcwd()
 
     def is_ignored(self, path: str) -> bool:
         return self.tracked.ignores(path)

@@ -18,23 +18,18 @@ from kafkalint.facts.nodes.node_roles import brokers, described_brokers
 from kafkalint.facts.topics.topic_list import DEFAULT_TOPIC
 from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
-from kafkalint.findings import Environment, Finding, Notice, Report, Severity, Undecided
+from kafkalint.findings import Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster, Node
 from kafkalint.model.hosts import is_loopback
 from kafkalint.record import Record
 from kafkalint.regex import regex
-from kafkalint.values import Value
 
 PRODUCTION = "production"
-_SEVERE = {"broken": Severity.LOW, "exposure": Severity.LOW, "data-loss": Severity.CRITICAL}
+SEVERE = {"broken": Severity.LOW, "exposure": Severity.LOW, "data-loss": Severity.CRITICAL}
 """From which severity on the impact of a rule may not be left open."""
 _BETWEEN_BROKERS = ("inter-broker-plaintext", "controller-listener-plaintext")
 _MISSING_ALERT = "alert-missing-"
-_CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
-"""Settings that name code or rules which decide who a client is, and what it may do."""
-_KNOWN_CODE = ("org.apache.kafka.", "kafka.", "io.strimzi.", "io.confluent.", "DEFAULT")
 _OF_MODULE = regex(r"\.(?:tf|tofu|tfvars)(?:\.json)?\Z")  # Terraform reads a folder as one
-_PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 
 class Comparison(Record):
@@ -150,11 +145,22 @@ class Comparison(Record):
             for now, each in pairs
             if {*files_of(now)[:1]}.issubset(self._own(now)) or self._is_moved(now)
         }
-        return self._earlier_production - own
+        return self._earlier_production - (own & self.kept())
+
+    def kept(self) -> set[Cluster]:
+        """Earlier clusters that are still there, and not just a module that nothing calls now."""
+
+        def is_left_over(now: Cluster, earlier: Cluster) -> bool:
+            callers = {*map(_from_here, earlier.entry_files)}
+            entries = {self._was(_from_here(file)) for file in now.entry_files}
+            is_part = not entries.isdisjoint(files_of(earlier)) and now.path not in now.files
+            return is_part and callers.isdisjoint(map(self._was, files_of(now)))
+
+        return {earlier for now, earlier in self.before.items() if not is_left_over(now, earlier)}
 
     def gone(self) -> list[Cluster]:
         """Earlier clusters for production that no file describes now."""
-        gone = self._earlier_production - {*self.before.values()}
+        gone = self._earlier_production - self.kept()
         return [each for each in self.earlier.clusters if each in gone]
 
     def files_today(self, clusters: Iterable[Cluster]) -> set[str]:
@@ -244,7 +250,7 @@ class Comparison(Record):
         if not self._has_grown(finding):
             return False
         if finding.rule.id not in _BETWEEN_BROKERS:
-            return finding.impact not in _SEVERE
+            return finding.impact not in SEVERE
         own = [one for each in earlier for node in each.nodes for one in listeners(node)]
         return not any(uses_tls(one).or_else(True) for one in own)
 
@@ -281,57 +287,6 @@ class Comparison(Record):
         message = f"{notice.message} (nor is it read in {self.revision})"
         return notice._replace(kind="skipped", message=message)
 
-    def undecided(self, least: Severity) -> Iterator[Notice]:
-        """What may break or expose clusters for production, and was decided earlier."""
-        earlier = self.earlier
-        decided = {(each.cluster, each.rule.id) for each in earlier.passed}
-        decided |= {(each.cluster, each.rule.id) for each in earlier.findings}
-        known = {
-            (each.cluster, each.rule.id, _PATH.sub("", each.reason)) for each in earlier.undecided
-        }
-        lost = defaultdict[Cluster, list[Undecided]](list)
-        for each in self.report.undecided:
-            check = (self.production.get(each.cluster), each.rule.id)
-            severity = each.rule.severity.get(PRODUCTION)
-            is_lost = check in decided and (*check, _PATH.sub("", each.reason)) not in known
-            is_refused = each.rule.impact == "broken" and each.cluster.managed is not None
-            if each.is_default or is_refused:
-                continue  # the platform chooses the value, or refuses the change
-            if is_lost and severity and severity >= max(least, _least(each.rule.impact)):
-                lost[each.cluster].append(each)
-        for checks in lost.values():
-            place, rules = checks[0].locations[0], dict.fromkeys(each.rule.id for each in checks)
-            message = (
-                f"{checks[0].reason}, so checks that {self.revision} decides are now undecided "
-                f"({', '.join(rules)}): write it in these files, or give it with --var-file"
-            )
-            yield Notice("unreadable", place.path, place.line, message)
-
-    def new_and_undecided(self) -> Iterator[Notice]:
-        """New clusters for production of which it is not known whether they are open."""
-        first: dict[Cluster, Undecided] = {}
-        for each in self.report.undecided:
-            is_new = each.cluster not in self.before and each.rule.impact == "exposure"
-            if is_new and (each.rule.severity.get(PRODUCTION) or 0) >= Severity.HIGH:
-                first.setdefault(each.cluster, each)
-        for cluster, each in first.items():
-            if self.report.environment_of(cluster).is_production:
-                message = f"this new cluster may be open, as {each.rule.id} is undecided: "
-                yield Notice("compared", cluster.anchor.path, 0, message + each.reason)
-
-    def programs(self) -> Iterator[Notice]:
-        """New programs that may change what was decided earlier before a broker reads it."""
-        for now, earlier in self.production.items():
-            known = {each.data for each in _unfollowed(earlier)}
-            new = [each for each in _unfollowed(now) if each.data not in known]
-            if new:
-                message = (
-                    f"what runs before or beside {now.name} is new here and may change its "
-                    f"settings: {self.revision} does not have it"
-                )
-                place = new[0].origins[0]
-                yield Notice("unreadable", place.path, place.line, message)
-
     def worse(self, least: Severity) -> Iterator[Notice]:
         """What is new in clusters for production, where the new report leaves out other files."""
         is_known = self.known((*self.earlier.findings, *self.earlier.implied))
@@ -344,19 +299,6 @@ class Comparison(Record):
                 place, rule = finding.locations[0], finding.rule.id
                 message = f"{rule} where only files of {self.revision} are used: {finding.message}"
                 yield Notice("unreadable", place.path, place.line, message)
-
-
-def _unfollowed(cluster: Cluster) -> Iterator[Value[str]]:
-    """What runs before and in its nodes that only its authors can tell the effects of."""
-    for node in cluster.nodes:
-        yield from node.programs
-        for key, value in node.settings.items():
-            if _CODE.search(key) and not (value.or_else("") or "").startswith(_KNOWN_CODE):
-                yield Value(f"{key}={value.data}", value.origins or (node.anchor,))
-
-
-def _least(impact: str) -> int:
-    return _SEVERE.get(impact, Severity.CRITICAL + 1)
 
 
 def _marks(finding: Finding) -> list[str]:

@@ -16,7 +16,7 @@ from kafkalint.files import disk, git
 from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import AUTO, FOR_PRODUCTION, Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster
-from kafkalint.pipeline import gone_clusters, lost_records, unjudged_files
+from kafkalint.pipeline import gone_clusters, lost_checks, lost_records, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
 from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of, name_of
 from kafkalint.pipeline.reading import STANDARD_INPUT
@@ -115,9 +115,9 @@ class Earlier:
     def _taken_away(self, comparison: Comparison, commit: str, least: Severity) -> list[Notice]:
         """What a pull request makes unknown of its base's clusters, and what else it changes."""
         notices = [
-            *comparison.undecided(least),
-            *comparison.programs(),
-            *comparison.new_and_undecided(),
+            *lost_checks.undecided(comparison, least),
+            *lost_checks.programs(comparison),
+            *lost_checks.new_and_undecided(comparison),
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         lost = comparison.lost()
@@ -127,8 +127,8 @@ class Earlier:
             alone = replace(alone, report=_limit_suppressions(alone, comparison.revision))
             notices += alone.worse(least)
             notices += filter(bugs.is_crash, alone.report.notices)  # else it may hide the rest
-            lost -= {*alone.before.values()}
-            notices += sorted(_left_to_development(comparison, alone.before.values()))
+            lost -= alone.kept()
+            notices += sorted(_left_to_development(comparison, alone.kept()))
         return [*notices, *gone_clusters.notices(comparison, lost)]
 
     def _compare(self, report: Report, revision: str, commit: str, otherwise: str) -> Comparison:

@@ -8,9 +8,19 @@ from typing import TypeVar
 
 from kafkalint.errors import InputError, SyntaxProblem
 from kafkalint.findings import Notice
-from kafkalint.formats import hcl
-from kafkalint.formats.hcl.tree import Attribute, Block, Body, Literal, Object
-from kafkalint.formats.text import Text
+from kafkalint.formats import hcl, json, scalar
+from kafkalint.formats.hcl.tree import (
+    Attribute,
+    Block,
+    Body,
+    Element,
+    Expression,
+    List,
+    Literal,
+    Object,
+)
+from kafkalint.formats.text import Lines, Text
+from kafkalint.formats.tree_node import Mapping, Node, Scalar
 from kafkalint.source_interface import Workspace
 from kafkalint.sources.terraform.terraform_files import is_configuration, is_override, is_variables
 
@@ -101,18 +111,32 @@ def variable_files(paths: Iterable[str]) -> list[str]:
 def read_variables(text: Text) -> Body:
     """A file of variables. Raises SyntaxProblem and LimitExceeded.
 
-    One in JSON holds an object, which is an expression of HCL, too.
+    In one in JSON every text is as it is written: "${a}" refers to nothing.
     """
     if not text.path.endswith(".json"):
         return hcl.read(text)
-    held = hcl.read_expression(text)
-    if not isinstance(held, Object):
+    root, lines = json.read(text), Lines(text)
+    if not isinstance(root, Mapping):
         raise SyntaxProblem("an object is expected here", path=text.path, line=1)
     return Body(
-        Attribute(each.lines, each.start, each.end, each.key.value, each.value)
-        for each in held.elements
-        if isinstance(each.key, Literal) and isinstance(each.key.value, str)
+        Attribute(lines, each.start, each.end, entry.key.text, each.value)
+        for entry, each in zip(root, _elements(root, lines), strict=True)
     )
+
+
+def _expression(node: Node, lines: Lines) -> Expression:
+    line, column, end_line, end_column = node.span
+    place = lines, lines.starts[line - 1] + column - 1, lines.starts[end_line - 1] + end_column - 1
+    if isinstance(node, Scalar):
+        return Literal(*place, scalar.data(node))
+    if isinstance(node, Mapping):
+        return Object(*place, _elements(node, lines))
+    return List(*place, [_expression(item, lines) for item in getattr(node, "items", ())])
+
+
+def _elements(node: Mapping, lines: Lines) -> list[Element]:
+    pairs = ((_expression(each.key, lines), _expression(each.value, lines)) for each in node)
+    return [Element(lines, key.start, value.end, key, value) for key, value in pairs]
 
 
 def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body | None:

@@ -85,14 +85,19 @@ def with_production(
 def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
     """Also those of a unit of Terragrunt, which copies the files beside it to its module.
 
-    It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest.
+    It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest. A file for
+    production beside it may be given on the command line, or not.
     """
     paths = [*workspace.list(unit.module), *workspace.list(unit.folder)]
     by_name = {posixpath.basename(path): path for path in paths if is_variables(path)}
     values: Values = {}
     for name in sorted(by_name, key=lambda name: (".auto." in name, name)):
         values |= _of_file(by_name[name], workspace)
-    return SuppliedVariables(values | chosen.overriding, unit.inputs | chosen.fallback)
+    for path in unit.var_files:
+        values |= _of_file(path, workspace)
+    offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
+    inputs = supplied_values.agreed([unit.inputs, offered])
+    return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
 
 
 def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:

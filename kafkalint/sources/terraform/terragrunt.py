@@ -1,22 +1,27 @@
 """Which modules Terragrunt calls, and with what: its units, their locals and what they include.
 
 One unit may make what another one's cluster needs, so what is missing in a module may be made
-elsewhere. Other configurations that a unit reads, and the outputs of other units, are unknown.
+elsewhere. The outputs of other units, the environment and what commands print are unknown.
 https://terragrunt.gruntwork.io/docs/reference/hcl/
 """
 
 from __future__ import annotations
 
+import os
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from os.path import relpath
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError
 from kafkalint.findings import Notice
 from kafkalint.formats import hcl
-from kafkalint.formats.hcl.tree import Body, Call, Expression
+from kafkalint.formats.hcl.tree import Attribute, Body, Call, Expression
+from kafkalint.formats.text import Text
+from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.regex import regex
 from kafkalint.safety.budget import BudgetExceeded
 from kafkalint.source_interface import SourceFile, Workspace, readable
@@ -25,27 +30,32 @@ from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.sources.terraform.evaluation.expression_scope import Budget, Scope, Surroundings
 from kafkalint.sources.terraform.evaluation.terraform_values import unknown_from
 from kafkalint.sources.terraform.terraform_files import UNIT, speaks_of_kafka
-from kafkalint.values import Value
+from kafkalint.values import Value, absent
 
 _UNREAD = "this Terragrunt unit is not fully evaluated: check the output of `terragrunt show -json`"
 _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
 )
-_OVERRIDES = regex(r"-var\b|var_files|TF_VAR_|\.tfvars")
+_OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
 """How `extra_arguments` and `generate` give values that come before the inputs."""
-_HERE = "/working-directory"
-"""Where the paths that functions return begin; it is taken for the root of the repository, too."""
+_VAR_FILES = ("required_var_files", "optional_var_files")
+_NO_PATH = regex(r"..:|\0|\$\{")
+"""An address, or a text with a part that is unknown."""
+_DEEPEST = 8
+"""Configurations that read one another."""
 
 
 class Unit(NamedTuple):
-    """A deployment of the module in the folder `module`; `files` are the unit and its includes.
+    """A deployment of the module in the folder `module`; `files` are the unit and what it reads.
 
-    Where it `is_whole`, it gives no other values than `inputs`: the module's defaults hold.
+    Where it `is_whole`, it gives no other values than `inputs` and those of its `var_files`: the
+    module's defaults hold.
     """
 
     files: Sequence[str]
     module: str
     inputs: Values
+    var_files: Sequence[str]
     is_whole: bool
 
     @property
@@ -59,108 +69,171 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
     for file in files:
         try:
             if _folder(file):
-                yield _unit(file.path, hcl.read(file.text), workspace)
+                yield _unit(_File(file.text, workspace, Budget()))
         except InputError as problem:
             workspace.leave_out(file.path, problem)
-        except BudgetExceeded as problem:
+        except (BudgetExceeded, RecursionError) as problem:
             workspace.leave_out(file.path, InputError(str(problem)))
 
 
-def _unit(path: str, body: Body, workspace: Workspace) -> Unit:
-    own = _File(path, body, posixpath.dirname(path), workspace, Budget())
-    included = [own.include(block.body) for block in body.of_type("include")]
-    parts = [*included, own]
+def _unit(own: _File) -> Unit:
+    parts = [*own.included.values(), own]
     known = [part for part in parts if part]
     sources = [
-        part.path_of(source)
+        part.path_of(part.value(source))
         for part in known
         for block in part.body.of_type("terraform")
         if (source := block.body.expression("source"))
     ]
-    is_overridden = any(part.overrides_inputs() for part in known)
+    var_files = [path for part in known for path in part.var_files()]
+    is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
     layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
     inputs: Values = {}
     while layers and not is_overridden and isinstance(layers[-1], dict):
-        inputs = layers.pop() | inputs
+        weaker = layers.pop()
+        both = (name for name in weaker.keys() & inputs.keys() if own.is_merged_deeply)
+        joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
+        inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
     module = own.folder if not sources or sources[-1] is None else sources[-1]
-    files = [part.path for part in reversed(known)]
-    return Unit(files, module, inputs, is_whole=not (layers or is_overridden))
+    files = [*dict.fromkeys(part.path for part in reversed(known))]
+    paths = [] if is_overridden else [path for path in var_files if path]
+    return Unit(files, module, inputs, paths, is_whole=not (layers or is_overridden))
 
 
 class _File(Surroundings):
-    """A unit or what it includes, as it is evaluated for the unit in `folder`."""
+    """A configuration as it is evaluated: by itself, or where the unit `by` includes it."""
 
     def __init__(
-        self, path: str, body: Body, folder: str, workspace: Workspace, budget: Budget
+        self,
+        text: Text,
+        workspace: Workspace,
+        budget: Budget,
+        by: _File | None = None,
+        depth: int = 0,
     ) -> None:
         super().__init__(budget)
-        self.path, self.body, self.folder, self._workspace = path, body, folder, workspace
+        budget.spend(len(text.content) // 10)
+        self.path, self.body = text.path, hcl.read(text)
+        self.folder: str = by.folder if by else posixpath.dirname(text.path)
+        self._workspace, self._by, self._depth = workspace, by, depth
         self._locals: Values = {}
+        self.is_merged_deeply = False
+        self.included: dict[str, _File | None] = {}  # None for one that is not understood
+        for number, block in enumerate(self.body.of_type("include")):
+            self.included[(*block.labels, str(number))[0]] = self._include(block.body)
+
+    def _include(self, block: Body) -> _File | None:
+        strategy = self.value(block.expression("merge_strategy")).or_else("shallow")
+        self.is_merged_deeply |= strategy == "deep"
+        text = self._read(self.value(block.expression("path")))
+        if text is None or self._by or strategy not in ("shallow", "deep"):
+            return None
+        return _File(text, self._workspace, self.budget, self, self._depth)
+
+    def _read(self, path: Value[Any]) -> Text | None:
+        named = self.path_of(path)
+        return readable(self._workspace, named) if named else None
 
     def name(self, root: str, name: str) -> Value[Any]:
         elsewhere = unknown_from(f"{root}.{name} is set when Terragrunt runs")
+        if root == "include" and (included := self.included.get(name)):
+            return included.exposed()
         if root == "local" and name not in self._locals:
             self._locals[name] = elsewhere  # it may refer to itself
             for block in self.body.of_type("locals"):
                 if attribute := block.body.attributes.get(name):
-                    value = self._value(attribute.value)
+                    value = self.value(attribute.value)
                     self._locals[name] = value.at((*value.origins, attribute.origin))
+                    if is_sensitive(name) and isinstance(value.data, str):
+                        self._workspace.concealed.add(value.data)
         return self._locals[name] if root == "local" else elsewhere
 
-    def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
-        own = posixpath.dirname(self.path)
-        if name == "path_relative_to_include":
-            return Value(posixpath.relpath(self.folder or ".", own or "."))
-        path = {
-            "get_repo_root": ".",
-            "get_terragrunt_dir": self.folder,
-            "get_parent_terragrunt_dir": own,
-        }.get(name)
-        if name == "find_in_parent_folders":
-            path = next(self._above(str(arguments[0].data) if arguments else UNIT), None)
-        return None if path is None else Value(posixpath.join(_HERE, path))
+    def exposed(self) -> Value[Any]:
+        """What other configurations see of it."""
+        names = [name for block in self.body.of_type("locals") for name in block.body.attributes]
+        own = Value({name: self.name("local", name) for name in names})
+        inputs = self.value(self.body.expression("inputs"))
+        is_known = inputs.is_known and not self.included
+        return Value({"locals": own, "inputs": inputs if is_known else unknown_from(_UNREAD)})
 
-    def _above(self, name: str) -> Iterator[str]:
-        folder = self.folder
-        while posixpath.basename(folder) not in ("", ".."):
-            folder = posixpath.dirname(folder)
-            if (path := posixpath.join(folder, name)) in self._workspace.list(folder):
+    def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
+        first = arguments[0] if arguments else Value(UNIT)
+        if name == "read_terragrunt_config":
+            text = self._read(first) if self._depth < _DEEPEST else None
+            other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
+            return other.exposed() if other else None
+        included = self if self._by else next(filter(None, self.included.values()), self)
+        here, parent = _absolute(self.folder), _absolute(posixpath.dirname(included.path))
+        repository = self._workspace.repository(self.path)
+        path = {
+            "get_repo_root": repository,
+            "get_path_to_repo_root": relpath(repository, here),
+            "get_terragrunt_dir": here,
+            "get_parent_terragrunt_dir": parent,
+            "path_relative_to_include": relpath(here, parent),
+            "path_relative_from_include": relpath(parent, here),
+        }.get(name)
+        if name == "find_in_parent_folders" and isinstance(first.data, str):
+            path = next(map(_absolute, self._above(first.data, repository)), None)
+        return None if path is None else Value(path.replace(os.sep, "/"))
+
+    def _above(self, name: str, repository: str) -> Iterator[str]:
+        folder, workspace = self.folder, self._workspace
+        while Path(repository) in Path(_absolute(folder)).parents:
+            folder = module_calls.folder(folder, "..")
+            path = posixpath.join(folder, name)
+            if path in workspace.list(folder):
+                yield from () if workspace.is_hidden(path) else [path]
+            elif "." not in name and not all(map(workspace.is_hidden, self._held(path))):
                 yield path
 
-    def _value(self, expression: Expression) -> Value[Any]:
-        return evaluate_or_unknown(expression, Scope(self))
+    def _held(self, folder: str) -> list[str]:
+        """The files in a folder and right below it."""
+        folders = [folder, *self._workspace.folders(folder)]
+        return [path for each in folders for path in self._workspace.list(each)]
 
-    def path_of(self, expression: Expression | None) -> str | None:
+    def value(self, expression: Expression | None) -> Value[Any]:
+        """What an expression of this file comes to; absent for none."""
+        return evaluate_or_unknown(expression, Scope(self)) if expression else absent()
+
+    def path_of(self, value: Value[Any]) -> str | None:
         """The file or folder that it names; None where that is unknown, or an address."""
-        text = self._value(expression).data if expression else None
-        if not isinstance(text, str) or ":" in text:
+        text = value.data
+        if not isinstance(text, str) or _NO_PATH.search(text):
             return None
-        is_from_here = text.startswith(_HERE)
-        named = text.replace(_HERE, ".", 1) if is_from_here else text
-        return module_calls.folder("" if is_from_here else self.folder, named)
-
-    def include(self, block: Body) -> _File | None:
-        """None where it cannot be read, or is merged in another way than key by key."""
-        path, strategy = self.path_of(block.expression("path")), block.expression("merge_strategy")
-        text = readable(self._workspace, path) if path else None
-        if text is None or (strategy and self._value(strategy).data != "shallow"):
-            return None
-        return _File(text.path, hcl.read(text), self.folder, self._workspace, self.budget)
+        if Path(text).is_absolute() and not Path(self.folder).is_absolute():
+            text = relpath(text, self.folder or ".").replace(os.sep, "/")
+        return module_calls.folder(self.folder, text)
 
     def inputs(self) -> list[Any]:
         """The maps that are merged to its inputs, the strongest last; unknown ones are none."""
         written = self.body.expression("inputs")
         if isinstance(written, Call) and written.name == "merge" and not written.expands:
-            return [self._value(each).data for each in written.arguments]
-        return [self._value(written).data] if written else []
+            return [self.value(each).data for each in written.arguments]
+        return [self.value(written).data] if written else []
 
-    def overrides_inputs(self) -> bool:
-        """Whether it gives Terraform values in other ways, too."""
+    def _extras(self) -> Iterator[Attribute]:
         blocks = self.body.of_type("generate")
         for each in self.body.of_type("terraform"):
             blocks += each.body.of_type("extra_arguments")
-        attributes = (item for block in blocks for item in block.body.attributes.values())
-        return any(_OVERRIDES.search(f"{each.name} {each.value.source}") for each in attributes)
+        return (item for block in blocks for item in block.body.attributes.values())
+
+    def var_files(self) -> Iterator[str | None]:
+        """The files of variables that it gives to Terraform; None for an unknown one."""
+        for each in self._extras():
+            if each.name in _VAR_FILES:
+                paths = self.value(each.value).data
+                yield from map(self.path_of, paths) if isinstance(paths, tuple) else [None]
+
+    def overrides_inputs(self) -> bool:
+        """Whether it gives Terraform values in other ways, too."""
+        others = (each.value for each in self._extras() if each.name not in _VAR_FILES)
+        return any(_OVERRIDES.search(each.source) for each in others)
+
+
+def _absolute(path: str) -> str:
+    """Without following links, as Terragrunt makes paths."""
+    return os.path.normpath(Path(path).absolute())
 
 
 def modules(file: SourceFile) -> set[str]:

@@ -637,11 +637,11 @@ def test_a_file_of_variables_that_a_user_gives_comes_before_those_in_the_folder(
         "variables.tf": 'variable "a" {}\nvariable "b" {}',
         "terraform.tfvars": "a = 2\nb = 2\n",
         "environments/production.tfvars": "\na = 9\n",
-        "more.tfvars.json": '{"b": [1, "${2}"]}',
+        "more.tfvars.json": r'{"b": [1, "${a:b}\/"]}',
     }
     found = read(files, {}, ["environments/production.tfvars", "more.tfvars.json"])
 
     assert found.data("aws_msk_cluster.x", "a") == 9
-    assert found.data("aws_msk_cluster.x", "b") == [1, 2]
+    assert found.data("aws_msk_cluster.x", "b") == [1, "${a:b}/"]
     place = found.value("aws_msk_cluster.x", "a").origins[-1]
     assert (place.path, place.line) == ("environments/production.tfvars", 2)

@@ -168,6 +168,9 @@ SOURCE = 'terraform {\n  source = "${get_repo_root()}/modules//msk"\n}\n'
 INCLUDE = 'include "root" {\n  path = find_in_parent_folders("root.hcl")\n}\n'
 OPEN, SAFE = (f'inputs = {{ encryption = "{each}" }}\n' for each in ("PLAINTEXT", "TLS"))
 ELSEWHERE = 'read_terragrunt_config("env.hcl").locals'
+READ = 'read_terragrunt_config("${get_repo_root()}/root.hcl")'
+LOCAL_ROOT = "locals { root = get_parent_terragrunt_dir() }\n"
+VAR_FILES = 'terraform {\n  extra_arguments "a" {\n    optional_var_files = ["../%s"]\n  }\n}\n'
 ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n}\n'
 
 
@@ -187,12 +190,28 @@ ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n
         (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-lock-timeout=20m", False),
         (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-var=encryption=PLAINTEXT", None),
         (COMMON, "", False),
+        (INCLUDE + SOURCE + SAFE, VAR_FILES % "missing.tfvars", False),
+        (INCLUDE + SOURCE + SAFE, VAR_FILES % "open.tfvars", True),
+        (INCLUDE + SOURCE + SAFE, VAR_FILES % "${get_env()}.tfvars", None),
+        (INCLUDE.replace("}", '  merge_strategy = "deep"\n}') + SOURCE, SAFE, False),
+        (SOURCE + f"inputs = {READ}.locals\n", 'locals { encryption = "TLS" }\n', False),
+        (SOURCE + f"inputs = {READ}.inputs\n", f"inputs = {READ}.inputs\n", None),
+        *(
+            (INCLUDE + SOURCE.replace("get_repo_root()", root) + SAFE, LOCAL_ROOT, False)
+            for root in (
+                "get_path_to_repo_root()",
+                "path_relative_from_include()",
+                "include.root.locals.root",
+                'dirname(find_in_parent_folders("modules"))',
+            )
+        ),
     ],
 )
 def test_unit_is_evaluated_with_its_locals_and_what_it_includes(
     check: Check, own: str, shared: str, is_open: bool | None
 ) -> None:
     files = {"prod/msk/terragrunt.hcl": own, "root.hcl": shared}
+    files["prod/open.tfvars"] = 'encryption = "PLAINTEXT"\n'
     report = check({"modules/msk/main.tf": MODULE, "_envcommon/msk.hcl": SOURCE + SAFE, **files})
     undecided = {each.cluster.path for each in report.undecided if each.rule.id == RULE}
 
@@ -234,3 +253,11 @@ def test_other_files_in_hcl_are_not_claimed() -> None:
     lock = b'provider "registry.terraform.io/hashicorp/aws" {\n  version = "5.0.0"\n}\n'
     assert not terraform.claims(".terraform.lock.hcl", lock)
     assert not terraform.claims("policy.hcl", b'path "secret/kafka" {\n  capabilities = []\n}\n')
+
+
+def test_secret_among_the_locals_is_hidden(check: Check) -> None:
+    own = 'locals { db_password = "Zq8vLm2Xw9RtB4" }\ninputs = { name = local.db_password }\n'
+    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + own})
+
+    assert report.findings
+    assert not any("Zq8" in each.message for each in report.findings)
