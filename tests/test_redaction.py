@@ -15,13 +15,14 @@ from effort import effort
 
 from kafkalint import reporters
 from kafkalint.cli import run
+from kafkalint.errors import UsageError
 from kafkalint.files.workspace import Files
 from kafkalint.findings import Report
 from kafkalint.kafka.definitions import settings
 from kafkalint.kafka.secrets import CREDENTIALS, is_secret, is_sensitive
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style
-from kafkalint.safety.redaction import Redaction
+from kafkalint.safety.redaction import Redaction, shown_error
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -715,6 +716,8 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "run: keytool -importkeystore -deststorepass hunter2",
         "run: sshpass -p hunter2 scp a b",
         "ENV DB_PASSWORD hunter2",
+        "CMD register hunter2Xk9fP2mQ7vL4",
+        "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
         "run: docker login -u ci -p hunter2 example.com",
         "test: mysql -h db -u root -phunter2 -e 'select 1'",
         "run: echo hunter2 | docker login --password-stdin example.com",
@@ -903,3 +906,26 @@ def test_secret_in_a_variable_that_is_no_setting_is_hidden(
 @pytest.mark.parametrize(("value", "is_shown"), [("$PASSWORD", True), ("$Winter24", False)])
 def test_password_that_begins_with_a_dollar_is_no_reference(value: str, is_shown: bool) -> None:
     assert (value in Redaction((), {}).hide(f"'kafka://app:{value}@broker'")) == is_shown
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "ssl.client.auth=required  # keystore password: Winter-2024!",
+        "log.retention.hours=168 ssl.key.password:Winter-2024!",
+        "ssl.client.auth=required  # login: admin / WinterXk9x2Lm8Qw4Rt7aB3cD5",
+    ],
+)
+def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: str) -> None:
+    tree({"server.properties": f"{BROKER}{line}\n"})
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style(full=True))
+
+    assert "invalid-value" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()
+
+
+def test_error_does_not_repeat_a_key_that_stands_for_its_path() -> None:
+    key = b64encode(random.Random(1).randbytes(900)).decode()
+    assert key[40:60] not in shown_error(UsageError(f"ssl.key.location: {key}: no such file"))

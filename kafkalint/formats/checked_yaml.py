@@ -12,6 +12,7 @@ from kafkalint.files.package_data import read_data
 from kafkalint.formats import tree_node, yaml
 from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Node, Scalar, Sequence
+from kafkalint.safety.visible import visible
 
 Mapping = dict[str, Any]
 """Plain mappings, lists and texts; every scalar is text, as written."""
@@ -116,7 +117,7 @@ def error(
     shown = lines[line - 1] if 0 < line <= len(lines) else ""
     width = max(1, min(end - start, len(shown) - column + 1))
     caret = f"\n    {shown}\n    {' ' * (column - 1)}{'^' * width}" if shown else ""
-    return FileError(message + caret, path=path, line=line, column=column)
+    return FileError(visible(message) + caret, path=path, line=line, column=column)
 
 
 def line_of(path: str, content: str, where: Path) -> int:

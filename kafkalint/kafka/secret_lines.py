@@ -74,10 +74,20 @@ _SLIPPED = regex(
 """A value on the line after its key, or without an equals sign before it."""
 _GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
 """A value without anything between it and its key."""
+_BEHIND = regex(
+    r"(?m)^[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
+    r"[\w.-]{0,200}(?i:password|secret|token): ?([^\s\"',]{1,200})"
+)
+"""A secret behind another setting, as in a comment, which is a part of that one's value."""
 _NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
 _SEPARATORS = regex(r"[=:]")
-_FREE_TEXT = regex(r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:""")
-"""Keys whose texts can hold a secret that no key of its own announces."""
+_FREE_TEXT = regex(
+    r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:"""
+    r"|^(?:RUN|CMD|ENTRYPOINT|HEALTHCHECK)\s"
+)
+"""Keys and instructions whose texts can hold a secret that no key of its own announces."""
+COMMENT = regex(r"(?<!\S)(?:#|//).*")
+"""So can a comment."""
 _PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
 _CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
 _ID_LENGTH = 22
@@ -145,7 +155,7 @@ def _is_named_later(lines: Sequence[str], number: int) -> bool:
 
 
 def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
-    """The items of lists of passwords, and random words in commands and values."""
+    """The items of lists of passwords, and random words in commands, values and comments."""
     margin, is_list = -1, False  # the column of the key, -1 where there is none above
     for number, line in enumerate(lines):
         column, start = _indent(line), 0
@@ -156,7 +166,9 @@ def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
             is_list = _PASSWORDS.search(line) is not None
         elif is_list and is_item:
             yield number, column + 2, len(line.rstrip())
-        for word in random_words(line, start) if margin >= 0 else ():
+        comment = COMMENT.search(line) if margin < 0 else None
+        start = comment.start() if comment else start
+        for word in random_words(line, start) if margin >= 0 or comment else ():
             around = lines[max(0, number - 1) : number + 2]
             if len(word[0]) != _ID_LENGTH or not any(map(_CLUSTER_ID.search, around)):
                 yield number, *word.span()
@@ -176,6 +188,7 @@ def _misplaced(text: str) -> Iterator[str]:
     for block in _KEY_BLOCK.findall(text):
         yield from _BASE64.findall(block)
     yield from _GLUED.findall(text)
+    yield from _BEHIND.findall(text)
     for match in _SLIPPED.finditer(text):
         is_setting = "." in match["key"] or match["key"].isupper()
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):

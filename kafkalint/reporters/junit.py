@@ -61,7 +61,7 @@ def _suite(report: Report, cluster: Cluster) -> ElementTree.Element:
 def _line(finding: Finding) -> str:
     place = finding.locations[0]
     where = f"{place.path}:{place.line}" if place.path else place.logical
-    return f"{where}: {finding.message}"
+    return visible(f"{where}: {finding.message}")
 
 
 def _test(

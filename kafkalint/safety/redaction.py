@@ -17,6 +17,7 @@ from kafkalint.kafka.secrets import (
     OF_URL,
     is_distinct,
     is_sensitive,
+    random_words,
     resembles_sensitive,
 )
 from kafkalint.record import Record, replace, set_field
@@ -40,6 +41,7 @@ _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _NOTHING = r"\A(?!)"  # which is not tried at every character
+_SHORTEST_KEY = 64  # characters of an encoded key, where its path should be
 _LONGEST = 10_000  # characters of a message
 
 
@@ -126,6 +128,7 @@ class Redaction:
         """
         shown = self._url_passwords.sub(HIDDEN, self._without_secrets(text))
         shown = CREDENTIALS.sub(_hide_credential, _without_assigned(shown))
+        shown = secret_lines.COMMENT.sub(lambda comment: _without_random(comment[0]), shown)
         prompt = _PROMPT.match(text) if shown != text else None
         return f"{prompt[0]}{HIDDEN}" if prompt else shown
 
@@ -303,6 +306,12 @@ def _without_assigned(text: str) -> str:
     return "".join([*out, text[at:]])
 
 
+def _without_random(text: str, shortest: int = 0) -> str:
+    for word in {each[0] for each in random_words(text) if len(each[0]) >= shortest}:
+        text = text.replace(word, HIDDEN)
+    return text
+
+
 def _hide_credential(match: re.Match[str]) -> str:
     start, end = match.span(match.lastindex or 0)
     text, start, end = match[0], start - match.start(), end - match.start()
@@ -333,4 +342,4 @@ def without_credentials(text: str) -> str:
 def shown_error(error: Exception) -> str:
     """An error without secrets. It may quote values, and show a line of a file above a caret."""
     text = _EXCERPT.sub(lambda match: without_credentials(match[0]), str(error))
-    return Redaction((), {}).hide(text)
+    return Redaction((), {}).hide(_without_random(text, _SHORTEST_KEY))

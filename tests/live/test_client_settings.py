@@ -254,6 +254,15 @@ class TestTls:
         assert tls.authorities is not None
         assert tls.authorities.startswith("-----BEGIN CERTIFICATE-----")
 
+    def test_token_endpoint_has_the_authorities_of_the_login_module(self) -> None:
+        tokens = sasl(
+            "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=https://login/token\n"
+            f"sasl.jaas.config={LOGIN}.oauthbearer.OAuthBearerLoginModule required "
+            f'clientId="a" clientSecret="b" ssl.truststore.location="{STORES}/client.pem";\n'
+        ).tokens
+        assert tokens is not None
+        assert (tokens.authorities or "").startswith("-----BEGIN CERTIFICATE-----")
+
     def test_the_clients_own_certificate_comes_from_a_keystore(self) -> None:
         tls = read(
             f"security.protocol=SSL\nssl.keystore.location={STORES}/own.jks\n"

@@ -34,6 +34,7 @@ def token(tokens: Tokens) -> str:
 def _from_endpoint(tokens: Tokens) -> str:
     """OAuth's client credentials grant (RFC 6749, 4.4)."""
     import http.client
+    import ssl
     import urllib.error
     import urllib.parse
     import urllib.request
@@ -60,7 +61,11 @@ def _from_endpoint(tokens: Tokens) -> str:
     LOGINS.append(basic := base64.b64encode(login.encode()).decode())
     request.add_header("Authorization", f"Basic {basic}")
     try:
-        with urllib.request.build_opener(Redirects).open(request, timeout=SECONDS) as response:
+        context = ssl.create_default_context(cadata=tokens.authorities)
+        opener = urllib.request.build_opener(
+            Redirects, urllib.request.HTTPSHandler(context=context)
+        )
+        with opener.open(request, timeout=SECONDS) as response:
             answer = json.loads(response.read(MAX_ANSWER))
         text = str(answer["access_token"])
     except urllib.error.HTTPError as problem:

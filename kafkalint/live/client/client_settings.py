@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from kafkalint.errors import UsageError
 from kafkalint.kafka import jaas
 from kafkalint.kafka.jaas import LoginModule
-from kafkalint.live.client.client_properties import Properties
+from kafkalint.live.client.client_properties import Entry, Properties
 from kafkalint.live.client.connection_settings import PROTOCOLS, Sasl, Settings, Tls, Tokens
 from kafkalint.regex import regex
 
@@ -189,7 +189,11 @@ def _endpoint(
             "the token endpoint needs a clientId and a clientSecret",
             "Write them into sasl.jaas.config.",
         )
-    return Tokens("endpoint", url, client, secret, scope, extensions)
+    from kafkalint.live.client import client_tls
+
+    own = {key: Entry(value, properties.file, 0, value) for key, value in options.items()}
+    authorities = client_tls.tls(Properties(own, properties.file)).authorities
+    return Tokens("endpoint", url, client, secret, scope, extensions, authorities)
 
 
 def _amazon(properties: Properties, options: dict[str, str], addresses: Sequence[str]) -> Tokens:

@@ -49,6 +49,7 @@ class Tokens(SecretSettings, frozen=True):
     client_secret: str = ""
     scope: str = ""
     extensions: dict[str, str] = {}
+    authorities: str | None = None  # in PEM, whom the endpoint is trusted by; else the system's
     subject: str = ""
     region: str = ""
     profile: str = ""

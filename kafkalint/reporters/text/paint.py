@@ -34,7 +34,9 @@ JOINT = "\1"
 """Stands for a space at which no line is broken."""
 _SPACE = regex(r"\s")
 _HEAD = regex(
-    r"(?<!\s)\s+(?=(?:[$#%>]|why|fix|next|이유|조치|다음)\s)|(?<=\s[$#%>])\s+", re.IGNORECASE
+    r"(?<!\s)\s+(?=[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next|이유|조치|다음):?\s)"
+    r"|(?<=\s[$#%>→])\s+",
+    re.IGNORECASE,
 )
 """The space before what advice and commands begin with, and behind a prompt: a name in a text must
 not put these, or a command, at the head of a line."""
