@@ -1850,3 +1850,23 @@ def test_unit_cannot_find_a_file_that_git_does_not_track(tree: Tree) -> None:
     without = status(*BASE)
     write(folder, {"key.json": "{}"})
     assert status(*BASE) == without
+
+
+@pytest.mark.parametrize(
+    ("path", "source", "expected"),
+    [
+        ("infra/main.tf", "../kafka", 0),
+        ("demo/main.tf", "../kafka", 3),
+        ("infra/main.tf", "git::https://example.com/kafka.git", 3),
+    ],
+)
+def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
+    tree: Tree, path: str, source: str, expected: int
+) -> None:
+    folder = tree({"infra/main.tf": calling("../kafka", "TLS"), "compose.yml": encrypted(COMPOSE)})
+    commit()
+    (folder / "infra/main.tf").unlink()
+    write(folder, {path: calling(source, "TLS")})
+    write(folder, {"kafka/main.tf": encrypted(MSK)} if source == "../kafka" else {})
+    git("add", "-A")
+    assert status(*BASE) == expected

@@ -716,6 +716,7 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "run: keytool -importkeystore -deststorepass hunter2",
         "run: sshpass -p hunter2 scp a b",
         "ENV DB_PASSWORD hunter2",
+        "NoBrokersAvailable KAFKA_KEY=hunter2Xk9fP2mQ7vL4 again",
         "CMD register hunter2Xk9fP2mQ7vL4",
         "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
         "run: docker login -u ci -p hunter2 example.com",
@@ -929,3 +930,13 @@ def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: 
 def test_error_does_not_repeat_a_key_that_stands_for_its_path() -> None:
     key = b64encode(random.Random(1).randbytes(900)).decode()
     assert key[40:60] not in shown_error(UsageError(f"ssl.key.location: {key}: no such file"))
+
+
+def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:
+    listeners = SERVICE.replace("PLAINTEXT://", "SASL_PLAINTEXT://")
+    tree({"compose.yml": f"{listeners}      KAFKA_OPTS: -Dssl.keyStorePassword=k7$Winter24x\n"})
+    report = audit_paths(["."], Options())
+
+    assert any("Java's options" in each.reason for each in report.undecided)
+    assert "Winter" not in repr([(each.reason, each.subject) for each in report.undecided])
+    assert "Winter" not in report.hide("${Winter24x-} has no value")

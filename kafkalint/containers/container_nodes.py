@@ -303,7 +303,7 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
             return _login_text(described.files, match[1].removeprefix("file:"), option)
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
-            reason = option.reason or f"{placeholder(option.data)} has no value in these files"
+            reason = option.reason or "a part of Java's options has no value in these files"
             return unknown(reason, *option.origins)
     if described.family is not None and described.family.name == "bitnami-kafka":
         for path in _LOGIN_FILES:

@@ -52,9 +52,9 @@ _VARIABLE = regex(r"^(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)\Z")
 """A line of an env file, whose value may be used as a secret whatever it is called here."""
 _SETTING = regex(
     r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200}|[A-Z][A-Z0-9_]{2,200})"""
-    r"""["']?: {1,9}["']?(?!-)([^\s"',}@]{8,}+)(?!@)"""
+    r"""["']?(?:: {1,9}|=)["']?(?!-)([^\s"',}@]{8,}+)(?!@)"""
 )
-"""A setting or variable in YAML or JSON, which Kafka may not know."""
+"""A setting or variable in YAML, JSON or a sentence, which Kafka may not know."""
 _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
 """The same as an option of Java."""
 _OF_JAVA = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
@@ -79,6 +79,8 @@ _BEHIND = regex(
     r"[\w.-]{0,200}(?i:password|secret|token): ?([^\s\"',]{1,200})"
 )
 """A secret behind another setting, as in a comment, which is a part of that one's value."""
+_DOLLAR = regex(r"""(?i:password|secret)s?["']?[=:] ?["']?[\w!@#%^&*+.-]{1,80}\$(\w{1,200})""")
+"""The end of a password, which Compose takes for the name of a variable."""
 _NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
 _SEPARATORS = regex(r"[=:]")
 _FREE_TEXT = regex(
@@ -189,6 +191,7 @@ def _misplaced(text: str) -> Iterator[str]:
         yield from _BASE64.findall(block)
     yield from _GLUED.findall(text)
     yield from _BEHIND.findall(text)
+    yield from _DOLLAR.findall(text)
     for match in _SLIPPED.finditer(text):
         is_setting = "." in match["key"] or match["key"].isupper()
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):

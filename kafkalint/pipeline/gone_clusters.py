@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+import os
+from collections.abc import Collection, Iterable, Iterator
 
 from kafkalint.errors import InputError
 from kafkalint.files import disk, git
 from kafkalint.files.boundary import Boundary
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import Notice
 from kafkalint.model import Cluster
 from kafkalint.pipeline.comparison import Comparison, files_of
@@ -22,6 +24,7 @@ _ELSEWHERE = regex(
     | ://\S+(?://|\?|\.git|\.tgz|\.ya?ml|\.json) | \b(?:source|repo\w*)["']?\s*[:=]\s*["']?[^.\s]"""
 )
 """What refers to manifests, charts and modules that are not here."""
+_UNSEEN = regex(r"(module \S+) is not evaluated")
 _BROKER = regex(
     rb"""(?i)listeners|kind["']?:\s*["']?Kafka\b|process.roles|broker.id|aws_msk_\w{0,20}cl"""
 )
@@ -46,6 +49,32 @@ def notices(comparison: Comparison, gone: Collection[Cluster]) -> list[Notice]:
                 message = f"{name} is gone, and this may deploy it: check what it renders"
                 notices.append(Notice("unreadable", path, number, message))
     return notices
+
+
+def of_unseen_modules(comparison: Comparison) -> Iterator[Notice]:
+    """Calls of modules that the base lacks, as submodules or fetched ones, and that are gone.
+
+    What they deployed is not known, so nothing that is new and not judged may take their place.
+    """
+    report = comparison.report
+    today = {earlier: now for now, earlier in comparison.changes.items()}
+    unseen, known = ({*_unseen(each.notices)} for each in (report, comparison.earlier))
+    judged = [each for each in report.clusters if report.environment_of(each).is_production]
+    files = {file for each in judged for file in files_of(each)}
+    others = {*report.clusters}.difference(judged, comparison.before)
+    for path, module, is_fetched in sorted(known):
+        now = today.get(path, path)
+        is_trial = telling_word(path).lower() in DEVELOPMENT
+        if not is_trial and now not in files and (now, module, is_fetched) not in unseen:
+            message = f"{module} of {comparison.revision} is gone, and may have been a cluster"
+            yield Notice("unreadable" if others or unseen - known else "compared", path, 0, message)
+
+
+def _unseen(notices: Iterable[Notice]) -> Iterator[tuple[str, str, bool]]:
+    """The file and the name of each call, and whether `terraform init` fetches its module."""
+    for each in notices:
+        if each.kind == "unresolved" and (match := _UNSEEN.match(each.message)):
+            yield os.path.relpath(each.path), match[1], "terraform init" in each.message
 
 
 def _trace(path: str, boundary: Boundary, earlier: bytes, is_read: bool) -> int:

@@ -118,6 +118,7 @@ class Earlier:
             *lost_checks.undecided(comparison, least),
             *lost_checks.programs(comparison),
             *lost_checks.new_and_undecided(comparison),
+            *gone_clusters.of_unseen_modules(comparison),
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         lost = comparison.lost()

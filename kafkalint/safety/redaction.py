@@ -219,8 +219,9 @@ class Redaction:
         )
 
     def _whole_command(self, command: re.Match[str]) -> str:
-        """A command in advice, or nothing of it: hiding a part could take a quote with it."""
-        return command[0] if self.hide(command[0]) == command[0] else HIDDEN
+        """A command in advice, or nothing of it: a part that is hidden or cut may be a quote."""
+        is_whole = len(command[0]) < _LONGEST // 2 and self.hide(command[0]) == command[0]
+        return command[0] if is_whole else HIDDEN
 
     def _undecided(self, undecided: Undecided) -> Undecided:
         return undecided._replace(

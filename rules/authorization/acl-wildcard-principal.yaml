@@ -21,7 +21,7 @@ fix:
   summary: Replace this ACL by one for each service
   stages:
     - Give each service an ACL of its own, for only what it needs.
-    - 'Remove this ACL{has(acl.removal) ? ", with --bootstrap-server added: " + acl.removal : "."}'
+    - 'Remove this ACL{has(acl.removal) ? ", with --bootstrap-server added:\n\n    " + acl.removal : "."}'
     - Watch kafka.authorizer.logger for clients that are denied.
 examples:
   - bad: snapshot.yaml

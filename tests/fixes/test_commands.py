@@ -333,3 +333,16 @@ def test_commands_for_very_many_topics_are_counted() -> None:
 
     assert len(solution.commands) == MOST_SUBJECTS
     assert solution.manual == ("the same for 7 others",)
+
+
+@pytest.mark.parametrize(("name", "is_shown"), [("a  b" * 20, True), ("a" * 11_000, False)])
+def test_command_in_a_stage_is_shown_whole_on_one_line_or_not_at_all(
+    name: str, is_shown: bool
+) -> None:
+    report = audited("acl-wildcard-principal", authorizer=True, acls=[acl("User:*", name)])
+    stream = io.StringIO()
+
+    reporters.load("text").write(report, stream, reporters.Style(full=True))
+
+    lines = [line for line in stream.getvalue().splitlines() if "kafka-acls.sh" in line]
+    assert [name in shlex.split(line) for line in lines] == [True] * is_shown

@@ -11,7 +11,6 @@ import ssl
 import time
 from concurrent.futures import ThreadPoolExecutor
 from concurrent.futures import TimeoutError as Late
-from functools import lru_cache
 from types import TracebackType
 from typing import Any, NamedTuple
 
@@ -25,6 +24,7 @@ from kafkalint.live.client.connection_settings import LOGINS, Settings
 from kafkalint.live.client.scram import StrictScram
 
 MAX_ANSWER = 100_000_000
+_PLACES: dict[tuple[str, int], list[Any]] = {}
 MAX_PLACES = 8  # IP addresses of a name that are contacted
 
 
@@ -109,9 +109,12 @@ def resolve(address: Address, seconds: float) -> list[Any]:
 _UNRESOLVED: dict[Address, str] = {}
 
 
-@lru_cache(maxsize=4096)
 def _look_up(host: str, port: int) -> list[Any]:
-    return socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[:MAX_PLACES]
+    """The first answer stays, also of two at once: what is connected to is what was checked."""
+    if (host, port) not in _PLACES:
+        places = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[:MAX_PLACES]
+        _PLACES.setdefault((host, port), places)
+    return _PLACES[host, port]
 
 
 class BrokerConnection:
