@@ -1870,3 +1870,70 @@ def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
     write(folder, {"kafka/main.tf": encrypted(MSK)} if source == "../kafka" else {})
     git("add", "-A")
     assert status(*BASE) == expected
+
+
+@pytest.mark.parametrize(
+    ("files", "opening", "decoy"),
+    [
+        (
+            {"main.tf": encrypted(MSK)},
+            {"terraform.tfvars": 'encryption = "PLAINTEXT"\n'},
+            {"prod.tfvars": 'encryption = "TLS"\n'},
+        ),
+        (
+            {"compose.yml": COMPOSE.format("${MODE:-SSL}")},
+            {".env": "MODE=PLAINTEXT\n"},
+            {".env.production": "MODE=SSL\n"},
+        ),
+        (
+            {
+                "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+                "c/values.yaml": "tls: true\n",
+                "c/templates/k.yaml": STRIMZI.format(
+                    "{{ if .Values.tls }}true{{ else }}false{{ end }}"
+                ),
+            },
+            {"c/values.yaml": "tls: false\n"},
+            {"c/values-prod.yaml": "tls: true\n"},
+        ),
+    ],
+)
+def test_new_values_for_production_hide_no_other_change(
+    tree: Tree, files: dict[str, str], opening: dict[str, str], decoy: dict[str, str]
+) -> None:
+    folder = tree(files)
+    commit()
+    write(folder, decoy)
+    git("add", "-A")
+    assert status(*BASE) == 0
+    write(folder, opening)
+    git("add", "-A")
+    assert status(*BASE) == 3
+
+
+OWN_SERVICE = """\
+kind: Service
+spec:
+  type: ClusterIP
+  ports: [{port: 9094}]
+  "selector":
+    # the brokers
+    app.kubernetes.io/instance: orders
+"""
+
+
+@pytest.mark.parametrize(
+    ("earlier", "now", "expected"),
+    [
+        (OWN_SERVICE, OWN_SERVICE.replace("ClusterIP", "LoadBalancer"), 3),
+        (OWN_SERVICE, OWN_SERVICE.replace("ClusterIP", "NodePort").replace("orders", "shop"), 0),
+        (*(OWN_SERVICE.replace("ClusterIP", "NodePort") + end for end in ("", "status: {}\n")), 0),
+    ],
+)
+def test_service_that_newly_opens_the_pods_of_strimzi_is_found(
+    tree: Tree, earlier: str, now: str, expected: int
+) -> None:
+    folder = tree({"kafka.yaml": opened(STRIMZI), "service.yaml": earlier})
+    commit()
+    write(folder, {"service.yaml": now})
+    assert status(*BASE) == expected

@@ -716,6 +716,8 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "run: keytool -importkeystore -deststorepass hunter2",
         "run: sshpass -p hunter2 scp a b",
         "ENV DB_PASSWORD hunter2",
+        "url: https://login/keys?auth=hunter2",
+        "url: https://hunter2Xk9fP2mQ7:@login/keys",
         "NoBrokersAvailable KAFKA_KEY=hunter2Xk9fP2mQ7vL4 again",
         "CMD register hunter2Xk9fP2mQ7vL4",
         "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
@@ -940,3 +942,15 @@ def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:
     assert any("Java's options" in each.reason for each in report.undecided)
     assert "Winter" not in repr([(each.reason, each.subject) for each in report.undecided])
     assert "Winter" not in report.hide("${Winter24x-} has no value")
+
+
+def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
+    variable = 'variable "word" {\n  sensitive = true\n  default = "Winter_24"\n}\n'
+    cluster = 'resource "aws_msk_cluster" "a" {\n  cluster_name = "a_${var.word}"\n}\n'
+    tree({"main.tf": variable + cluster})
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style(full=True))
+
+    assert "MSK refuses the name" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()

@@ -71,9 +71,9 @@ CREDENTIALS = regex(
     rf"(?:{_OF_URL}"
     r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
     r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
-    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code))=([^\s&;\"']+)"
+    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code|auth))=([^\s&;\"']+)"
     r"|\b(?:(?:Account|SharedAccess)Key=|(?i:x-api-key):[ \t]{0,9})([^\s&;\"']{8,})"
-    r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200})@"  # a token in the place of a user
+    r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200}):?@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
     r"|\b(?:key|flag) \\?['\"]([^\n]{1,200}?)\\?['\"] in JAAS"  # a misquoted password
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"

@@ -13,7 +13,16 @@ from kafkalint.values import Value
 
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
-_KNOWN_CODE = ("org.apache.kafka.", "kafka.", "io.strimzi.", "io.confluent.", "DEFAULT")
+_KNOWN_CODE = (
+    "DEFAULT",
+    "io.confluent.kafka.",
+    "io.strimzi.kafka.oauth.client.Jaas",
+    "io.strimzi.kafka.oauth.server.Jaas",
+    "io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder",
+    "kafka.security.auth",
+    "org.apache.kafka.common.security.",
+    "org.apache.kafka.metadata.authorizer.",
+)
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 

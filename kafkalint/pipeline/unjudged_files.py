@@ -25,6 +25,7 @@ from kafkalint.findings import Notice, Report
 from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Image, Listener
+from kafkalint.pipeline import own_services
 from kafkalint.pipeline.comparison import Comparison
 from kafkalint.record import Record
 from kafkalint.regex import regex
@@ -72,12 +73,6 @@ _ALTERS = (
     r"aws\s+kafka\s+(?:update-(?:security|connectivity)|put-)"
     r"|kafka-acls[^\n#]{0,300}User:(?:\*|ANONYMOUS)"
 )
-_DOCUMENT = r"(?:(?!^---).)*?"
-_OPENS = (
-    rf"(?s:(?:\A|^---)(?={_DOCUMENT}(?:LoadBalancer|NodePort|externalIPs))"
-    rf"{_DOCUMENT}selector:[^#]{{0,99}}?(?:strimzi\.io/|app\.kubernetes\.io/name\W{{1,3}}kafka\b))"
-)
-"""A Service of one's own for the pods of Strimzi's."""
 _SECURES = regex(r"(?i)protocol|auth|encrypt|ssl|tls|public|acl|unclean|client_?broker")
 _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
@@ -140,6 +135,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     clusters = (*report.clusters, *comparison.earlier.clusters)
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
+    unsecured = [each.name for each in report.clusters if _is_open_strimzi(each)]
     added = _Lines.of(report.clusters, _new_images(comparison))
     removed = _Lines.of(comparison.earlier.clusters)
     is_related = _mentions(clusters)
@@ -163,6 +159,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
             patterns = openings if path in judged or is_for_others else effects | openings
             collected += () if _READ.search(path) else _dangers(path, lines, text, patterns)
+            if line := own_services.first_new(content, "" if was_inert else known, unsecured):
+                collected.append(Notice("unreadable", path, line, _FORWARDED))
             rank = _FIRST if is_related(text if path in judged else path + content) else _OTHER
             if path not in judged:
                 others.append((rank, _short(path)))
@@ -362,13 +360,17 @@ def _openings(report: Report) -> dict[str, str]:
                 names.update(node.container.names)
             if cluster.platform == "strimzi":
                 names.update(f"{cluster.name}-kafka-{end}" for end in ("bootstrap", "brokers"))
-                patterns[_OPENS] = _FORWARDED
     if names:
         addresses = "|".join(map(re.escape, sorted(names)))
         ports = "|".join(sorted(secured))
         patterns[_FORWARDS.format(addresses, ports)] = _FORWARDED
         patterns[_LABELS.format(ports)] = _FORWARDED
     return patterns
+
+
+def _is_open_strimzi(cluster: Cluster) -> bool:
+    own = (each for node in cluster.nodes for each in listeners(node))
+    return cluster.platform == "strimzi" and not all(map(_is_secured, own))
 
 
 def _is_secured(listener: Listener) -> bool:

@@ -13,9 +13,9 @@ why: |
   Terraform accepts any name in its plan. Amazon MSK refuses it when the cluster is created, with "The
   parameter value contains one or more characters that are not valid".
 fix:
-  summary: "Write {cluster.valid_name}"
+  summary: 'Write {has(cluster.valid_name) ? cluster.valid_name : "a name of letters, digits and hyphens"}'
   argument:
-    cluster_name: '{cluster.refused_name == cluster.managed.name ? cluster.valid_name : ""}'
+    cluster_name: '{cluster.refused_name == cluster.managed.name && has(cluster.valid_name) ? cluster.valid_name : ""}'
   unsafe: true
 examples:
   - bad: main.tf

@@ -62,6 +62,7 @@ def broker(host: str, number: int = 1, **settings: str) -> Broker:
     "host",
     [
         *("169.254.169.254", "fd00:ec2::254", "::ffff:100.100.100.200"),
+        *("fd00:ec2::23", "fd00:c1::a9fe:a9fe"),
         *("168.63.129.16", "64:ff9b::a9fe:a9fe", "::169.254.169.254"),
     ],
 )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from kafkalint.facts import fact
 from kafkalint.facts.managed.platform_duties import of
+from kafkalint.kafka.secrets import is_secret
 from kafkalint.model import Cluster
 from kafkalint.regex import regex
 from kafkalint.values import Value, absent, known
@@ -23,6 +24,12 @@ def refused_name(cluster: Cluster) -> Value[str]:
 
 @fact
 def valid_name(cluster: Cluster) -> Value[str]:
-    """The name with hyphens in place of what MSK does not accept."""
-    name = _NOT_ALLOWED.sub("-", str(refused_name(cluster).or_else(""))).strip("-")[:64]
+    """The name with hyphens in place of what MSK does not accept.
+
+    Absent for one that may hold a secret, which nothing would recognise in that form.
+    """
+    refused = refused_name(cluster)
+    text = str(refused.or_else(""))
+    is_shown = not refused.sensitive and not is_secret("cluster", text)
+    name = _NOT_ALLOWED.sub("-", text).strip("-")[:64] if is_shown else ""
     return known(name, cluster.anchor) if name else absent(cluster.anchor)

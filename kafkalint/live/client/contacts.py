@@ -24,8 +24,9 @@ _PRIVATE = tuple(
 )
 _METADATA_SERVICES = frozenset(
     "fd00:ec2::254 fd20:ce::254 100.100.100.200 168.63.129.16 192.0.0.192".split()
+    + "fd00:ec2::23 fd00:c1::a9fe:a9fe fd00:a9fe:a9fe::1 fd00:42::42".split()
 )
-"""Of AWS, Google, Alibaba, Azure and Oracle, beside the link-local ones."""
+"""Of AWS, Google, Alibaba, Azure, Oracle, Akamai and Scaleway, beside the link-local ones."""
 _OVER_IPV4 = tuple(map(ipaddress.ip_network, ("::ffff:0:0/96", "64:ff9b::/96", "::/96")))
 """IPv6 addresses that end with the IPv4 address that they lead to."""
 _LINK_LOCAL, _THIS_MACHINE, _PUBLIC, _RESERVED = "link-local", "this machine", "public", "reserved"
