@@ -1937,3 +1937,12 @@ def test_service_that_newly_opens_the_pods_of_strimzi_is_found(
     commit()
     write(folder, {"service.yaml": now})
     assert status(*BASE) == expected
+
+
+def test_link_that_leads_elsewhere_for_each_process_hides_no_values(tree: Tree) -> None:
+    folder = tree({"prod/main.tf": encrypted(MSK)})
+    commit()
+    write(folder, {"prod/notes.md": 'encryption = "PLAINTEXT"\n', "notes.md": "\n"})
+    (folder / "prod/prod.tfvars").symlink_to("/proc/self/cwd/notes.md")
+    git("add", "-A")
+    assert status(*BASE) == 3

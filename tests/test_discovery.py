@@ -432,6 +432,7 @@ class TestWhatCannotBeRead:
             ("compose.yml", b"image: apache/kafka", ["unreadable"]),
             ("main.tf", b"kafka_version = 4", ["unreadable"]),
             ("main.tf", b"nothing", []),
+            ("z.yaml", b"apiVersion: kafka.strimzi.io/v1", ["unreadable"]),
         ],
     )
     def test_a_huge_file_is_told_of_where_it_is_about_kafka(

@@ -954,3 +954,19 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
 
     assert "MSK refuses the name" in shown.getvalue()
     assert "Winter" not in shown.getvalue()
+
+
+def test_number_that_is_a_password_is_never_used(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    name = 'join("_", split("", var.db_password))'
+    cluster = f'resource "aws_msk_cluster" "a" {{\n  cluster_name = {name}\n}}\n'
+    tree(
+        {"main.tf": f'variable "db_password" {{}}\n{cluster}', "a.tfvars": "db_password = 7391826"}
+    )
+
+    run(["check", "--format", "json", "--var-file", "a.tfvars"])
+
+    shown = capsys.readouterr().out
+    assert "aws_msk_cluster.a" in shown
+    assert "7_3_9" not in shown

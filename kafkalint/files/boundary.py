@@ -80,6 +80,8 @@ class Boundary:
         names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
         if not _GIT_FOLDERS.isdisjoint(names):
             return _GIT
+        if self.base and "proc" in names and "cwd" in names:  # elsewhere for what deploys it
+            return _OUTSIDE
         if os.path.join(real, "").startswith(self._areas) or real in self._files:
             return ""
         is_link = os.path.join(os.path.abspath(path), "").startswith(self._areas)

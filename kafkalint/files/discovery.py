@@ -41,6 +41,7 @@ _READ_BY_NAME = regex(
 _KAFKA = regex(rb"kafka")
 _OF_A_BROKER = regex(
     rb"[\r\n][ \t]{0,9}(?:process\.roles|broker\.id|zookeeper\.connect|controller\.quorum\.)"
+    rb"|apiversion\W{1,4}kafka\.strimzi\.io"
 )
 """Settings without which no broker starts."""
 

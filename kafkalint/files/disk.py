@@ -215,6 +215,12 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
         raise
 
 
+def differs_by_process(link: str) -> bool:
+    """Whether a link may lead elsewhere for each process, as /proc/self/cwd does."""
+    names = os.readlink(link).split(os.sep)
+    return "cwd" in names or "fd" in names or real_path(link).startswith("/proc/")
+
+
 def repository(folder: str) -> str:
     """The absolute path of the repository's folder that `folder` is in; "" where there is none."""
     folder = os.path.abspath(folder)

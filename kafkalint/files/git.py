@@ -145,10 +145,10 @@ class TrackedFiles:
 def _target(link: str) -> str:
     """How the paths begin that a link leads to; "" where it may lead anywhere.
 
-    That is so if it cannot be followed, or leads elsewhere for each process (/proc/self/cwd).
+    That is so if it cannot be followed, or leads elsewhere for each process.
     """
     real = disk.real_path(link)
-    if real == disk.UNRESOLVED or {"cwd", "fd"}.intersection(os.readlink(link).split(os.sep)):
+    if real == disk.UNRESOLVED or disk.differs_by_process(link):
         return ""
     return os.path.join(real, "")
 

@@ -78,6 +78,7 @@ _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
 )
 _REWRITTEN = "this has changed, and Git writes files with other content than it tracks"
+_BY_PROCESS = "this link may lead to another file for the program that deploys it"
 _UNJUDGED = "changes that no rule judges"
 _JUDGED = "changed files that were judged"
 _NEW_PARTS = "new files that are judged only as parts of others, or not for production"
@@ -147,6 +148,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
         if posixpath.basename(path) == ".gitattributes" and boundary.tracked.rewrites_any():
             collected.append(Notice("unreadable", path, 0, _REWRITTEN))
         with bugs.contained(collected, "reading what it changes", path):
+            if disk.is_link(path) and disk.differs_by_process(path):
+                collected.append(Notice("unreadable", path, 0, _BY_PROCESS))
             content = text_of(path, boundary)
             if path not in judged and _only_quotes(path, content):
                 others.append((_MENTIONS if is_related(path + content) else _LAST, _short(path)))

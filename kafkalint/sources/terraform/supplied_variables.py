@@ -130,7 +130,8 @@ def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> V
     if isinstance(data, tuple):
         return value.with_data(type(data)(_usable(name, item, is_withheld, key) for item in data))
     if not isinstance(data, str):
-        return value
+        is_number = type(data) in (int, float)
+        return value.with_data(stand_in(name)) if is_number and is_sensitive(key or name) else value
     if stand_in(name) == without_secret(name, data) or (key and is_secret(key, data)):
         return value.with_data(stand_in(name))
     if is_withheld and not describes_deployment(data):
