@@ -96,8 +96,10 @@ runs:
       shell: bash --noprofile --norc -peo pipefail {0}
       working-directory: ${{ runner.temp }}
       env:
+        LD_LIBRARY_PATH: "" # bash itself would load libraries from there
         LD_AUDIT: ""
         LD_PRELOAD: ""
+        LIBRARIES: ${{ env.LD_LIBRARY_PATH }}
       run: |
         unset "${!OPENSSL_@}"
         checkout=$(cd -P -- "$GITHUB_WORKSPACE" && pwd)
@@ -116,7 +118,7 @@ runs:
           done
           echo "$found"
         }
-        LD_LIBRARY_PATH=$(outside "${LD_LIBRARY_PATH:-}")
+        LD_LIBRARY_PATH=$(outside "$LIBRARIES")
         PATH=$(outside "$PATH")
         echo "libraries=$LD_LIBRARY_PATH" >> "$GITHUB_OUTPUT"
         echo "path=$PATH" >> "$GITHUB_OUTPUT"
@@ -207,6 +209,14 @@ runs:
           echo "kafkalint: the working directory is a link of the checkout: name its target"
           exit 2
         fi
+        folder=$PWD
+        while [[ $folder == "$checkout"/* && -e $checkout/.git ]]; do
+          if [[ -f $folder/.git ]]; then # its branches and its configuration may be a stranger's
+            echo "kafkalint: the working directory is in a submodule: name it as the path instead"
+            exit 2
+          fi
+          folder=${folder%/*}
+        done
         paths=()
         while IFS= read -r path; do
           if [ -n "$path" ]; then paths+=("$path"); fi

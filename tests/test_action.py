@@ -86,7 +86,7 @@ def hostile_checkout(folder: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[
         (folder / name / "compose.yml").write_text(HOSTILE_COMPOSE, encoding="utf-8")
     return {
         "PATH": f"{folder}/bin:{folder}/.venv/bin:.:{os.environ['PATH']}",
-        "LD_LIBRARY_PATH": "/opt/lib:",  # of "/opt/lib:$LD_LIBRARY_PATH", where that is not set
+        "LD_LIBRARY_PATH": f"{folder}:/opt/lib:",  # an empty entry is the working directory
         "PYTHONPATH": str(folder),
         "PIP_CONFIG_FILE": str(folder / "pip.conf"),
         "PIP_CONSTRAINT": str(folder / "constraints.txt"),
@@ -478,3 +478,14 @@ def test_the_runner_reads_conditions_as_workflows_do() -> None:
     assert evaluate("steps.check.outputs.file != true", contexts) is True
     assert evaluate("inputs.upload == 'false' || 'other'", contexts) == "other"
     assert evaluate("!inputs.upload", contexts) is False
+
+
+def test_working_directory_in_a_submodule_is_refused(runner: Runner, tmp_path: Path) -> None:
+    (tmp_path / ".git").mkdir()
+    (tmp_path / "infra/kafka").mkdir(parents=True)
+    (tmp_path / "infra/.git").write_text("gitdir: ../.git/modules/infra\n", encoding="utf-8")
+
+    job = runner.run(tmp_path, working_directory="infra/kafka")
+
+    assert job.status == 2
+    assert "in a submodule" in job.log
