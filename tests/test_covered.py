@@ -1946,3 +1946,43 @@ def test_link_that_leads_elsewhere_for_each_process_hides_no_values(tree: Tree) 
     (folder / "prod/prod.tfvars").symlink_to("/proc/self/cwd/notes.md")
     git("add", "-A")
     assert status(*BASE) == 3
+
+
+@pytest.mark.parametrize(
+    "path",
+    [
+        "group_vars/all",
+        "group_vars/kafka/vars.yml",
+        "inventory/group_vars/all.yml",
+        "inventories/production/group_vars/kafka/main.yml",
+    ],
+)
+def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> None:
+    folder = tree({**TEMPLATE, path: "protocol: SSL\n"})
+    commit()
+    write(folder, {path: "protocol: PLAINTEXT\n"})
+    assert status(*BASE) == 1
+
+
+@pytest.mark.parametrize(
+    ("path", "values"),
+    [
+        (
+            "samconfig.toml",
+            '[prod.deploy]\nparameter_overrides = "mode=%s"\n# parameter_overrides = "mode=TLS"\n',
+        ),
+        (
+            "samconfig.toml",
+            '[prod.deploy]\nparameter_overrides = """\nA="b"\nmode="%s"\n"""\n',
+        ),
+        ("samconfig.yaml", "parameter_overrides:\n  - A=b\n  - mode=%s\n"),
+        ("prod.yaml", "template-file-path: template.yaml\nparameters:\n  mode: %s\n"),
+    ],
+)
+def test_parameters_of_cloudformation_count_however_they_are_written(
+    tree: Tree, path: str, values: str
+) -> None:
+    folder = tree({"template.yaml": TEMPLATE_OF_AWS, path: values % "TLS"})
+    commit()
+    write(folder, {path: values % "PLAINTEXT"})
+    assert status(*BASE) == 1

@@ -21,6 +21,7 @@ _DEPLOYS = regex(
 )
 _ELSEWHERE = regex(
     rb"""(?xi) ^version\ https://git-lfs | ^\x1f\x8b | \bgit(?:@|::) | \bgithub\.com/ | \boci://
+    | ^[\ \t]{0,9}url\ ?=
     | ://\S+(?://|\?|\.git|\.tgz|\.ya?ml|\.json) | \b(?:source|repo\w*)["']?\s*[:=]\s*["']?[^.\s]"""
 )
 """What refers to manifests, charts and modules that are not here."""

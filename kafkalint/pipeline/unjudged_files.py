@@ -43,7 +43,7 @@ _OF_CHART = regex(r"(?:^|(?<=/))(?:templates|charts)/")
 _RUNS = regex(r"(?:^|/)\.(?!env)|\.sh\Z|file\Z")
 """Scripts and pipelines, which are for every environment whatever they are called."""
 _READ = regex(r"(?:^|/)(?:group|host)_vars/|/templates/_[^/]*\.tpl\Z")
-"""Variables of Ansible and parts of Helm charts: what they do to a judged cluster is read there."""
+"""Variables of Ansible and parts of Helm charts, which these load whatever they are called."""
 _PACKED = "this packed chart has changed and is not read: check the output of `helm template`"
 _EDITS = regex(r"(?:lineinfile|blockinfile|replace|ini_file|\bsed\s|>>|\btee\b)[^#]*\Z")
 _BEFORE = 300  # characters in which something is edited whose name follows
@@ -161,7 +161,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             text = "\n".join(lines.values())
             is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
             patterns = openings if path in judged or is_for_others else effects | openings
-            collected += () if _READ.search(path) else _dangers(path, lines, text, patterns)
+            is_read = _READ.search(path) and path.endswith(".tpl")
+            collected += () if is_read else _dangers(path, lines, text, patterns)
             if line := own_services.first_new(content, "" if was_inert else known, unsecured):
                 collected.append(Notice("unreadable", path, line, _FORWARDED))
             rank = _FIRST if is_related(text if path in judged else path + content) else _OTHER

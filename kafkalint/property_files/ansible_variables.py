@@ -33,7 +33,8 @@ _DELIMITERS = frozenset(
     f"{part}_{end}_string" for part in ("block", "comment", "variable") for end in ("start", "end")
 )
 """Options of Ansible's `template` task."""
-_SETTING = ("tasks", "inventory", "inventories")
+_INVENTORIES = ("inventory", "inventories")
+_SETTING = ("tasks", *_INVENTORIES)
 _WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
 
 
@@ -55,7 +56,8 @@ class Variables:
         self.is_ansible = bool(templates) and path.endswith(".j2")
         self._role = role.lstrip("/") if templates else folder
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
-        inventories = [f"inventories/{name}" for name in environment_files.NAMES]
+        names = ("", *environment_files.NAMES)
+        inventories = [f"{each}/{name}".rstrip("/") for each in _INVENTORIES for name in names]
         around = [parent, *(_join(parent, each) for each in inventories)] if last == "roles" else []
         self._roots = dict.fromkeys([self._role, *around])
         self._depth = 0
@@ -131,7 +133,7 @@ class Variables:
         defaults, own = (self._main(self._role, name, "main") for name in ("defaults", "vars"))
         everywhere = [x for root in self._roots for x in self._main(root, "group_vars", "all")]
         groups, hosts = (
-            [path for root in self._roots for path in self._listed(_join(root, name))]
+            [path for root in self._roots for path in self._of_each(_join(root, name))]
             for name in ("group_vars", "host_vars")
         )
         some = [*self._listed(_join(self._role, "vars")), *groups, *hosts]
@@ -163,7 +165,14 @@ class Variables:
         return files + self._listed(f"{base}/{name}")
 
     def _listed(self, folder: str) -> list[str]:
-        return [path for path in self._workspace.list(folder) if path.endswith(_YAML)]
+        """Ansible also reads files of variables that have no extension."""
+        paths = self._workspace.list(folder)
+        return [path for path in paths if path.endswith(_YAML) or path.endswith(f"/{_stem(path)}")]
+
+    def _of_each(self, folder: str) -> list[str]:
+        """The files of groups or hosts, each of which may have a folder."""
+        folders = (folder, *self._workspace.folders(folder))
+        return [path for each in folders for path in self._listed(each)]
 
     def _read(self, paths: Iterable[str]) -> dict[str, Node]:
         variables: dict[str, Node] = {}

@@ -21,9 +21,13 @@ from kafkalint.sources.cloudformation.template_sections import scalar_text
 from kafkalint.values import Origin, Value
 
 _SAM = "samconfig"
-_SETS = regex(r"Parameter|\[\s*\"\w+=")
+_SETS = regex(r"Parameter|template-file-path|\[\s*\"\w+=")
 _ENVIRONMENT = regex(r"(?m)^[ \t]*\[\s*([\w-]+)\.")
-_OVERRIDES = regex(r"parameter_overrides[\"']?\s*[:=]\s*(\"{3}[^\"]*\"{3}|\[[^\]]*\]|.*)")
+_OVERRIDES = regex(
+    r"parameter_overrides[\"']?\s*[:=]\s*"
+    r"(\"{3}(?:[^\"]|\"(?!\"\"))*+|\[[^\]]*\]|.*(?:\n[ \t]*+(?:- .*|\w+=\S.*))*+)"
+)
+_COMMENT = regex(r"(?m)^[ \t]*+#.*")
 _PAIR = regex(
     r"(?<!\w)(?:ParameterKey=)?(\w+)(?:,ParameterValue)?=(?:\\?[\"']([^\"'\\]*)\\?[\"']|([^\s\"',]+))"
 )
@@ -54,7 +58,7 @@ def _parameters(text: Text) -> Iterator[tuple[str, Value[str]]]:
     """The entries of a list of parameters, or of a mapping with one in it."""
     root: Node | None = next((each.root for each in yaml.read(text)), None)
     if isinstance(root, Mapping) and "Resources" not in root:
-        root = root.get("Parameters")
+        root = root.get("parameters" if "template-file-path" in root else "Parameters")  # Git sync
     if isinstance(root, Mapping):
         for entry in root:
             if isinstance(entry.value, Scalar):
@@ -78,10 +82,11 @@ def _of_sam(text: Text) -> dict[str, Values]:
     """The overrides of each environment of a configuration of SAM, as if it were a file."""
     files: dict[str, Values] = {}
     lines, environments = Lines(text), list(_ENVIRONMENT.finditer(text.content))
-    for overrides in _OVERRIDES.finditer(text.content):
+    content = _COMMENT.sub(lambda comment: " " * len(comment[0]), text.content)
+    for overrides in _OVERRIDES.finditer(content):
         names = [match[1] for match in environments if match.start() < overrides.start()]
         name = names[-1] if names else ""
         values = files.setdefault(f"{text.path}/{name}", {})
-        for pair in _PAIR.finditer(text.content, overrides.start(1), overrides.end(1)):
+        for pair in _PAIR.finditer(content, overrides.start(1), overrides.end(1)):
             values[pair[1]] = Value(pair[2] or pair[3], (lines.origin(pair.start(), pair.end()),))
     return files

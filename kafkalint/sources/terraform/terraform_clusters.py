@@ -96,7 +96,7 @@ def read_stacks(
     read = {path for unit in units for path in unit.files}
     named = {n for file in of_terragrunt if file.path not in read for n in terragrunt.modules(file)}
     called = {unit.module for unit in units}
-    parts = {f for f in called if "modules" in f.split("/") and posixpath.basename(f) not in named}
+    parts = {f for f in called if "modules" in f and posixpath.basename(f) not in named}
     parts |= {unit.module for unit in units if unit.module == unit.folder}
     files = [file for file in files if not is_unit(file.path)]
     waiting = [folder for folder in root_folders(files, folders) if folder not in parts]
