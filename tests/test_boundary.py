@@ -479,6 +479,11 @@ class TestWhatGitTracks:
         commit(project)  # which makes a submodule of it
         assert "infra/job.env" not in skipped(check("--suppressions-from", "HEAD"))
         assert "infra/job.env" in skipped(check("--suppressions-from", "HEAD~"))
+        write(project, {".gitmodules": '[submodule "infra"]\n\turl = ../private.git\n'})
+        commit(project)
+        repointed = check("--suppressions-from", "HEAD~")
+        assert "hunter2" not in json.dumps(repointed)
+        assert run(["check", "--fail-on", "never", "--suppressions-from", "HEAD~"]) == 3
 
     def test_nor_one_that_is_judged_itself(self, project: Path) -> None:
         secret = 'join("-", split("", trimspace(file("own/server.properties"))))'

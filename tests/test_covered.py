@@ -1872,6 +1872,24 @@ def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
     assert status(*BASE) == expected
 
 
+OWN_CHART = {
+    "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
+    "c/values.yaml": "tls: true\n",
+    "c/templates/k.yaml": STRIMZI.format("{{ if .Values.tls }}true{{ else }}false{{ end }}"),
+}
+OWN_RELEASE = """\
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: kafka-demo}
+spec:
+  source:
+    repoURL: https://example.com/infra.git
+    path: c
+    helm:
+      valuesObject: {tls: true}
+"""
+
+
 @pytest.mark.parametrize(
     ("files", "opening", "decoy"),
     [
@@ -1885,17 +1903,9 @@ def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
             {".env": "MODE=PLAINTEXT\n"},
             {".env.production": "MODE=SSL\n"},
         ),
-        (
-            {
-                "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
-                "c/values.yaml": "tls: true\n",
-                "c/templates/k.yaml": STRIMZI.format(
-                    "{{ if .Values.tls }}true{{ else }}false{{ end }}"
-                ),
-            },
-            {"c/values.yaml": "tls: false\n"},
-            {"c/values-prod.yaml": "tls: true\n"},
-        ),
+        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/values-prod.yaml": "tls: true\n"}),
+        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/prod.yaml": "tls: true\n"}),
+        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"examples/app.yaml": OWN_RELEASE}),
     ],
 )
 def test_new_values_for_production_hide_no_other_change(

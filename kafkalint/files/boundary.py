@@ -32,7 +32,8 @@ _NEWLY_LINKED = "not tracked by Git as it is now, and a new link may lead to it:
 _CHANGED = (
     "changed by the pull request, so it is not read together with files that Git does not track"
 )
-_INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED)
+_OTHER_SOURCES = "in a submodule, and .gitmodules has changed: merge that change by itself first"
+_INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED, _OTHER_SOURCES)
 _REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
@@ -116,8 +117,10 @@ class Boundary:
 
     def refuse_private(self, path: str, reason: str = _UNTRACKED) -> None:
         """Raises UnreadableError for a file that no other one may name."""
-        if self.trust_group(path):
-            self._refuse(path, reason)
+        if group := self.trust_group(path):
+            is_repository = group not in (_UNTRACKED, path)
+            is_withdrawn = is_repository and self.tracked.has_other_sources(group, self.base)
+            self._refuse(path, _OTHER_SOURCES if is_withdrawn else reason)
 
     def refuse_changed(self, path: str) -> None:
         """Raises UnreadableError for a file that a stranger may have written."""

@@ -39,6 +39,7 @@ _OF_ONE_REPOSITORY = frozenset(
 """What Git tells its hooks. Another repository must not be taken for theirs."""
 
 
+_SOURCES = ".gitmodules"
 _REWRITES = ("working-tree-encoding", "ident")
 """The attributes with which Git writes a file with other characters than it tracks."""
 
@@ -112,7 +113,8 @@ class TrackedFiles:
     def holds_submodule(self, folder: str, base: str) -> bool:
         """Whether the repository in `folder` is at the commit that the one around it tracks.
 
-        It has to be a submodule in the revision `base`, too: a pull request can call any clone one.
+        It has to be a submodule in the revision `base`, too, and from the same address: a pull
+        request can call any clone one, and have any repository cloned.
         """
         if folder not in self._submodules:
             repository, name = _place(folder)
@@ -121,7 +123,13 @@ class TrackedFiles:
             listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
             is_tracked = bool(head) and (self._ids_in(repository) or {}).get(name) == head
             self._submodules[folder] = is_tracked and listed.startswith(_SUBMODULE)
-        return self._submodules[folder]
+        return self._submodules[folder] and not self.has_other_sources(folder, base)
+
+    def has_other_sources(self, folder: str, base: str) -> bool:
+        """Whether the addresses of submodules have changed, and `folder` is a repository here."""
+        changes = self.changes(base)
+        sources = os.path.relpath(os.path.join(_root(), _SOURCES))
+        return name_of(folder) is not None and (changes is None or sources in changes)
 
     def _ids_in(self, repository: str) -> dict[str, str] | None:
         if repository not in self._ids:

@@ -6,19 +6,17 @@ Both revisions are judged whole, as a finding may follow from unchanged files.
 from __future__ import annotations
 
 import os
-import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import chdir
-from itertools import product
 from pathlib import Path
 
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
-from kafkalint.files.environment_files import DEVELOPMENT, for_production, telling_word
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import AUTO, FOR_PRODUCTION, Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster
-from kafkalint.pipeline import gone_clusters, lost_checks, lost_records, unjudged_files
+from kafkalint.pipeline import gone_clusters, lost_checks, lost_records, new_values, unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths, load_rules
 from kafkalint.pipeline.comparison import PRODUCTION, Comparison, files_of, name_of
 from kafkalint.pipeline.reading import STANDARD_INPUT
@@ -28,7 +26,6 @@ from kafkalint.rules import engine
 from kafkalint.safety import bugs, processor_time
 
 _COMMIT = regex(r"[0-9a-f]{40}")
-_VALUES = regex(r"\.tfvars|\.env\b|values")
 _SEPARATED = "data-left-behind"
 """The rule that is for changes."""
 _NOTHING = Report("", "")
@@ -124,7 +121,7 @@ class Earlier:
             *gone_clusters.of_unseen_modules(comparison),
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
-        if values := _new_values(comparison):  # nothing may deploy them
+        if values := new_values.paths(comparison):  # nothing may deploy them
             options = replace(self._options, environment=PRODUCTION)
             options = replace(options, contents={**options.contents, **dict.fromkeys(values, b"")})
             notices += replace(comparison, report=audit_paths(self._paths, options)).worse(least)
@@ -197,17 +194,6 @@ class Earlier:
             moved = os.path.relpath(disk.real_path(old.configuration.folder or here), repository)
             configuration = replace(old.configuration, folder=str(Path(root, moved)))
             return audit_paths(present, replace(old, configuration=configuration), rules)
-
-
-def _new_values(comparison: Comparison) -> set[str]:
-    """New files with values for production, of clusters that were judged without them."""
-    new = [path for path, old in comparison.changes.items() if not old and _VALUES.search(path)]
-    entries = {file for cluster in comparison.production for file in files_of(cluster)[:1]}
-    return {
-        path
-        for path, entry in product({*new} - entries, entries)
-        if for_production([path], posixpath.commonpath([path, entry]))
-    }
 
 
 def _left_to_development(comparison: Comparison, earlier: Iterable[Cluster]) -> Iterator[Notice]:

@@ -15,6 +15,7 @@ from os.path import relpath
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from kafkalint.cloud.resource import inside
 from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError
 from kafkalint.findings import Notice
@@ -227,8 +228,12 @@ class _File(Surroundings):
 
     def overrides_inputs(self) -> bool:
         """Whether it gives Terraform values in other ways, too."""
-        others = (each.value for each in self._extras() if each.name not in _VAR_FILES)
-        return any(_OVERRIDES.search(each.source) for each in others)
+        others = [each.value for each in self._extras() if each.name not in _VAR_FILES]
+        others += filter(None, [self.body.expression("generate")])
+        texts = [each.source for each in others]
+        values = (held.data for each in others for held in inside(self.value(each)))
+        texts += [data for data in values if isinstance(data, str)]
+        return any(map(_OVERRIDES.search, texts))
 
 
 def _absolute(path: str) -> str:

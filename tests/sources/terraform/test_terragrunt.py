@@ -189,6 +189,8 @@ ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n
         (INCLUDE + f"inputs = {ELSEWHERE}\n", SOURCE + SAFE, None),
         (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-lock-timeout=20m", False),
         (INCLUDE + SOURCE + SAFE, ARGUMENTS % "-var=encryption=PLAINTEXT", None),
+        (INCLUDE + SOURCE + SAFE, 'locals { a = "-var" }\n' + ARGUMENTS % "${local.a}", None),
+        (SOURCE + SAFE + 'generate = { a = { path = "a.auto.tfvars" } }\n', "", None),
         (COMMON, "", False),
         (INCLUDE + SOURCE + SAFE, VAR_FILES % "missing.tfvars", False),
         (INCLUDE + SOURCE + SAFE, VAR_FILES % "open.tfvars", True),
