@@ -11,7 +11,7 @@ from kafkalint.pipeline.unjudged_files import text_of
 from kafkalint.regex import regex
 
 _VALUES = regex(
-    r"(?:\.tfvars(?:\.json)?|\.env(?:\.[\w-]{1,99})?|values.{0,200}\.ya?ml"
+    r"(?:\.tfvars(?:\.json)?|\.env(?:\.[\w-]{1,99})?|(?:values|param).{0,200}\.(?:ya?ml|json)"
     r"|(?:^|/)prod(?:uction)?\.(?:[\w.-]{1,99}\.)?(?:ya?ml|json))\Z"
 )
 _MANIFESTS = (".yaml", ".yml", ".json")

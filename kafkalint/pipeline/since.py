@@ -122,16 +122,14 @@ class Earlier:
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         if values := new_values.paths(comparison):  # nothing may deploy them
-            options = replace(self._options, environment=PRODUCTION)
-            options = replace(options, contents={**options.contents, **dict.fromkeys(values, b"")})
-            notices += replace(comparison, report=audit_paths(self._paths, options)).worse(least)
+            contents = {**self._options.contents, **dict.fromkeys(values, b"")}
+            options = replace(self._options, contents=contents)
+            notices += _judged_again(comparison, self._paths, options, least)[1]
         lost = comparison.lost()
         if files := comparison.files_without_takers(lost):
-            options = replace(self._options, environment=PRODUCTION, beside=False)
-            alone = replace(comparison, report=audit_paths(files, options))
-            alone = replace(alone, report=_limit_suppressions(alone, comparison.revision))
-            notices += alone.worse(least)
-            notices += filter(bugs.is_crash, alone.report.notices)  # else it may hide the rest
+            options = replace(self._options, beside=False)
+            alone, worse = _judged_again(comparison, files, options, least)
+            notices += worse
             lost -= alone.kept()
             notices += sorted(_left_to_development(comparison, alone.kept()))
         return [*notices, *gone_clusters.notices(comparison, lost)]
@@ -194,6 +192,17 @@ class Earlier:
             moved = os.path.relpath(disk.real_path(old.configuration.folder or here), repository)
             configuration = replace(old.configuration, folder=str(Path(root, moved)))
             return audit_paths(present, replace(old, configuration=configuration), rules)
+
+
+def _judged_again(
+    comparison: Comparison, paths: Sequence[str], options: Options, least: Severity
+) -> tuple[Comparison, list[Notice]]:
+    """The comparison without some new files, and what is worse then than in the revision."""
+    report = audit_paths(paths, replace(options, environment=PRODUCTION))
+    alone = replace(comparison, report=report)
+    alone = replace(alone, report=_limit_suppressions(alone, comparison.revision))
+    crashes = filter(bugs.is_crash, alone.report.notices)  # else one may hide the rest
+    return alone, [*alone.worse(least), *crashes]
 
 
 def _left_to_development(comparison: Comparison, earlier: Iterable[Cluster]) -> Iterator[Notice]:
