@@ -303,7 +303,9 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
             return _login_text(described.files, match[1].removeprefix("file:"), option)
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
-            reason = option.reason or "a part of Java's options has no value in these files"
+            is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
+            part = "a part of Java's options" if is_private else placeholder(option.or_else(""))
+            reason = option.reason or f"{part} has no value in these files"
             return unknown(reason, *option.origins)
     if described.family is not None and described.family.name == "bitnami-kafka":
         for path in _LOGIN_FILES:

@@ -337,7 +337,8 @@ def test_every_setting_has_a_page_that_fits(version: str, width: int) -> None:
             plain = line.replace("\x1b[1m", "").replace("\x1b[2m", "").replace("\x1b[0m", "")
             assert "\x1b" not in plain
             if columns(plain) > width:
-                words = plain[2:].split()  # a long word, alone or beside its label
+                # A long word, alone or beside its label, with the arrow that may not begin a line.
+                words = plain[2:].removesuffix(" →").split()
                 assert len(words) == 1 or (plain[2] != " " and len(words) == 2), f"{key}: {plain}"
 
 

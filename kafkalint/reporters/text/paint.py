@@ -35,7 +35,7 @@ JOINT = "\1"
 _SPACE = regex(r"\s")
 _HEAD = regex(
     r"(?<!\s)\s+(?=[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next|이유|조치|다음):?\s)"
-    r"|(?<=\s[$#%>→])\s+",
+    r"|(?<=\s[$#%>])\s+",
     re.IGNORECASE,
 )
 """The space before what advice and commands begin with, and behind a prompt: a name in a text must
