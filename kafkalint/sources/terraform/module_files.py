@@ -70,15 +70,14 @@ class Configuration:
                 _declare(named, labels[0], block, is_override)
 
 
-def load(folder: str, workspace: Workspace) -> Configuration:
-    """The module in `folder`; files that cannot be read are reported and left out."""
+def load(folder: str, paths: Sequence[str], workspace: Workspace) -> Configuration:
+    """The module in `folder` that has some files; unreadable ones are reported and left out."""
     configuration = Configuration(folder)
-    paths = configuration_files(workspace.list(folder or "."))
-    for path in sorted(paths, key=lambda path: (is_override(path), path)):
+    for path in sorted(configuration_files(paths), key=is_override):
         body = _read(path, workspace, configuration)
         if body is not None:
             configuration.declare(body, is_override(path))
-    for path in variable_files(workspace.list(folder or ".")):
+    for path in variable_files(paths):
         body = _read(path, workspace, configuration)
         if body is not None:
             configuration.variable_values |= body.attributes
@@ -97,15 +96,15 @@ def configuration_files(paths: Iterable[str]) -> list[str]:
 
     OpenTofu reads a.tofu in place of an a.tf beside it.
     """
-    held = [path for path in paths if is_configuration(path)]
-    tofu = {path.replace(".tofu", ".tf") for path in held if ".tofu" in path}
-    return sorted(path for path in held if path not in tofu)
+    held = {posixpath.basename(path): path for path in paths if is_configuration(path)}
+    tofu = {name.replace(".tofu", ".tf") for name in held if ".tofu" in name}
+    return [held[name] for name in sorted(held.keys() - tofu)]
 
 
 def variable_files(paths: Iterable[str]) -> list[str]:
     """The files of variables that are read without being asked for, the last one wins."""
-    held = [path for path in paths if is_variables(path)]
-    return sorted(held, key=lambda path: (".auto." in path, path))
+    held = {posixpath.basename(path): path for path in paths if is_variables(path)}
+    return [held[name] for name in sorted(held, key=lambda name: (".auto." in name, name))]
 
 
 def read_variables(text: Text) -> Body:

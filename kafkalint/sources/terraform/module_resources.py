@@ -31,7 +31,7 @@ _POLICY = "aws_iam_policy_document"
 
 def build_stack(root: RootModule) -> Stack:
     """All resources of a root module and of the modules that it calls. Raises BudgetExceeded."""
-    configuration = root.loader.load(root.folder)
+    configuration = root.configuration
     top = Module(root, configuration)
     resources = tuple(_resources(top))
     outputs = tuple(

@@ -50,7 +50,8 @@ class ModuleLoader:
     def load(self, folder: str) -> Configuration:
         """The module in `folder`."""
         if folder not in self.loaded:
-            self.loaded[folder] = module_files.load(folder, self.workspace)
+            paths = self.workspace.list(folder)
+            self.loaded[folder] = module_files.load(folder, paths, self.workspace)
         return self.loaded[folder]
 
 
@@ -85,6 +86,14 @@ class RootModule:
         self.left_out: dict[Notice, None] = {}  # clusters that the values here make none of
         self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
+
+    @cached_property
+    def configuration(self) -> Configuration:
+        """What the root module declares."""
+        workspace = self.loader.workspace
+        if self.unit is None:
+            return self.loader.load(self.folder)
+        return module_files.load(self.folder, self.unit.working_files(workspace), workspace)
 
     def supplied_value(self, name: str) -> Value[Any] | None:
         """The value that a variable has from outside the module; its file is part of all this."""

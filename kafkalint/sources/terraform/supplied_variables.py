@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -23,7 +22,7 @@ from kafkalint.source_interface import Workspace
 from kafkalint.sources.terraform.evaluation import terraform_values as tf
 from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.sources.terraform.evaluation.expression_scope import Scope
-from kafkalint.sources.terraform.module_files import read_variables
+from kafkalint.sources.terraform.module_files import read_variables, variable_files
 from kafkalint.sources.terraform.terraform_files import is_variables
 from kafkalint.values import Provenance, Value
 
@@ -83,17 +82,13 @@ def with_production(
 
 
 def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
-    """Also those of a unit of Terragrunt, which copies the files beside it to its module.
+    """Also those of a unit of Terragrunt.
 
     It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest. A file for
     production beside it may be given on the command line, or not.
     """
-    paths = [*workspace.list(unit.module), *workspace.list(unit.folder)]
-    by_name = {posixpath.basename(path): path for path in paths if is_variables(path)}
     values: Values = {}
-    for name in sorted(by_name, key=lambda name: (".auto." in name, name)):
-        values |= _of_file(by_name[name], workspace)
-    for path in unit.var_files:
+    for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
         values |= _of_file(path, workspace)
     offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
     inputs = supplied_values.agreed([unit.inputs, offered])

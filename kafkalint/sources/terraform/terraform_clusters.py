@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 
 from kafkalint.cloud import platforms
@@ -80,15 +80,17 @@ def read_stacks(
 ) -> Iterator[tuple[RootModule, Stack | None]]:
     """Each root module with its resources, None where it takes too much to evaluate.
 
-    A module that a root calls in a file that cannot be read is read by itself. So is one that
-    Terragrunt deploys, unless it lies among other modules and all its units are understood.
+    A module that a root calls in a file that cannot be read is read by itself.
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
     folders = Folders(workspace)
     of_terragrunt = [file for file in files if is_unit(file.path)]
-    all_units = terragrunt.units(of_terragrunt, workspace)
-    units = [unit for unit in all_units if folders.leads_to_kafka(unit.module)]
+    units = [
+        unit
+        for unit in terragrunt.units(of_terragrunt, workspace)
+        if folders.leads_to_kafka(unit.module) or folders.leads_to_kafka(unit.folder)
+    ]
     for unit in units:
         supplied = supplied_variables.with_unit(unit, workspace, chosen)
         root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
@@ -96,8 +98,7 @@ def read_stacks(
     read = {path for unit in units for path in unit.files}
     named = {n for file in of_terragrunt if file.path not in read for n in terragrunt.modules(file)}
     called = {unit.module for unit in units}
-    parts = {f for f in called if "modules" in f and posixpath.basename(f) not in named}
-    parts |= {unit.module for unit in units if unit.module == unit.folder}
+    parts = _only_parts(units, named)
     files = [file for file in files if not is_unit(file.path)]
     waiting = [folder for folder in root_folders(files, folders) if folder not in parts]
     entered: set[str] = set()
@@ -116,6 +117,16 @@ def read_stacks(
         waiting = root_folders(left, folders)
 
 
+def _only_parts(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
+    """The folders that are no deployments beside these units: their own, and their modules.
+
+    A module may be one unless it lies among others, and no unit that is not understood `named` it.
+    """
+    shared = (unit.module for unit in units if "modules" in unit.module)
+    modules = {folder for folder in shared if posixpath.basename(folder) not in named}
+    return modules | {unit.folder for unit in units}
+
+
 def _is_production(folder: str) -> bool:
     return telling_word(folder).lower() in PRODUCTION
 
@@ -124,7 +135,7 @@ def _build_stack(root: RootModule) -> Stack | None:
     try:
         return module_resources.build_stack(root)
     except BudgetExceeded as problem:
-        path = (root.loader.load(root.folder).files or [root.folder])[0]
+        path = (root.configuration.files or [root.folder])[0]
         root.notices[Notice("unreadable", path, 0, str(problem))] = None
         return None
 

@@ -18,8 +18,13 @@ _SOURCE = regex(rb"\bsource\s*=")
 
 
 def is_configuration(path: str) -> bool:
-    """Whether a file of this name is part of the module in its folder."""
-    return path.endswith(_CONFIGURATION)
+    """Whether a file of this name is part of the module in its folder; no hidden one is."""
+    return path.endswith(_CONFIGURATION) and not is_hidden(path)
+
+
+def is_hidden(path: str) -> bool:
+    """Whether its name begins with a dot."""
+    return path.rpartition("/")[2].startswith(".")
 
 
 def is_unit(path: str) -> bool:

@@ -2,7 +2,7 @@
 
 One unit may make what another one's cluster needs, so what is missing in a module may be made
 elsewhere. The outputs of other units, the environment and what commands print are unknown.
-https://terragrunt.gruntwork.io/docs/reference/hcl/
+https://terragrunt.gruntwork.io/docs/reference/hcl/, and what Terragrunt 1.0.6 plans.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError
 from kafkalint.findings import Notice
 from kafkalint.formats import hcl
-from kafkalint.formats.hcl.tree import Attribute, Body, Call, Expression
+from kafkalint.formats.hcl.tree import Block, Body, Call, Expression
 from kafkalint.formats.text import Text
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.regex import regex
@@ -30,7 +30,7 @@ from kafkalint.sources.terraform import module_calls
 from kafkalint.sources.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.sources.terraform.evaluation.expression_scope import Budget, Scope, Surroundings
 from kafkalint.sources.terraform.evaluation.terraform_values import unknown_from
-from kafkalint.sources.terraform.terraform_files import UNIT, speaks_of_kafka
+from kafkalint.sources.terraform.terraform_files import UNIT, is_hidden, speaks_of_kafka
 from kafkalint.values import Value, absent
 
 _UNREAD = "this Terragrunt unit is not fully evaluated: check the output of `terragrunt show -json`"
@@ -40,6 +40,11 @@ _MODULE = regex(
 _OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
 """How `extra_arguments` and `generate` give values that come before the inputs."""
 _VAR_FILES = ("required_var_files", "optional_var_files")
+"""In the order in which Terraform gets them."""
+_COMMANDS = ("plan", "apply")
+_IN_JSON = (
+    "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
+)
 _NO_PATH = regex(r"..:|\0|\$\{")
 """An address, or a text with a part that is unknown."""
 _DEEPEST = 8
@@ -64,11 +69,18 @@ class Unit(NamedTuple):
         """Where Terragrunt runs."""
         return posixpath.dirname(self.files[0])
 
+    def working_files(self, workspace: Workspace) -> list[str]:
+        """What Terragrunt copies: the files of the module, then the unit's; no hidden ones."""
+        paths = [*workspace.list(self.module), *workspace.list(self.folder)]
+        return [*{posixpath.basename(path): path for path in paths if not is_hidden(path)}.values()]
+
 
 def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
     """All that can be read. One whose module is not in the project stands for its own folder."""
     for file in files:
         try:
+            if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
+                raise InputError(_IN_JSON)
             if _folder(file):
                 yield _unit(_File(file.text, workspace, Budget()))
         except InputError as problem:
@@ -86,7 +98,8 @@ def _unit(own: _File) -> Unit:
         for block in part.body.of_type("terraform")
         if (source := block.body.expression("source"))
     ]
-    var_files = [path for part in known for path in part.var_files()]
+    arguments = {each.labels: (part, each.body) for part in known for each in part.arguments()}
+    var_files = [path for part, body in arguments.values() for path in part.var_files(body)]
     is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
     layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
     inputs: Values = {}
@@ -159,6 +172,8 @@ class _File(Surroundings):
 
     def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
         first = arguments[0] if arguments else Value(UNIT)
+        if name == "get_terraform_commands_that_need_vars":
+            return Value(tuple(map(Value, _COMMANDS)))  # among others
         if name == "read_terragrunt_config":
             text = self._read(first) if self._depth < _DEEPEST else None
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
@@ -213,22 +228,31 @@ class _File(Surroundings):
             return [self.value(each).data for each in written.arguments]
         return [self.value(written).data] if written else []
 
-    def _extras(self) -> Iterator[Attribute]:
-        blocks = self.body.of_type("generate")
-        for each in self.body.of_type("terraform"):
-            blocks += each.body.of_type("extra_arguments")
-        return (item for block in blocks for item in block.body.attributes.values())
+    def arguments(self) -> list[Block]:
+        """Its `extra_arguments`, each of which replaces an included one of the same name."""
+        around = self.body.of_type("terraform")
+        return [each for block in around for each in block.body.of_type("extra_arguments")]
 
-    def var_files(self) -> Iterator[str | None]:
-        """The files of variables that it gives to Terraform; None for an unknown one."""
-        for each in self._extras():
-            if each.name in _VAR_FILES:
-                paths = self.value(each.value).data
-                yield from map(self.path_of, paths) if isinstance(paths, tuple) else [None]
+    def var_files(self, arguments: Body) -> Iterator[str | None]:
+        """The files of variables that such a block gives to Terraform; None for an unknown one.
+
+        Terraform runs in a copy of the module, from where a relative path may lead anywhere.
+        """
+        commands = self.value(arguments.expression("commands")).or_else(())
+        is_given = isinstance(commands, tuple) and all(
+            any(each.data == command for each in commands) for command in _COMMANDS
+        )
+        for listed in filter(None, map(arguments.expression, _VAR_FILES)):
+            paths = self.value(listed).data
+            for path in paths if is_given and isinstance(paths, tuple) else [absent()]:
+                is_outside = str(path.data).startswith("..")
+                yield None if is_outside else self.path_of(path)
 
     def overrides_inputs(self) -> bool:
         """Whether it gives Terraform values in other ways, too."""
-        others = [each.value for each in self._extras() if each.name not in _VAR_FILES]
+        blocks = [*self.body.of_type("generate"), *self.arguments()]
+        extras = (each for block in blocks for each in block.body.attributes.values())
+        others = [each.value for each in extras if each.name not in _VAR_FILES]
         others += filter(None, [self.body.expression("generate")])
         texts = [each.source for each in others]
         values = (held.data for each in others for held in inside(self.value(each)))

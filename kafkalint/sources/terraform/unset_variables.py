@@ -13,7 +13,7 @@ _MOST_NAMED = 3
 
 def notices(root: RootModule) -> Iterator[Notice]:
     """Which files to name, where none is named and some would give values to what has none."""
-    configuration = root.loader.load(root.folder)
+    configuration = root.configuration
     supplied = {**root.supplied.fallback, **root.supplied.overriding}
     unset = {
         name: block

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
@@ -170,8 +171,17 @@ OPEN, SAFE = (f'inputs = {{ encryption = "{each}" }}\n' for each in ("PLAINTEXT"
 ELSEWHERE = 'read_terragrunt_config("env.hcl").locals'
 READ = 'read_terragrunt_config("${get_repo_root()}/root.hcl")'
 LOCAL_ROOT = "locals { root = get_parent_terragrunt_dir() }\n"
-VAR_FILES = 'terraform {\n  extra_arguments "a" {\n    optional_var_files = ["../%s"]\n  }\n}\n'
-ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n}\n'
+EXTRA = """\
+terraform {
+  extra_arguments "a" {
+    commands = get_terraform_commands_that_need_vars()
+    %s
+  }
+}
+"""
+VAR_FILES = EXTRA % 'optional_var_files = ["${get_terragrunt_dir()}/../%s"]'
+ARGUMENTS = EXTRA % 'arguments = ["%s"]'
+REQUIRED = 'required_var_files = ["${get_terragrunt_dir()}/../safe.tfvars"]\n  }'
 
 
 @pytest.mark.parametrize(
@@ -195,6 +205,10 @@ ARGUMENTS = 'terraform {\n  extra_arguments "a" {\n    arguments = ["%s"]\n  }\n
         (INCLUDE + SOURCE + SAFE, VAR_FILES % "missing.tfvars", False),
         (INCLUDE + SOURCE + SAFE, VAR_FILES % "open.tfvars", True),
         (INCLUDE + SOURCE + SAFE, VAR_FILES % "${get_env()}.tfvars", None),
+        (INCLUDE + SOURCE + SAFE, EXTRA % 'optional_var_files = ["../open.tfvars"]', None),
+        (INCLUDE + SOURCE, re.sub(r"get_terraform\S+", "[]", VAR_FILES) % "safe.tfvars", None),
+        (INCLUDE + SOURCE, VAR_FILES.replace("}\n", REQUIRED + "\n", 1) % "open.tfvars", True),
+        (INCLUDE + ARGUMENTS % "-no-color", SOURCE + VAR_FILES % "safe.tfvars", True),
         (INCLUDE.replace("}", '  merge_strategy = "deep"\n}') + SOURCE, SAFE, False),
         (SOURCE + f"inputs = {READ}.locals\n", 'locals { encryption = "TLS" }\n', False),
         (SOURCE + f"inputs = {READ}.inputs\n", f"inputs = {READ}.inputs\n", None),
@@ -214,11 +228,44 @@ def test_unit_is_evaluated_with_its_locals_and_what_it_includes(
 ) -> None:
     files = {"prod/msk/terragrunt.hcl": own, "root.hcl": shared}
     files["prod/open.tfvars"] = 'encryption = "PLAINTEXT"\n'
+    files["prod/safe.tfvars"] = 'encryption = "TLS"\n'
     report = check({"modules/msk/main.tf": MODULE, "_envcommon/msk.hcl": SOURCE + SAFE, **files})
     undecided = {each.cluster.path for each in report.undecided if each.rule.id == RULE}
 
     assert "prod/msk" in {each.path for each in report.clusters}
     assert (None if "prod/msk" in undecided else "prod/msk" in open_clusters(report)) == is_open
+
+
+@pytest.mark.parametrize(
+    ("inputs", "name", "text"),
+    [
+        (OPEN, ".safe.auto.tfvars", 'encryption = "TLS"\n'),
+        (SAFE, "main.tf", MODULE.replace("var.encryption", '"PLAINTEXT"')),
+        ("", "other.tf", "locals {}\n"),
+        (SAFE, "open_override.tf", MODULE.replace("var.encryption", '"PLAINTEXT"')),
+    ],
+)
+def test_files_beside_a_unit_join_its_module_unless_they_are_hidden(
+    check: Check, inputs: str, name: str, text: str
+) -> None:
+    beside = {"prod/msk/terragrunt.hcl": SOURCE + inputs, f"prod/msk/{name}": text}
+    report = check({"modules/msk/main.tf": MODULE, **beside})
+
+    assert len(report.clusters) == 1
+    assert open_clusters(report) == {"prod/msk": "production"}
+
+
+def test_unit_is_not_taken_for_the_one_in_json_beside_it(check: Check) -> None:
+    units = {"prod/msk/terragrunt.hcl": SOURCE + SAFE, "prod/msk/terragrunt.hcl.json": "{}"}
+    report = check({"modules/msk/main.tf": MODULE, **units})
+
+    assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
+
+
+def test_hidden_file_is_no_part_of_a_module(check: Check) -> None:
+    report = check({"prod/main.tf": MODULE, "prod/.main.tf": MODULE.replace("PLAINTEXT", "TLS")})
+
+    assert open_clusters(report) == {"prod": "production"}
 
 
 def test_root_that_a_unit_calls_is_judged_by_itself_too(check: Check) -> None:
