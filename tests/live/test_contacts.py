@@ -154,6 +154,17 @@ class TestProbes:
 
         assert {address.host for address in contacted} <= {"10.0.0.7"}
 
+    def test_first_of_two_answers_at_once_stays(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        resolve, address = socket.getaddrinfo, Address("racing.test", 9092)
+
+        def overtaken(host: str, port: int, **more: Any) -> Any:
+            monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: resolve("10.0.0.7", port))
+            assert not contacts.is_link_local(address, 30)
+            return resolve("169.254.169.254", port)
+
+        monkeypatch.setattr(socket, "getaddrinfo", overtaken)
+        assert not contacts.is_link_local(address, 30)
+
     def test_name_without_an_address_gets_none_later(self, monkeypatch: pytest.MonkeyPatch) -> None:
         def fail(host: str, port: int, **more: Any) -> Any:
             raise socket.gaierror(socket.EAI_AGAIN, "Temporary failure")

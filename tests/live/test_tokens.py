@@ -5,13 +5,16 @@ from __future__ import annotations
 import base64
 import json
 import socket
+import ssl
 import threading
 from collections.abc import Callable, Iterator
+from datetime import UTC, datetime, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from urllib.parse import parse_qs, urlparse
 
 import pytest
+from certificates import self_signed
 
 from kafkalint.live.client.bearer_tokens import TokenProblem, token
 from kafkalint.live.client.connection_settings import LOGINS, Settings, Tokens
@@ -32,7 +35,7 @@ def made(**about: object) -> str:
     return ".".join([*(base64.urlsafe_b64encode(part).decode().rstrip("=") for part in parts), ""])
 
 
-Endpoint = Callable[[int, str], str]
+Endpoint = Callable[..., str]
 
 
 @pytest.fixture
@@ -45,7 +48,7 @@ def asked() -> list[tuple[str, str]]:
 def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
     servers: list[HTTPServer] = []
 
-    def start(status: int, body: str) -> str:
+    def start(status: int, body: str, tls: ssl.SSLContext | None = None) -> str:
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 length = int(self.headers["Content-Length"])
@@ -65,9 +68,11 @@ def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
                 pass
 
         server = HTTPServer(("127.0.0.1", 0), Handler)
+        if tls:
+            server.socket = tls.wrap_socket(server.socket, server_side=True)
         servers.append(server)
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        return f"http://127.0.0.1:{server.server_port}/token"
+        return f"http{'s' if tls else ''}://127.0.0.1:{server.server_port}/token"
 
     yield start
     for server in servers:
@@ -90,6 +95,21 @@ class TestEndpoint:
         assert login == f"me:{PLANTED}"
         assert authorization.removeprefix("Basic ") in LOGINS  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
+
+    def test_it_gets_them_only_with_a_trusted_certificate(
+        self, endpoint: Endpoint, asked: list[tuple[str, str]], tmp_path: Path
+    ) -> None:
+        pem = tmp_path / "endpoint.pem"
+        pem.write_bytes(self_signed(datetime.now(UTC) - timedelta(1), timedelta(2)))
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        tls.load_cert_chain(pem)
+        url = endpoint(200, json.dumps({"access_token": "opaque"}), tls)
+        trusted = pem.read_text().partition("-----END PRIVATE KEY-----\n")[2]
+
+        with pytest.raises(TokenProblem, match="certificate"):
+            token(Tokens("endpoint", url, "me", PLANTED))
+        assert not asked
+        assert token(Tokens("endpoint", url, "me", PLANTED, authorities=trusted)) == "opaque"
 
     def test_a_token_need_not_be_a_jwt(self, endpoint: Endpoint) -> None:
         url = endpoint(200, json.dumps({"access_token": "opaque"}))

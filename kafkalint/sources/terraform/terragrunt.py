@@ -42,9 +42,7 @@ _OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
 _VAR_FILES = ("required_var_files", "optional_var_files")
 """In the order in which Terraform gets them."""
 _COMMANDS = ("plan", "apply")
-_IN_JSON = (
-    "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
-)
+_IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
 _NO_PATH = regex(r"..:|\0|\$\{")
 """An address, or a text with a part that is unknown."""
 _DEEPEST = 8

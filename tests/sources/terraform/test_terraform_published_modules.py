@@ -334,3 +334,12 @@ def test_what_terraform_has_fetched_is_read_and_stands_at_the_call(read: Read) -
     topic = next(held for held in stack.resources if held.type == "aws_sns_topic")
     assert topic.value("name").data == "orders"
     assert not any("not looked into" in said for said in found.said)
+
+
+def test_addresses_of_fetched_modules_are_no_file_to_read(read: Read) -> None:
+    topic = 'resource "aws_sns_topic" "y" {\n  name = file(".terraform/modules/modules.json")\n}\n'
+    found = read({**FETCHED, "live/main.tf": FETCHED["live/main.tf"] + topic})
+    (stack,) = (stack for stack in found.stacks if stack.name == "live")
+    resource = next(held for held in stack.resources if held.address == "aws_sns_topic.y")
+
+    assert resource.value("name").is_unknown
