@@ -879,12 +879,13 @@ def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree)
         ({"deploy/Kustomization": "resources: ['https://example.com/a//kafka?ref=b']\n"}, 3),
         ({"deploy/Chart.yaml": "name: a\n", "deploy/templates/a.py": opened(STRIMZI)}, 3),
         ({"deploy/kafka.yaml": "version https://git-lfs.github.com/spec/v1\nsize 300\n"}, 3),
+        ({".gitmodules": '[submodule "deploy"]\n\tpath = deploy\n\turl = ../kafka\n'}, 3),
         ({"test/kafka.yaml": opened(STRIMZI)}, 1),
         ({"deploy/kafka.yaml": encrypted(STRIMZI).replace("true", "${TLS}")}, 3),
     ],
     ids=[
         *("deleted", "documented", "kustomize", "terraform", "tofu", "upper case", "template"),
-        *("pointer", "renamed", "variable"),
+        *("pointer", "submodule", "renamed", "variable"),
     ],
 )
 def test_deployment_is_deleted_or_stays_known(
@@ -1872,6 +1873,7 @@ def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
     assert status(*BASE) == expected
 
 
+VARIABLE = 'variable "encryption" { default = "%s" }\n'
 OWN_CHART = {
     "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
     "c/values.yaml": "tls: true\n",
@@ -1906,6 +1908,11 @@ spec:
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/values-prod.yaml": "tls: true\n"}),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/prod.yaml": "tls: true\n"}),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"examples/app.yaml": OWN_RELEASE}),
+        (
+            {"main.tf": MSK.partition("\n")[2].format(), "v.tf": VARIABLE % "TLS"},
+            {"v.tf": VARIABLE % "PLAINTEXT"},
+            {"v.tofu": VARIABLE % "TLS"},
+        ),
     ],
 )
 def test_new_values_for_production_hide_no_other_change(
@@ -1919,6 +1926,46 @@ def test_new_values_for_production_hide_no_other_change(
     write(folder, opening)
     git("add", "-A")
     assert status(*BASE) == 3
+
+
+def test_values_that_are_renamed_for_production_hide_no_other_change(tree: Tree) -> None:
+    folder = tree({"main.tf": encrypted(MSK), "dev.tfvars": 'encryption = "TLS"\n'})
+    commit()
+    git("mv", "dev.tfvars", "prod.tfvars")
+    write(folder, {"main.tf": opened(MSK)})
+    assert status(*BASE) == 3
+
+
+@pytest.mark.parametrize(
+    ("folder", "name", "expected"),
+    [("prod", "orders", 1), ("prod", "trial", 0), ("k8s", "orders", 0)],
+)
+def test_resource_that_kubectl_applies_over_production_is_for_production(
+    tree: Tree, folder: str, name: str, expected: int
+) -> None:
+    text = STRIMZI.replace("loadbalancer", "internal")
+    root = tree({f"{folder}/kafka.yaml": text.format("true")})
+    commit()
+    write(root, {f"{folder}/zz-test.yaml": text.format("false").replace("orders", name)})
+    git("add", "-A")
+    assert status(*BASE) == expected
+
+
+@pytest.mark.parametrize(
+    ("authorizer", "expected"),
+    [
+        ("org.apache.kafka.metadata.authorizer.StandardAuthorizer", 0),
+        ("org.apache.kafka.contrib.StandardAuthorizer", 3),
+        ("io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer", 3),
+    ],
+)
+def test_new_authorizer_is_known_only_in_the_packages_of_kafka(
+    tree: Tree, authorizer: str, expected: int
+) -> None:
+    folder = tree({"server.properties": encrypted(BROKER)})
+    commit()
+    write(folder, {"server.properties": f"{encrypted(BROKER)}authorizer.class.name={authorizer}\n"})
+    assert status(*BASE) == expected
 
 
 OWN_SERVICE = """\

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 
+from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import NAMES, for_production, telling_word
 from kafkalint.pipeline.comparison import Comparison, files_of
@@ -18,8 +19,12 @@ _MANIFESTS = (".yaml", ".yml", ".json")
 _RELEASE = regex(r"\b(?:argoproj\.io|helm\.toolkit\.fluxcd\.io)/v\d")
 
 
-def paths(comparison: Comparison) -> set[str]:
-    """Files that are named for production, and releases of Argo CD and Flux."""
+def without(comparison: Comparison) -> dict[str, bytes]:
+    """Contents with which these files change nothing.
+
+    They are named for production, releases of Argo CD and Flux, or what only OpenTofu reads in the
+    place of a file of Terraform.
+    """
     entries = {file for cluster in comparison.production for file in files_of(cluster)[:1]}
     boundary = Boundary(base=comparison.revision)
 
@@ -34,4 +39,11 @@ def paths(comparison: Comparison) -> set[str]:
         return bool(for_production([path], nearest))
 
     changes = comparison.changes.items() if entries else ()
-    return {path for path, earlier in changes if path not in entries and is_new(path, earlier)}
+    return {
+        path: b"" for path, earlier in changes if path not in entries and is_new(path, earlier)
+    } | {
+        path: text_of(shadowed, boundary).encode()
+        for path, earlier in changes
+        if earlier != path and path.endswith(".tofu")
+        if disk.exists(shadowed := path.removesuffix("ofu") + "f")
+    }

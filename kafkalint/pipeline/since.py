@@ -6,6 +6,7 @@ Both revisions are judged whole, as a finding may follow from unchanged files.
 from __future__ import annotations
 
 import os
+import posixpath
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import chdir
 from pathlib import Path
@@ -13,7 +14,7 @@ from pathlib import Path
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
-from kafkalint.files.environment_files import DEVELOPMENT, telling_word
+from kafkalint.files.environment_files import DEVELOPMENT, NAMES, telling_word
 from kafkalint.findings import AUTO, FOR_PRODUCTION, Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster
 from kafkalint.pipeline import gone_clusters, lost_checks, lost_records, new_values, unjudged_files
@@ -100,7 +101,9 @@ class Earlier:
             options = replace(options, standalone=standalone)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
         demoted = comparison.environments()
-        if environments := demoted | _configured_for_production(comparison, options):
+        environments = demoted | _applied_with_production(comparison)
+        environments |= _configured_for_production(comparison, options)
+        if environments:
             options = replace(options, environments=environments)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
         report = _limit_suppressions(comparison, revision)
@@ -121,9 +124,8 @@ class Earlier:
             *gone_clusters.of_unseen_modules(comparison),
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
-        if values := new_values.paths(comparison):  # nothing may deploy them
-            contents = {**self._options.contents, **dict.fromkeys(values, b"")}
-            options = replace(self._options, contents=contents)
+        if contents := new_values.without(comparison):  # nothing may deploy them
+            options = replace(self._options, contents={**self._options.contents, **contents})
             notices += _judged_again(comparison, self._paths, options, least)[1]
         lost = comparison.lost()
         if files := comparison.files_without_takers(lost):
@@ -221,6 +223,25 @@ def _is_old(comparison: Comparison) -> Callable[[Finding], bool]:
     implied = (finding for finding in earlier.implied if finding.suppressed is None)
     is_known = comparison.known((*earlier.active, *implied))
     return lambda finding: comparison.was_implied(finding) or is_known(finding)
+
+
+def _applied_with_production(comparison: Comparison) -> dict[str, Environment]:
+    """New resources, by ID, with the name of a cluster for production, in its folder for that.
+
+    `kubectl apply` of the folder gives the cluster what the last file says, whatever its name.
+    """
+    report = comparison.report
+
+    def place(cluster: Cluster) -> tuple[str, str]:
+        return posixpath.dirname(cluster.anchor.path), cluster.name
+
+    taken = {place(each) for each in comparison.production if each.platform == "strimzi"}
+    return {
+        each.id: Environment(PRODUCTION, "a cluster for production beside it has its name")
+        for each in report.clusters
+        if each not in comparison.before and not report.environment_of(each).is_production
+        if place(each) in taken and telling_word(place(each)[0]).lower() in NAMES
+    }
 
 
 def _configured_for_production(comparison: Comparison, options: Options) -> dict[str, Environment]:

@@ -275,6 +275,7 @@ def test_who_reaches_a_listener(node: Node, reach: str) -> None:
 def test_who_reaches_a_listener_is_unknown_where_a_port_is() -> None:
     hidden = Port(unknown("${PORT} has no value", HERE), absent(HERE), known("", HERE), HERE)
     assert exposure(only(in_container(hidden))).is_unknown
+    assert exposure(only(in_container(network="service:vpn"))).is_unknown
 
 
 def published(node: Node, *ports: int) -> Node:

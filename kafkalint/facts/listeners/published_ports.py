@@ -284,6 +284,8 @@ def exposure(listener: Listener) -> Value[str]:
     spans_machines = orchestrator(listener.node.cluster.platform).spans_machines
     if is_on_host_network(container):
         return bound.map(lambda _: "public" if spans_machines else "network")
+    if (container.network_mode.or_else("") or "").startswith(("service:", "container:")):
+        return unknown("another container publishes its ports", *container.network_mode.origins)
     if not listener.port.is_known:
         return unknown(listener.port.reason or "it has no port", *listener.port.origins)
     for port in container.ports:
