@@ -1968,6 +1968,61 @@ def test_new_authorizer_is_known_only_in_the_packages_of_kafka(
     assert status(*BASE) == expected
 
 
+SECURED = """\
+services:
+  kafka:
+    image: confluentinc/cp-kafka:7.5.0
+    ports: ["9092:9092"]
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+      KAFKA_ADVERTISED_LISTENERS: SSL://kafka.example.com:9092
+      KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
+"""
+JMX = "      KAFKA_JMX_PORT: 9999\n"
+
+
+def with_port(port: str) -> str:
+    return SECURED.replace('9092"]', f'9092", "{port}"]')
+
+
+@pytest.mark.parametrize(
+    ("rule", "earlier", "now", "expected"),
+    [
+        (
+            "allow-everyone-if-no-acl",
+            SECURED,
+            SECURED + "      KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: true${Y}\n",
+            3,
+        ),
+        ("jmx-remote-open", SECURED, with_port("9999:9999") + JMX.replace("\n", "${Y}\n"), 3),
+        ("jmx-remote-open", SECURED + JMX, with_port("9999:9999${Y}") + JMX, 3),
+        ("min-isr-blocks-writes", SECURED, SECURED + "      KAFKA_MIN_INSYNC_REPLICAS: 5${Y}\n", 3),
+        ("invalid-value", SECURED, SECURED + "      KAFKA_NUM_IO_THREADS: x${Y}\n", 0),
+        ("broker-port-exposed", SECURED, SECURED + "    network_mode: host${Y}\n", 3),
+        ("zk-unsafe-durability", SECURED, SECURED + "      KAFKA_OPTS: -Dsync=no${Y}\n", 0),
+    ],
+)
+def test_variable_without_a_value_hides_no_finding(
+    tree: Tree, capsys: pytest.CaptureFixture[str], rule: str, earlier: str, now: str, expected: int
+) -> None:
+    folder = tree({"prod/compose.yml": earlier})
+    commit()
+    write(folder, {"prod/compose.yml": now})
+    git("add", "-A")
+    assert run(["check", "--since", "HEAD", *BASE, "--select", rule]) == expected
+    assert re.search(r"prod/compose.yml:\d+: ", capsys.readouterr().out)
+
+
+def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
+    topic = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata:\n  name: a\n"
+    topic += "  labels: {strimzi.io/cluster: orders}\nspec: {partitions: 1}\n"
+    folder = tree({"prod/topic.yaml": topic})
+    commit()
+    write(folder, {"prod/topic.yaml": topic.replace("1}", "2}")})
+    git("add", "-A")
+    assert run(["check", "--since", "HEAD", "--select", "data-left-behind"]) == 0
+
+
 OWN_SERVICE = """\
 kind: Service
 spec:

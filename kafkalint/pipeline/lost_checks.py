@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+import os
+from collections import Counter, defaultdict
 from collections.abc import Iterator
+from typing import Any
 
 from kafkalint.findings import Notice, Severity, Undecided
-from kafkalint.model import Cluster
+from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.model import Cluster, Port, Variable
 from kafkalint.pipeline.comparison import PRODUCTION, SEVERE, Comparison
 from kafkalint.regex import regex
-from kafkalint.values import Value
+from kafkalint.rules.rule import Rule
+from kafkalint.safety.model_secrets import records_and_secrets
+from kafkalint.values import UnknownDefault, Value
 
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
@@ -23,40 +28,110 @@ _KNOWN_CODE = (
     "org.apache.kafka.common.security.",
     "org.apache.kafka.metadata.authorizer.",
 )
+_OPENS_PORTS = ("network_mode", "ports")
+_REMEDY = "write it in these files, or give it with --var-file"
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 
-def undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
-    """What may break or expose clusters for production, and was decided earlier."""
+def newly_unknown(comparison: Comparison, least: Severity) -> list[Notice]:
+    """What is no longer known of clusters for production, with one notice for each line."""
+    notices = [*_undecided(comparison, least), *_unknown_values(comparison)]
+    first: dict[tuple[str, int], Notice] = {}
+    for each in sorted(notices, key=lambda each: each.kind != "unreadable"):
+        first.setdefault((each.path, each.line), each)
+    return [*first.values()]
+
+
+def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
+    """What is newly undecided of clusters for production; it may not be what breaks or opens them.
+
+    What breaks a feature that the change brings, such as a login in a file that is not here, is
+    only named. So is what the platform refuses.
+    """
     earlier = comparison.earlier
     decided = {(each.cluster, each.rule.id) for each in earlier.passed}
     decided |= {(each.cluster, each.rule.id) for each in earlier.findings}
-    known = {(each.cluster, each.rule.id, _PATH.sub("", each.reason)) for each in earlier.undecided}
-    lost = defaultdict[Cluster, list[Undecided]](list)
+    known = Counter(_check(each, each.cluster) for each in earlier.undecided)
+    lost = defaultdict[tuple[Cluster, bool], list[Undecided]](list)
     for each in comparison.report.undecided:
-        check = (comparison.production.get(each.cluster), each.rule.id)
-        severity = each.rule.severity.get(PRODUCTION)
-        is_lost = check in decided and (*check, _PATH.sub("", each.reason)) not in known
-        is_refused = each.rule.impact == "broken" and each.cluster.managed is not None
-        if each.is_default or is_refused:
-            continue  # the platform chooses the value, or refuses the change
-        if is_lost and severity and severity >= max(least, _least(each.rule.impact)):
-            lost[each.cluster].append(each)
-    for checks in lost.values():
+        before = comparison.production.get(each.cluster)
+        if before is None or each.is_default:
+            continue  # the platform chooses the value
+        check, impacts = _check(each, before), _severe(each.rule, least)
+        was_decided = (before, each.rule.id) in decided
+        is_grave = any(severity >= least for severity, _ in _outcomes(each.rule))
+        may_break = was_decided and each.cluster.managed is None
+        if known[check] > 0:
+            known[check] -= 1
+        elif impacts or (is_grave and was_decided):
+            fails = check not in known and bool(impacts if may_break else impacts - {"broken"})
+            lost[each.cluster, fails].append(each)
+    for (_, fails), checks in lost.items():
         place, rules = checks[0].locations[0], dict.fromkeys(each.rule.id for each in checks)
         message = (
             f"{checks[0].reason}, so checks that {comparison.revision} decides are now undecided "
-            f"({', '.join(rules)}): write it in these files, or give it with --var-file"
+            f"({', '.join(rules)}): {_REMEDY}"
         )
-        yield Notice("unreadable", place.path, place.line, message)
+        yield Notice("unreadable" if fails else "compared", place.path, place.line, message)
+
+
+def _check(undecided: Undecided, cluster: Cluster) -> tuple[Cluster, str, str]:
+    return cluster, undecided.rule.id, _PATH.sub("", undecided.reason)
+
+
+def _outcomes(rule: Rule) -> Iterator[tuple[int, str]]:
+    """Each severity that a finding of it may have in production, with its impact."""
+    yield rule.severity.get(PRODUCTION) or 0, rule.impact
+    for each in rule.escalations:
+        yield each.severity.get(PRODUCTION) or 0, each.impact or rule.impact
+
+
+def _severe(rule: Rule, least: Severity) -> set[str]:
+    """Those of its impacts that may not be left open."""
+    outcomes = (each for each in _outcomes(rule) if each[1] in SEVERE)
+    return {impact for severity, impact in outcomes if severity >= max(least, SEVERE[impact])}
+
+
+def _unknown_values(comparison: Comparison) -> Iterator[Notice]:
+    """The first line of each cluster for production with a value that is newly unknown.
+
+    Not every rule that would need it says so. Where it decides which ports are open, none does.
+    """
+    for now, earlier in comparison.production.items():
+        known = Counter(sign for sign, _ in _unknown(earlier))
+        new: dict[bool, Value[Any]] = {}
+        for sign, value in _unknown(now):
+            if known[sign] > 0:
+                known[sign] -= 1
+            elif os.path.relpath(value.origins[0].path or ".") in comparison.changes:
+                new.setdefault(sign not in known and sign[0] in _OPENS_PORTS, value)
+        for opens, value in new.items():
+            what = "which ports are open is not known" if opens else "it may change what is found"
+            message = f"{comparison.report.hide(value.reason)}, so {what}: {_REMEDY}"
+            place = value.origins[0]
+            yield Notice("unreadable" if opens else "compared", place.path, place.line, message)
+
+
+def _unknown(cluster: Cluster) -> Iterator[tuple[tuple[str, str], Value[Any]]]:
+    """What is written and unknown in it, but for secrets: by its field and the reason."""
+    for record in records_and_secrets([cluster]):
+        is_secret = isinstance(record, Variable) and is_sensitive(record.name)
+        if is_secret or isinstance(record, Value):
+            continue
+        for name, held in vars(record).items():
+            field = "ports" if isinstance(record, Port) else name
+            for value in held.values() if isinstance(held, dict) and name != "memo" else [held]:
+                is_written = isinstance(value, Value) and value.origins and not value.sensitive
+                if is_written and value.is_unknown and not isinstance(value.reason, UnknownDefault):
+                    yield (field, _PATH.sub("", value.reason)), value
 
 
 def new_and_undecided(comparison: Comparison) -> Iterator[Notice]:
     """New clusters for production of which it is not known whether they are open."""
     first: dict[Cluster, Undecided] = {}
     for each in comparison.report.undecided:
-        is_new = each.cluster not in comparison.before and each.rule.impact == "exposure"
-        if is_new and (each.rule.severity.get(PRODUCTION) or 0) >= Severity.HIGH:
+        is_new = each.cluster not in comparison.production
+        if is_new and "exposure" in _severe(each.rule, Severity.HIGH):
             first.setdefault(each.cluster, each)
     for cluster, each in first.items():
         if comparison.report.environment_of(cluster).is_production:
@@ -85,7 +160,3 @@ def _unfollowed(cluster: Cluster) -> Iterator[Value[str]]:
         for key, value in node.settings.items():
             if _CODE.search(key) and not (value.or_else("") or "").startswith(_KNOWN_CODE):
                 yield Value(f"{key}={value.data}", value.origins or (node.anchor,))
-
-
-def _least(impact: str) -> int:
-    return SEVERE.get(impact, Severity.CRITICAL + 1)

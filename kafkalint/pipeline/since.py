@@ -118,7 +118,7 @@ class Earlier:
     def _taken_away(self, comparison: Comparison, commit: str, least: Severity) -> list[Notice]:
         """What a pull request makes unknown of its base's clusters, and what else it changes."""
         notices = [
-            *lost_checks.undecided(comparison, least),
+            *lost_checks.newly_unknown(comparison, least),
             *lost_checks.programs(comparison),
             *lost_checks.new_and_undecided(comparison),
             *gone_clusters.of_unseen_modules(comparison),

@@ -115,7 +115,8 @@ def _place(finding: Finding, repository: Repository) -> str:
 
 
 def _notice(notice: Notice) -> str:
-    place = f"{notice.path}: " if notice.path else ""
+    line = f":{notice.line}" if notice.line else ""
+    place = f"{notice.path}{line}: " if notice.path else ""
     text = escaped(place + notice.message)
     if len(text) > 3 * _MOST:  # escapes must not take the room of other notices
         text = escaped(_PUNCTUATION.sub("?", place + notice.message))

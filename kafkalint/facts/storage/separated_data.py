@@ -96,8 +96,9 @@ def _separated(cluster: Cluster) -> tuple[str, str, tuple[Origin, ...]]:
             problem = f"Kafka does not start: {now} has the data of node {ids[0]}, not {ids[1]}"
             return problem, f"node.id={ids[0]}", new[now].origins
     ids = _cluster_id(earlier), _cluster_id(cluster)
-    is_checked = versions.at_least(cluster.nodes[0].version, _CHECKS_CLUSTER_ID).or_else(False)
-    if common and is_checked and all(ids) and ids[0] != ids[1]:
+    version = cluster.nodes[0].version if common else absent()
+    is_checked = versions.at_least(version, _CHECKS_CLUSTER_ID).or_else(False)
+    if is_checked and all(ids) and ids[0] != ids[1]:
         problem = f"Kafka does not start: its data has the cluster ID {ids[0]}, not {ids[1]}"
         return problem, f"the cluster ID {ids[0]}", cluster.metadata["cluster.id"].origins
     return nothing
