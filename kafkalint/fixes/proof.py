@@ -117,9 +117,7 @@ def proves(changes: Iterable[Change], places: Places, before: Facts, after: Fact
 
     An image may also stop refusing to start.
     """
-    differing = {
-        path for path in before.keys() | after.keys() if before.get(path) != after.get(path)
-    }
+    differing = {path for path, _ in before.items() ^ after.items()}
     allowed: set[Path] = set()
     new_values: dict[Path, set[str]] = {}  # at and below each path
     for path in differing:

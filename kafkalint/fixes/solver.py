@@ -61,6 +61,7 @@ class Solver:
         self._solutions: dict[str, Solution] = {}
         self._provers: dict[Sequence[str], EditProver] = {}
         self._sources: dict[str, SourceText | None] = {}
+        self._changes: dict[str, Sequence[Change]] = {}
 
     def take(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """The findings, which from now on can say how they are cured."""
@@ -87,6 +88,12 @@ class Solver:
         is_proven = prover.were_proven_at_once(ways) or prover.proves(ways)
         return [self._solution(findings) if is_proven else self.solve(first)]
 
+    def changes(self, finding: Finding) -> Sequence[Change]:
+        """What the fix of a finding asks for, worked out once."""
+        if finding.identity not in self._changes:
+            self._changes[finding.identity] = changes(finding)
+        return self._changes[finding.identity]
+
     def _solution(self, findings: Sequence[Finding]) -> Solution:
         finding = findings[0]
         if finding.rule.fix_template.is_text:
@@ -103,7 +110,7 @@ class Solver:
             if (source := self.source(path)) is not None
             for edit in edits_of(source, group)
         ]
-        left = [change for each in findings for change in changes(each) if change not in ways]
+        left = [one for each in findings for one in self.changes(each) if one not in ways]
         if left and self.is_spent:
             path = shlex.quote(left[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
@@ -211,7 +218,7 @@ class EditProver:
             change
             for finding in findings
             if not finding.rule.fix_template.is_text
-            for change in changes(finding)
+            for change in self._solver.changes(finding)
         )
         if not wanted or self._solver.is_spent:
             return
@@ -231,7 +238,8 @@ class EditProver:
         A setting that goes without the one that replaces it, data that moves without its volume,
         or a value that only some brokers get does harm.
         """
-        whole = (wanted for wanted in map(changes, findings) if {*wanted} <= self.ways.keys())
+        asked = map(self._solver.changes, findings)
+        whole = (wanted for wanted in asked if {*wanted} <= self.ways.keys())
         return {change: self.ways[change] for wanted in whole for change in wanted}
 
     def _task(self, wanted: Sequence[Change]) -> _Task:
