@@ -2077,6 +2077,25 @@ def test_variables_of_ansible_count_in_each_layout(tree: Tree, path: str) -> Non
 
 
 @pytest.mark.parametrize(
+    ("earlier", "stronger"),
+    [
+        ("group_vars/all.yaml", "group_vars/all"),
+        ("inventory/group_vars/all.yml", "group_vars/all.yml"),
+        ("group_vars/all/a.yml", "group_vars/all/b.json"),
+        ("group_vars/all/a.yml", "group_vars/all/b/c.yml"),
+    ],
+)
+def test_file_that_ansible_prefers_is_not_overlooked(
+    tree: Tree, earlier: str, stronger: str
+) -> None:
+    folder = tree({**TEMPLATE, earlier: "protocol: SSL\n"})
+    commit()
+    write(folder, {stronger: '{"protocol": "PLAINTEXT"}\n'})
+    git("add", "-A")
+    assert status(*BASE) == 3
+
+
+@pytest.mark.parametrize(
     ("path", "values"),
     [
         (

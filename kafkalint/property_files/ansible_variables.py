@@ -1,14 +1,16 @@
 """The variables that Ansible gives a template, as far as they stand beside it.
 
 Role defaults, role vars, group_vars and host_vars, in Ansible's order of precedence. A
-variable that some hosts may be given another value for cannot be known; one that only has
-a default is known, and supplied by the user's own files.
+variable that some hosts may be given another value for cannot be known, nor can one on which
+files of the same rank disagree; one that only has a default is known, and supplied by the user's
+own files.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from functools import cache, cached_property
+from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
 from kafkalint.errors import InputError
@@ -63,6 +65,7 @@ class Variables:
         self._depth = 0
         self._left = _MOST_EXPRESSIONS
         self._is_partial = False  # variables of the role could not be read
+        self._disputed: set[str] = set()
         self._used: list[Origin] = []
         self.resolve = cache(self._resolve)
         self.decide = cache(self._decide)
@@ -111,6 +114,8 @@ class Variables:
     def _node(self, name: str) -> Node:
         """The definition in force. Raises KeyError where there is none, UnresolvedError."""
         own, usual, narrower = self._layers
+        if name in self._disputed:
+            raise UnresolvedError(name)
         if name in own:
             return own[name]
         chosen = next((layer[name] for layer in usual if name in layer), None)
@@ -138,7 +143,8 @@ class Variables:
         )
         some = [*self._listed(_join(self._role, "vars")), *groups, *hosts]
         narrower = [self._read([path]) for path in some if path not in {*own, *everywhere}]
-        return self._read(own), [*map(self._read, (everywhere, defaults, groups))], narrower
+        of_groups = [self._read([path]) for path in groups]
+        return self._read(own), [self._read(everywhere), self._read(defaults), *of_groups], narrower
 
     @property
     def has_other_delimiters(self) -> bool:
@@ -162,12 +168,12 @@ class Variables:
         base = _join(root, folder)
         self._is_partial |= bool(self._workspace.refusal(base))
         files = [path for path in self._listed(base) if _stem(path) == name]
-        return files + self._listed(f"{base}/{name}")
+        return files + self._of_each(f"{base}/{name}")
 
     def _listed(self, folder: str) -> list[str]:
         """Ansible also reads files of variables that have no extension."""
         paths = self._workspace.list(folder)
-        return [path for path in paths if path.endswith(_YAML) or path.endswith(f"/{_stem(path)}")]
+        return [path for path in paths if path.endswith((*_YAML, ".json", f"/{_stem(path)}"))]
 
     def _of_each(self, folder: str) -> list[str]:
         """The files of groups or hosts, each of which may have a folder."""
@@ -177,8 +183,11 @@ class Variables:
     def _read(self, paths: Iterable[str]) -> dict[str, Node]:
         variables: dict[str, Node] = {}
         for path in paths:
-            for root in yaml.mappings(self._text(path)):
-                variables.update((entry.key.text, entry.value) for entry in root)
+            roots = yaml.mappings(self._text(path))
+            own = {entry.key.text: entry.value for root in roots for entry in root}
+            both = own.keys() & variables.keys()
+            self._disputed.update(name for name in both if not _same(own[name], variables[name]))
+            variables |= own
         return variables
 
     def _text(self, path: str) -> Text | None:
@@ -226,7 +235,7 @@ def _same(one: Node, other: Node) -> bool:
 
 
 def _stem(path: str) -> str:
-    return path.rsplit("/", 1)[-1].partition(".")[0]
+    return PurePosixPath(path).stem
 
 
 def _join(folder: str, name: str) -> str:
