@@ -729,6 +729,17 @@ def test_every_changed_file_is_named_whatever_it_is_called(
     assert summary.endswith(f"no rule judges: {path}, firewall.sh (gone), a.md\n")
 
 
+def test_resource_of_msk_is_named_before_other_changes(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    write(folder, {"a.md": "Kafka", "z.tf.txt": 'resource "aws_msk_cluster" "orders" {}'})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert capsys.readouterr().out.replace("\\", "").endswith("judges: z.tf.txt, a.md\n")
+
+
 def test_no_line_exempts_a_script_that_edits_a_broker(tree: Tree) -> None:
     folder = tree({"server.properties": encrypted(BROKER)})
     commit()
@@ -2021,6 +2032,30 @@ def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
     write(folder, {"prod/topic.yaml": topic.replace("1}", "2}")})
     git("add", "-A")
     assert run(["check", "--since", "HEAD", "--select", "data-left-behind"]) == 0
+
+
+def test_change_of_what_is_undecided_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    chosen = 'terraform.workspace %s "a" ? "TLS" : "PLAINTEXT"'
+    text = encrypted(MSK).replace("var.encryption", chosen)
+    folder = tree({"main.tf": text % "=="})
+    commit()
+    write(folder, {"main.tf": "# Orders\n" + text % "=="})
+    assert (status(*BASE), "are undecided" in capsys.readouterr().out) == (0, False)
+    write(folder, {"main.tf": text % "!="})
+    assert status(*BASE) == 0
+    assert "of this change are undecided" in " ".join(capsys.readouterr().out.split())
+
+
+def test_committed_workspace_decides_nothing(tree: Tree) -> None:
+    chosen = 'terraform.workspace == "dev" ? "TLS" : "PLAINTEXT"'
+    folder = tree({"main.tf": encrypted(MSK)})
+    commit()
+    opening = encrypted(MSK).replace("var.encryption", chosen)
+    write(folder, {"main.tf": opening, ".terraform/environment": "dev"})
+    git("add", "-Af")
+    assert status(*BASE) == 3
 
 
 OWN_SERVICE = """\

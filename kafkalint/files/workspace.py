@@ -26,6 +26,8 @@ from kafkalint.regex import regex
 if TYPE_CHECKING:
     from kafkalint.kubernetes.own_charts import RenderedChart
 
+_ADDRESS_OF_MODULE = regex(rb'"Source"\s*:\s*"(?:[^"\\]|\\.)*+"')
+"""In the list of what `terraform init` has fetched; it may have a login."""
 _OF_VALUES = regex(r"\.(?:env(?:\.[\w-]+)?|tfvars(?:\.json)?|ya?ml|toml|properties)\Z")
 """Files that tools take values from by their name, which may change what others say."""
 _VARIABLE = regex(r"""(?ms)^\s{0,8}"?([\w-]+)"?\s*[:=]\s*(.*?)(?=^\s{0,8}"?[\w-]+"?\s*[:=]|\Z)""")
@@ -226,6 +228,8 @@ class Files:
             content = self._contents.get(path)
             if content is None:
                 content = self._boundary.content_for_others(path)
+            if os.path.basename(path) == "modules.json":
+                content = _ADDRESS_OF_MODULE.sub(b'"Source":""', content)
             return _decode(path, content)
         except (FileNotFoundError, NotADirectoryError):
             return None

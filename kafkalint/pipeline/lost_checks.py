@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 from typing import Any
 
-from kafkalint.findings import Notice, Severity, Undecided
+from kafkalint.findings import Notice, Report, Severity, Undecided
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Port, Variable
 from kafkalint.pipeline.comparison import PRODUCTION, SEVERE, Comparison
@@ -51,7 +51,8 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
     earlier = comparison.earlier
     decided = {(each.cluster, each.rule.id) for each in earlier.passed}
     decided |= {(each.cluster, each.rule.id) for each in earlier.findings}
-    known = Counter(_check(each, each.cluster) for each in earlier.undecided)
+    known = {_check(each, each.cluster) for each in earlier.undecided}
+    same = Counter((_check(each, each.cluster), _line(each, earlier)) for each in earlier.undecided)
     lost = defaultdict[tuple[Cluster, bool], list[Undecided]](list)
     for each in comparison.report.undecided:
         before = comparison.production.get(each.cluster)
@@ -61,22 +62,28 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
         was_decided = (before, each.rule.id) in decided
         is_grave = any(severity >= least for severity, _ in _outcomes(each.rule))
         may_break = was_decided and each.cluster.managed is None
-        if known[check] > 0:
-            known[check] -= 1
+        written = (check, _line(each, comparison.report))
+        if same[written] > 0:
+            same[written] -= 1
         elif impacts or (is_grave and was_decided):
             fails = check not in known and bool(impacts if may_break else impacts - {"broken"})
             lost[each.cluster, fails].append(each)
     for (_, fails), checks in lost.items():
         place, rules = checks[0].locations[0], dict.fromkeys(each.rule.id for each in checks)
-        message = (
-            f"{checks[0].reason}, so checks that {comparison.revision} decides are now undecided "
-            f"({', '.join(rules)}): {_REMEDY}"
-        )
+        which = f"that {comparison.revision} decides are now" if fails else "of this change are"
+        message = f"{checks[0].reason}, so checks {which} undecided ({', '.join(rules)}): {_REMEDY}"
         yield Notice("unreadable" if fails else "compared", place.path, place.line, message)
 
 
 def _check(undecided: Undecided, cluster: Cluster) -> tuple[Cluster, str, str]:
     return cluster, undecided.rule.id, _PATH.sub("", undecided.reason)
+
+
+def _line(undecided: Undecided, report: Report) -> str:
+    """What is written where it is undecided."""
+    place = undecided.locations[0]
+    lines = report.texts.get(place.path, "").split("\n")
+    return "".join(lines[place.line - 1 : place.line]).strip()
 
 
 def _outcomes(rule: Rule) -> Iterator[tuple[int, str]]:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Iterator
+from itertools import islice
 
 from kafkalint.files import disk
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import NAMES, for_production, telling_word
+from kafkalint.findings import Notice
 from kafkalint.pipeline.comparison import Comparison, files_of
 from kafkalint.pipeline.unjudged_files import text_of
 from kafkalint.regex import regex
@@ -39,11 +42,23 @@ def without(comparison: Comparison) -> dict[str, bytes]:
         return bool(for_production([path], nearest))
 
     changes = comparison.changes.items() if entries else ()
-    return {
-        path: b"" for path, earlier in changes if path not in entries and is_new(path, earlier)
-    } | {
-        path: text_of(shadowed, boundary).encode()
-        for path, earlier in changes
-        if earlier != path and path.endswith(".tofu")
-        if disk.exists(shadowed := path.removesuffix("ofu") + "f")
-    }
+    new = {path: b"" for path, earlier in changes if path not in entries and is_new(path, earlier)}
+    return new | {path: text_of(other, boundary).encode() for path, other in _shadows(comparison)}
+
+
+def _shadows(comparison: Comparison) -> Iterator[tuple[str, str]]:
+    """Each new file of OpenTofu with the one of Terraform that its cluster has lost to it."""
+    for now, earlier in comparison.production.items():
+        own, known = {*files_of(now)}, comparison.files_today([earlier])
+        lost = {posixpath.basename(path): path for path in sorted(known - own)}
+        for path in own - known:
+            other = lost.get(posixpath.basename(path).replace(".tofu", ".tf"))
+            if other and ".tofu" in path:
+                yield path, other
+
+
+def of_terraform_init(comparison: Comparison) -> Iterator[Notice]:
+    """The first changed file among those that `terraform init` writes, and may write anew."""
+    paths = (path for path in comparison.changes if "/.terraform/" in f"/{path}")
+    for path in islice(filter(disk.exists, paths), bool(comparison.production)):
+        yield Notice("unreadable", path, 0, "Terraform writes this file: remove it from Git")

@@ -263,7 +263,8 @@ def _mentions(clusters: Iterable[Cluster]) -> Callable[[str], object]:
         words.update(node.container.names if node.container else ())
         for each in listeners(node):
             words |= {str(each.port.or_else("")), each.advertised_host.or_else("") or ""}
-    return regex(rf"(?i)\b(?:{'|'.join(map(re.escape, sorted(words - {'', '0'})))})").search
+    either = "|".join(map(re.escape, sorted(words - {"", "0"})))
+    return regex(rf"(?i)(?<![^\W_])(?:{either})").search
 
 
 def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:

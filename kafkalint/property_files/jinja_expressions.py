@@ -61,7 +61,7 @@ def render(expression: str, lookup: Callable[[str], Any]) -> str:
     from jinja2 import TemplateError
 
     environment = _environment()
-    odd = (TypeError, ValueError, AttributeError, NameError)  # of a filter
+    odd = (TypeError, ValueError, AttributeError, NameError, SyntaxError)  # of a filter
     try:
         tree = environment.parse(expression)
         variables: dict[str, Any] = {}

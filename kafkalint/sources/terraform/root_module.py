@@ -145,8 +145,6 @@ class RootModule:
     def file(self, path: str) -> Text | None:
         """A file that a function names."""
         resolved = self.resolve(path)
-        if (resolved or "").endswith(f"{FETCHED}/modules.json"):
-            return None  # the addresses of modules may have logins
         try:
             text = self.loader.workspace.read(resolved) if resolved is not None else None
         except InputError:

@@ -90,6 +90,8 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     values: Values = {}
     for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
         values |= _of_file(path, workspace)
+    if unit.is_overridden:
+        values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
     offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
     inputs = supplied_values.agreed([unit.inputs, offered])
     return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)

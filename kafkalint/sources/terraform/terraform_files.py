@@ -34,7 +34,7 @@ def is_unit(path: str) -> bool:
 
 def is_override(path: str) -> bool:
     """Whether it changes what the other files declare."""
-    name = path.rpartition("/")[2].partition(".")[0]
+    name = path.rpartition("/")[2].removesuffix(".json").rpartition(".")[0]
     return name == "override" or name.endswith("_override")
 
 

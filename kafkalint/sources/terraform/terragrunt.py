@@ -41,6 +41,10 @@ _OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
 """How `extra_arguments` and `generate` give values that come before the inputs."""
 _VAR_FILES = ("required_var_files", "optional_var_files")
 """In the order in which Terraform gets them."""
+_COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
+_OF_KAFKA = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
+_DECLARES = regex(r"(?m)^\s*+(?:resource|module|locals|variable)\b")
+_GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
 _COMMANDS = ("plan", "apply")
 _IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
 _NO_PATH = regex(r"..:|\0|\$\{")
@@ -53,7 +57,7 @@ class Unit(NamedTuple):
     """A deployment of the module in the folder `module`; `files` are the unit and what it reads.
 
     Where it `is_whole`, it gives no other values than `inputs` and those of its `var_files`: the
-    module's defaults hold.
+    module's defaults hold. Where it `is_overridden`, no file's values are sure to count.
     """
 
     files: Sequence[str]
@@ -61,6 +65,7 @@ class Unit(NamedTuple):
     inputs: Values
     var_files: Sequence[str]
     is_whole: bool
+    is_overridden: bool
 
     @property
     def folder(self) -> str:
@@ -90,6 +95,8 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
 def _unit(own: _File) -> Unit:
     parts = [*own.included.values(), own]
     known = [part for part in parts if part]
+    if any(part.generates_resources() for part in known):
+        raise InputError(_GENERATED)
     sources = [
         part.path_of(part.value(source))
         for part in known
@@ -109,7 +116,7 @@ def _unit(own: _File) -> Unit:
     module = own.folder if not sources or sources[-1] is None else sources[-1]
     files = [*dict.fromkeys(part.path for part in reversed(known))]
     paths = [] if is_overridden else [path for path in var_files if path]
-    return Unit(files, module, inputs, paths, is_whole=not (layers or is_overridden))
+    return Unit(files, module, inputs, paths, not (layers or is_overridden), is_overridden)
 
 
 class _File(Surroundings):
@@ -247,15 +254,28 @@ class _File(Surroundings):
                 yield None if is_outside else self.path_of(path)
 
     def overrides_inputs(self) -> bool:
-        """Whether it gives Terraform values in other ways, too."""
-        blocks = [*self.body.of_type("generate"), *self.arguments()]
-        extras = (each for block in blocks for each in block.body.attributes.values())
-        others = [each.value for each in extras if each.name not in _VAR_FILES]
-        others += filter(None, [self.body.expression("generate")])
-        texts = [each.source for each in others]
-        values = (held.data for each in others for held in inside(self.value(each)))
-        texts += [data for data in values if isinstance(data, str)]
-        return any(map(_OVERRIDES.search, texts))
+        """Whether it gives Terraform values in other ways, too, or chooses its files."""
+        copies = (each.body.attributes for each in self.body.of_type("terraform"))
+        texts = [*self._texts(self.arguments()), *self._generated()]
+        return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
+
+    def generates_resources(self) -> bool:
+        """Whether it writes a file that adds to Kafka's resources, or replaces what they use."""
+        texts = self._generated()
+        pattern = _DECLARES if any("override." in text for text in texts) else _OF_KAFKA
+        return any(map(pattern.search, texts))
+
+    def _generated(self) -> list[str]:
+        """The names and contents of the files that it writes."""
+        return self._texts(self.body.of_type("generate"), self.body.expression("generate"))
+
+    def _texts(self, blocks: Iterable[Block], other: Expression | None = None) -> list[str]:
+        """What they say, as it is written and as it comes out; without files of variables."""
+        attributes = (each for block in blocks for each in block.body.attributes.values())
+        written = [each.value for each in attributes if each.name not in _VAR_FILES]
+        written += filter(None, [other])
+        values = (held.data for each in written for held in inside(self.value(each)))
+        return [*(each.source for each in written), *(x for x in values if isinstance(x, str))]
 
 
 def _absolute(path: str) -> str:

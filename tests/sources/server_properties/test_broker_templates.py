@@ -360,6 +360,7 @@ class TestVariables:
             "{{ lookup('env', 'HOME') }}",
             "{{ base * 1000000000 }}",
             "{{ base.__class__ }}",
+            "{{ base | default(boolean=1, boolean=2) }}",
             "{{ base.upper() }}",
             "{{ loop_a }}",
             "{{ vaulted }}",

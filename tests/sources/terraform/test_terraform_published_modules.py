@@ -336,10 +336,10 @@ def test_what_terraform_has_fetched_is_read_and_stands_at_the_call(read: Read) -
     assert not any("not looked into" in said for said in found.said)
 
 
-def test_addresses_of_fetched_modules_are_no_file_to_read(read: Read) -> None:
+def test_addresses_of_fetched_modules_are_not_read(read: Read) -> None:
     topic = 'resource "aws_sns_topic" "y" {\n  name = file(".terraform/modules/modules.json")\n}\n'
     found = read({**FETCHED, "live/main.tf": FETCHED["live/main.tf"] + topic})
     (stack,) = (stack for stack in found.stacks if stack.name == "live")
     resource = next(held for held in stack.resources if held.address == "aws_sns_topic.y")
 
-    assert resource.value("name").is_unknown
+    assert "example/kafka" not in str(resource.value("name").data)

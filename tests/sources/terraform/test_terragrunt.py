@@ -242,7 +242,7 @@ def test_unit_is_evaluated_with_its_locals_and_what_it_includes(
         (OPEN, ".safe.auto.tfvars", 'encryption = "TLS"\n'),
         (SAFE, "main.tf", MODULE.replace("var.encryption", '"PLAINTEXT"')),
         ("", "other.tf", "locals {}\n"),
-        (SAFE, "open_override.tf", MODULE.replace("var.encryption", '"PLAINTEXT"')),
+        (SAFE, "open.prod_override.tf", MODULE.replace("var.encryption", '"PLAINTEXT"')),
     ],
 )
 def test_files_beside_a_unit_join_its_module_unless_they_are_hidden(
@@ -260,6 +260,38 @@ def test_unit_is_not_taken_for_the_one_in_json_beside_it(check: Check) -> None:
     report = check({"modules/msk/main.tf": MODULE, **units})
 
     assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
+
+
+@pytest.mark.parametrize(
+    "own",
+    [ARGUMENTS % "-var=encryption=PLAINTEXT", 'terraform { exclude_from_copy = ["*vars"] }\n'],
+)
+def test_files_of_variables_do_not_count_where_a_unit_may_overrule_them(
+    check: Check, own: str
+) -> None:
+    files = {"prod/msk/terragrunt.hcl": INCLUDE + own, "root.hcl": SOURCE}
+    files["prod/msk/terraform.tfvars"] = 'encryption = "TLS"\n'
+    report = check({"modules/msk/main.tf": MODULE, **files})
+
+    assert RULE in {each.rule.id for each in report.undecided if each.cluster.path == "prod/msk"}
+
+
+@pytest.mark.parametrize(
+    ("path", "contents", "is_read"),
+    [
+        ("provider_override.tf", 'provider "aws" {}', True),
+        ("tags.tf", "locals {}", True),
+        ("tags_override.tf", "locals {}", False),
+        ("main.tf", 'resource "aws_msk_cluster" "this" {}', False),
+    ],
+)
+def test_unit_that_generates_a_part_of_its_cluster_is_not_read(
+    check: Check, path: str, contents: str, is_read: bool
+) -> None:
+    generate = f'generate "a" {{\n  path = "{path}"\n  contents = <<EOF\n{contents}\nEOF\n}}\n'
+    report = check({"modules/msk/main.tf": MODULE, "prod/msk/terragrunt.hcl": SOURCE + generate})
+
+    assert all(each.kind != "unreadable" for each in report.notices) is is_read
 
 
 def test_hidden_file_is_no_part_of_a_module(check: Check) -> None:
