@@ -11,6 +11,7 @@ _WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
 _NOT_SET = regex(r"\b[A-Z_]{1,200} is not set(?:; [A-Z_]{1,200} is not set)+(?=;|\Z)")
+_LIKE_ADVICE = regex(r"(?i)\A\s*+(?:[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next):?)\s")
 _DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
 
 
@@ -24,7 +25,11 @@ def quoted_name(name: str, is_label: bool = False) -> str:
 
 
 def smoothed(sentence: str) -> str:
-    """The sentence with variables that are not set in one list, and "in" before a file's name."""
+    """The sentence with variables that are not set in one list, and "in" before a file's name.
+
+    An ellipsis stands before a name that would make it begin like a command or advice.
+    """
+    sentence = f"…{sentence.lstrip()}" if _LIKE_ADVICE.match(sentence) else sentence
     sentence = _NOT_SET.sub(_one_list, sentence)
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
 

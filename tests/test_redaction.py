@@ -721,6 +721,7 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "NoBrokersAvailable KAFKA_KEY=hunter2Xk9fP2mQ7vL4 again",
         "CMD register hunter2Xk9fP2mQ7vL4",
         "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
+        'test: curl -u "admin:correct hunter2 staple" http://localhost',
         "run: docker login -u ci -p hunter2 example.com",
         "test: mysql -h db -u root -phunter2 -e 'select 1'",
         "run: echo hunter2 | docker login --password-stdin example.com",

@@ -112,6 +112,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         snapshot = _load(args.from_snapshot)
     else:
         from kafkalint.live.cluster_reading import UnreachableCluster
+        from kafkalint.live.model.running_state import SNAPSHOTS
 
         settings = brokers.settings(args.bootstrap)
         try:
@@ -120,7 +121,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
             unread = Notice("unreadable", "", 0, problem.message)
             report = audit_clusters([], [unread], chosen, rules)
             return outcome.unreachable(problem, report, args)
-        if saved and not args.command_config:  # findings have to point at some file
+        if saved and not args.command_config and args.snapshot_file.endswith(SNAPSHOTS):
+            # Findings point at some file then; its name keeps it out of Kafka's commands.
             snapshot = replace(snapshot, config_file=args.snapshot_file)
     if saved:
         _save(snapshot, args.snapshot_file)

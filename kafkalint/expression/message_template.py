@@ -67,9 +67,10 @@ class Template:
             self.expressions.append((expression, match.start(1)))
             shown = _Placeholder(expression)
             before, after = text[: match.start()].rpartition("\n"), text[match.end() :][:1]
-            if before[1] and not before[2].strip() and after in ("\n", ""):
+            is_alone = not before[2].strip() and after in ("\n", "")
+            if before[1] and is_alone:
                 self._margins[shown] = before[2]
-            is_block = not before[2].strip() and _is_path(expression.tree)
+            is_block = is_alone and _is_path(expression.tree)
             shown.is_inline = not is_block and "\\n" not in match.group(1)
             is_label = not match.start() and after == ":"
             if is_message and shown.is_name:

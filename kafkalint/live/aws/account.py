@@ -14,6 +14,7 @@ from kafkalint.findings import Notice
 from kafkalint.live.aws.aws_calls import AwsProblem, ClientOf, Refused, Region
 from kafkalint.record import replace
 from kafkalint.regex import regex
+from kafkalint.safety.visible import visible
 from kafkalint.values import Origin, Value, unknown
 
 ALL = "all"
@@ -99,7 +100,7 @@ def _listed(
 
 def _notice(refused: Refused, consequence: str) -> Notice:
     kind = "permission" if refused.is_permission else "unreadable"
-    return Notice(kind, "", 0, f"{refused}: {consequence}")
+    return Notice(kind, "", 0, visible(f"{refused}: {consequence}"))
 
 
 class ClusterReader:

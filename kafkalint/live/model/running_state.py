@@ -21,7 +21,7 @@ T = TypeVar("T")
 
 NOWHERE = Origin("", None)
 
-_SNAPSHOTS = (".json", ".yaml")
+SNAPSHOTS = (".json", ".yaml")
 """What a snapshot is kept in, which stands for the client's settings where there are none."""
 
 
@@ -98,7 +98,7 @@ def running(snapshot: Snapshot, here: Origin) -> Running:
         principal=f"User:{snapshot.principal}" if snapshot.principal else "",
         protocol=snapshot.security_protocol,
         bootstrap=snapshot.bootstrap,
-        command_config="" if snapshot.config_file.endswith(_SNAPSHOTS) else snapshot.config_file,
+        command_config="" if snapshot.config_file.endswith(SNAPSHOTS) else snapshot.config_file,
         operations=unknown("the permissions of this user were not read", here)
         if snapshot.authorized_operations is None
         else known(tuple(name.lower() for name in snapshot.authorized_operations), here),

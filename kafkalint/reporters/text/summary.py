@@ -109,7 +109,7 @@ def notices(notices: Collection[Notice], paint: Paint, most: int = 2 * GROUPS) -
         word = padded(say(_NOTICE[kind]), 8)
         places = listed([_place(notice) for notice in members], 3)
         color = "high" if kind in ("bug", "base", "unreadable", "permission") else "dim"
-        text, *commands = message.split("\n")
+        text, *commands = message.split("\n") if kind == "permission" else [message]
         lines = paint.wrap(f"{places}: {say(text)}" if places else say(text), 10)
         yield f"{paint(word, color)}  {lines[0].lstrip()}"
         yield from lines[1:]
