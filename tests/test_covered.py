@@ -1917,6 +1917,11 @@ spec:
             {".env.production": "MODE=SSL\n"},
         ),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/values-prod.yaml": "tls: true\n"}),
+        (
+            {"compose.yml": COMPOSE.format("${MODE:-SSL}")},
+            {"compose.yml": COMPOSE.format("${MODE:-PLAINTEXT}")},
+            {".env.template": "MODE=SSL\n"},
+        ),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/prod.yaml": "tls: true\n"}),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"examples/app.yaml": OWN_RELEASE}),
         (
@@ -2048,6 +2053,38 @@ def test_change_of_what_is_undecided_is_named(
     assert "of this change are undecided" in " ".join(capsys.readouterr().out.split())
 
 
+FIREWALLED = """\
+resource "aws_security_group" "kafka" {
+  ingress {
+    from_port   = 9092
+    to_port     = 9198
+    protocol    = "tcp"
+    cidr_blocks = %s
+  }
+}
+resource "aws_msk_cluster" "orders" {
+  cluster_name = "orders"
+  broker_node_group_info {
+    security_groups = [aws_security_group.kafka.id]
+    connectivity_info {
+      public_access { type = "%s" }
+    }
+  }
+}
+"""
+
+
+@pytest.mark.parametrize(("access", "expected"), [("DISABLED", 0), ("SERVICE_PROVIDED_EIPS", 3)])
+def test_unknown_ranges_fail_only_for_a_public_cluster(
+    tree: Tree, capsys: pytest.CaptureFixture[str], access: str, expected: int
+) -> None:
+    folder = tree({"main.tf": FIREWALLED % ('["10.0.0.0/16"]', access)})
+    commit()
+    write(folder, {"main.tf": FIREWALLED % ("data.aws_ip_ranges.a.cidr_blocks", access)})
+    assert status(*BASE, "--select", "security-group-open") == expected
+    assert "main.tf:6: " in capsys.readouterr().out
+
+
 def test_committed_workspace_decides_nothing(tree: Tree) -> None:
     chosen = 'terraform.workspace == "dev" ? "TLS" : "PLAINTEXT"'
     folder = tree({"main.tf": encrypted(MSK)})
@@ -2130,18 +2167,22 @@ def test_file_that_ansible_prefers_is_not_overlooked(
     assert status(*BASE) == 3
 
 
+SAM = "[prod.deploy.parameters]\nparameter_overrides = "
+SAM_YAML = "{deploy: {parameters: {parameter_overrides: %s}}}\n"
+
+
 @pytest.mark.parametrize(
     ("path", "values"),
     [
+        ("samconfig.toml", SAM + '"mode=%s"\n# parameter_overrides = "mode=TLS"\n'),
+        ("samconfig.toml", SAM + '"mode=%s" # was mode=TLS\n'),
+        ("samconfig.toml", SAM + '"""\nA="b"\nmode="%s"\n"""\n'),
+        ("samconfig.toml", SAM + '["mode=%s"]\n' + SAM.replace("deploy", "build") + '"mode=TLS"\n'),
         (
-            "samconfig.toml",
-            '[prod.deploy]\nparameter_overrides = "mode=%s"\n# parameter_overrides = "mode=TLS"\n',
+            "samconfig.yaml",
+            "prod: " + SAM_YAML % "[A=b, mode=%s]" + "dev: " + SAM_YAML % "mode=TLS",
         ),
-        (
-            "samconfig.toml",
-            '[prod.deploy]\nparameter_overrides = """\nA="b"\nmode="%s"\n"""\n',
-        ),
-        ("samconfig.yaml", "parameter_overrides:\n  - A=b\n  - mode=%s\n"),
+        ("samconfig.yaml", "prod: " + SAM_YAML % "[{mode: %s}]"),
         ("prod.yaml", "template-file-path: template.yaml\nparameters:\n  mode: %s\n"),
     ],
 )
@@ -2152,3 +2193,45 @@ def test_parameters_of_cloudformation_count_however_they_are_written(
     commit()
     write(folder, {path: values % "PLAINTEXT"})
     assert status(*BASE) == 1
+
+
+RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
+
+
+@pytest.mark.parametrize(
+    ("others", "path", "text", "expected"),
+    [
+        ({"c/values-prod-eu.yaml": "# soon\n"}, "c/values-prod.yaml", "tls: true\n", 1),
+        ({"c/values-prod-eu.yaml": "tls: true\n"}, "c/values-prod.yaml", "tls: true\n", 3),
+        ({}, "c/values-prod.yaml", "name: a\n---\ntls: true\n", 1),
+        ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "apps/prod.yaml", RELEASE_OF_KAFKA, 1),
+        ({"apps/us.yaml": RELEASE_OF_KAFKA}, "apps/eu.yaml", RELEASE_OF_KAFKA, 3),
+    ],
+)
+def test_values_of_one_release_count_beside_those_of_others(
+    tree: Tree, others: dict[str, str], path: str, text: str, expected: int
+) -> None:
+    folder = tree({**OWN_CHART, **others, path: text})
+    commit()
+    write(folder, {path: text.replace("true", "false")})
+    assert status(*BASE) == expected
+
+
+def test_unsafe_default_of_msk_does_not_excuse_another_one(tree: Tree) -> None:
+    login = "  client_authentication {\n    sasl { %s = true }\n  }\n"
+    text = encrypted(MSK).replace("  encryption_info", f"{login}  encryption_info")
+    folder = tree({"main.tf": text % "iam"})
+    commit()
+    write(folder, {"main.tf": text % "scram"})
+    git("add", "-u")
+    assert run(["check", "--since", "HEAD", *BASE, "--select", "msk-implicit-default-config"]) == 1
+
+
+def test_changed_line_of_an_older_exposure_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"server.properties": opened(BROKER).replace("//:9092", "//10.0.0.4:9092")})
+    commit()
+    write(folder, {"server.properties": opened(BROKER)})
+    assert status(*BASE) == 0
+    assert "server.properties:4: this changed line has findings" in capsys.readouterr().out

@@ -150,9 +150,9 @@ def test_names_cannot_add_a_line_to_advice(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     unlabelled = "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: a}\n"
-    name = json.dumps(ADVICE)
+    name = json.dumps(f"orders{ADVICE}")
     kafka = f"apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {{name: {name}}}\n"
-    (tmp_path / "kafka.yaml").write_text(f"{kafka}spec: {{kafka: {{}}}}\n{unlabelled}")
+    (tmp_path / "kafka.yaml").write_text(f"{kafka}spec: {{kafka: {{listeners: []}}}}\n{unlabelled}")
     run(["check", "--full", "--select", "strimzi-resource-without-effect", str(tmp_path)])
     written = capsys.readouterr().out
     assert "Set the label" in written

@@ -7,6 +7,7 @@ from fnmatch import fnmatchcase
 
 from kafkalint.facts.encryption.listener_tls import weak_tls
 from kafkalint.facts.listeners.published_ports import exposure
+from kafkalint.facts.msk.msk_clusters import risky_msk_defaults
 from kafkalint.findings import Finding
 
 
@@ -55,9 +56,11 @@ def _ports(finding: Finding) -> Iterator[tuple[int, int]]:
 
 
 def _opened(finding: Finding) -> Iterator[str]:
-    """The actions and the kinds of weak encryption that it lets in."""
+    """The actions and the kinds of weak encryption that it lets in, and unsafe defaults."""
     for subject in finding.subjects:
         if grant := subject.get("grant"):
             yield from grant.actions.or_else(()) or ()
+        if finding.rule.id == "msk-implicit-default-config":
+            yield from risky_msk_defaults(finding.cluster).or_else(())
         if finding.rule.id == "tls-weak-protocol":
             yield from weak_tls(subject["listener"]).or_else(()) or ()

@@ -238,8 +238,8 @@ class EditProver:
         A setting that goes without the one that replaces it, data that moves without its volume,
         or a value that only some brokers get does harm.
         """
-        asked = map(self._solver.changes, findings)
-        whole = (wanted for wanted in asked if {*wanted} <= self.ways.keys())
+        of_each = map(self._solver.changes, findings)
+        whole = (wanted for wanted in of_each if {*wanted} <= self.ways.keys())
         return {change: self.ways[change] for wanted in whole for change in wanted}
 
     def _task(self, wanted: Sequence[Change]) -> _Task:

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
-from functools import cache, lru_cache
+from functools import cache, lru_cache, reduce
 from typing import Any, NamedTuple
 
 from kafkalint.errors import InputError, LimitExceeded
@@ -120,11 +120,11 @@ class RenderedChart(NamedTuple):
 
 
 def render(
-    folder: str, load: Load, below: List, cut_short: CutShort, overrides: Mapping | None = None
+    folder: str, load: Load, below: List, cut_short: CutShort, overrides: Sequence[Mapping] = ()
 ) -> RenderedChart:
     """Render the chart in a folder; one that names no server of Kafka's is left as it is.
 
-    Its values are `overrides`, or those for production.
+    Its values are each of `overrides`, or of the files for production: what differs is not known.
     """
     files = below(folder)
     paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
@@ -137,9 +137,7 @@ def render(
 
     try:
         renderer = _Renderer(load, packed, sorted(paths - ignored))
-        return RenderedChart(
-            folder, dict(renderer.texts(folder, overrides)), paths, renderer.failed
-        )
+        return RenderedChart(folder, renderer.texts(folder, overrides), paths, renderer.failed)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
         return RenderedChart(folder, {}, paths, paths)
@@ -187,9 +185,19 @@ class _Renderer:
         self._marks = marks.copy()
         self.failed = frozenset(paths) - self._templates.keys()
 
-    def texts(self, folder: str, overrides: Mapping | None) -> Iterator[tuple[str, Text]]:
-        """The path and the text of each template that makes resources."""
-        over = of_node(overrides, self._marks) if overrides else self._for_production(folder)
+    def texts(self, folder: str, overrides: Sequence[Mapping]) -> dict[str, Text]:
+        """The text of each template that makes the same resources in all releases."""
+        releases = [of_node(each, self._marks) for each in overrides] or self._for_production(
+            folder
+        )
+        texts, *others = (dict(self._release(folder, values)) for values in releases or [{}])
+        for other in others:
+            paths = {*texts, *other}
+            self.failed |= {p for p in paths if _essence(texts.get(p)) != _essence(other.get(p))}
+        return {path: text for path, text in texts.items() if path not in self.failed}
+
+    def _release(self, folder: str, over: dict[str, Any]) -> Iterator[tuple[str, Text]]:
+        self._budget = Budget()
         charts = list(self._chart(folder, over, {}).all())
         definitions = self._definitions(charts)
         first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
@@ -249,16 +257,16 @@ class _Renderer:
             raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
         except InputError:
             return {}
-        root = next((each for each in roots if isinstance(each, Mapping)), None)
-        return dict(of_node(root, self._marks)) if root else {}
+        documents = (of_node(each, self._marks) for each in roots if isinstance(each, Mapping))
+        return reduce(merged, documents, dict(next(documents, {})))
 
-    def _for_production(self, folder: str) -> dict[str, Any]:
-        """The values of the only file for production, if there is one."""
+    def _for_production(self, folder: str) -> list[dict[str, Any]]:
+        """The values of each file for production that has any."""
         files = self._below(folder)
         paths = environment_files.chart_values(
             folder, lambda at: [path for path in files if posixpath.dirname(path) == at]
         )
-        return self._yaml(paths[0]) if len(paths) == 1 else {}
+        return [*filter(None, map(self._yaml, paths))]
 
     def _chart(
         self, folder: str, over: dict[str, Any], shared: dict[str, Any], above: str = ""

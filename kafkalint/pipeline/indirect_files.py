@@ -8,6 +8,7 @@ from contextlib import suppress
 
 from kafkalint.errors import InputError
 from kafkalint.files.discovery import Claims, Discovery
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.files.exclusion import Excluded, skips_folder
 from kafkalint.files.workspace import Files
 from kafkalint.findings import Notice
@@ -38,8 +39,7 @@ def rendered(
         claimed: list[tuple[str, SourceFile]] = []
         with bugs.contained(notices, "rendering its templates", folder):
             values = by_chart.get(folder or ".", [])
-            only = values[0] if len(values) == 1 else None
-            chart = own_charts.render(folder, files.read, files.below, cut_short, only)
+            chart = own_charts.render(folder, files.read, files.below, cut_short, values)
             files.charts.append(chart)
             everything = "\n".join(text.content for text in chart.texts.values())
             names = claims(f"{folder}/templates/all.yaml", everything.encode())
@@ -53,8 +53,12 @@ def rendered(
 def _release_values(
     discovered: Discovery, files: Files, notices: list[Notice]
 ) -> dict[str, list[Mapping]]:
-    """What each application of Argo CD sets for a chart of the project, by the chart's folder."""
+    """What each application of Argo CD sets for a chart of the project, by the chart's folder.
+
+    Those for development count only where there are no others.
+    """
     by_chart: dict[str, list[Mapping]] = {}
+    trials: dict[str, list[Mapping]] = {}
     for file in discovered.files:
         if b"Application" not in file.content or not file.path.endswith((".yaml", ".yml")):
             continue
@@ -63,16 +67,15 @@ def _release_values(
         from kafkalint.kubernetes import objects
         from kafkalint.sources.helm import deployed_charts
 
+        kind = trials if telling_word(file.path).lower() in DEVELOPMENT else by_chart
         with bugs.contained(notices, "reading what it installs", file.path), suppress(InputError):
             for each in objects.read(files.take(file.path, file.content)).objects:
                 for chart in (
                     deployed_charts.read(each, files) if each.kind == "Application" else ()
                 ):
                     if chart.path and chart.written.entries:
-                        by_chart.setdefault(posixpath.normpath(chart.path), []).append(
-                            chart.written
-                        )
-    return by_chart
+                        kind.setdefault(posixpath.normpath(chart.path), []).append(chart.written)
+    return trials | by_chart
 
 
 def listed(

@@ -5,16 +5,18 @@ from __future__ import annotations
 import os
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any
 
+from kafkalint.expression.expression import Expression, allow_work
+from kafkalint.expression.expression_tree import Environment
 from kafkalint.findings import Notice, Report, Severity, Undecided
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Port, Variable
 from kafkalint.pipeline.comparison import PRODUCTION, SEVERE, Comparison
 from kafkalint.regex import regex
-from kafkalint.rules.rule import Rule
 from kafkalint.safety.model_secrets import records_and_secrets
-from kafkalint.values import UnknownDefault, Value
+from kafkalint.values import Origin, UnknownDefault, Value
 
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
@@ -29,6 +31,7 @@ _KNOWN_CODE = (
     "org.apache.kafka.metadata.authorizer.",
 )
 _OPENS_PORTS = ("network_mode", "ports")
+_MOST_LINES = 5
 _REMEDY = "write it in these files, or give it with --var-file"
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
@@ -52,17 +55,20 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
     decided = {(each.cluster, each.rule.id) for each in earlier.passed}
     decided |= {(each.cluster, each.rule.id) for each in earlier.findings}
     known = {_check(each, each.cluster) for each in earlier.undecided}
-    same = Counter((_check(each, each.cluster), _line(each, earlier)) for each in earlier.undecided)
+    same = Counter(
+        (_check(each, each.cluster), _line(each.locations[0], earlier))
+        for each in earlier.undecided
+    )
     lost = defaultdict[tuple[Cluster, bool], list[Undecided]](list)
     for each in comparison.report.undecided:
         before = comparison.production.get(each.cluster)
         if before is None or each.is_default:
             continue  # the platform chooses the value
-        check, impacts = _check(each, before), _severe(each.rule, least)
+        check, impacts = _check(each, before), _severe(each, least)
         was_decided = (before, each.rule.id) in decided
-        is_grave = any(severity >= least for severity, _ in _outcomes(each.rule))
+        is_grave = any(severity >= least for severity, _ in _outcomes(each))
         may_break = was_decided and each.cluster.managed is None
-        written = (check, _line(each, comparison.report))
+        written = (check, _line(each.locations[0], comparison.report))
         if same[written] > 0:
             same[written] -= 1
         elif impacts or (is_grave and was_decided):
@@ -79,23 +85,29 @@ def _check(undecided: Undecided, cluster: Cluster) -> tuple[Cluster, str, str]:
     return cluster, undecided.rule.id, _PATH.sub("", undecided.reason)
 
 
-def _line(undecided: Undecided, report: Report) -> str:
-    """What is written where it is undecided."""
-    place = undecided.locations[0]
+def _line(place: Origin, report: Report) -> str:
+    """What is written there."""
     lines = report.texts.get(place.path, "").split("\n")
     return "".join(lines[place.line - 1 : place.line]).strip()
 
 
-def _outcomes(rule: Rule) -> Iterator[tuple[int, str]]:
-    """Each severity that a finding of it may have in production, with its impact."""
+def _outcomes(undecided: Undecided) -> Iterator[tuple[int, str]]:
+    """Each severity that it may have as a finding in production, with its impact."""
+    rule = undecided.rule
     yield rule.severity.get(PRODUCTION) or 0, rule.impact
     for each in rule.escalations:
-        yield each.severity.get(PRODUCTION) or 0, each.impact or rule.impact
+        if any(_may_hold(each.when, subject) for subject in undecided.subjects):
+            yield each.severity.get(PRODUCTION) or 0, each.impact or rule.impact
 
 
-def _severe(rule: Rule, least: Severity) -> set[str]:
+def _may_hold(condition: Expression, subject: Environment) -> bool:
+    allow_work(subject)
+    return condition.run(subject) is not False
+
+
+def _severe(undecided: Undecided, least: Severity) -> set[str]:
     """Those of its impacts that may not be left open."""
-    outcomes = (each for each in _outcomes(rule) if each[1] in SEVERE)
+    outcomes = (each for each in _outcomes(undecided) if each[1] in SEVERE)
     return {impact for severity, impact in outcomes if severity >= max(least, SEVERE[impact])}
 
 
@@ -133,12 +145,32 @@ def _unknown(cluster: Cluster) -> Iterator[tuple[tuple[str, str], Value[Any]]]:
                     yield (field, _PATH.sub("", value.reason)), value
 
 
+def changed_exposures(comparison: Comparison, least: Severity) -> Iterator[Notice]:
+    """Changed lines of what exposes a cluster for production, where the base excuses that.
+
+    Not every way of being worse is known, such as another address that a listener binds.
+    """
+    earlier, report = comparison.earlier, comparison.report
+    known = {_line(place, earlier) for each in earlier.findings for place in each.locations}
+    is_old = comparison.known(earlier.findings)
+    rules = defaultdict[tuple[str, int], dict[str, None]](dict)
+    for each in report.active:
+        is_grave = each.impact == "exposure" and each.severity >= min(least, Severity.MEDIUM)
+        if is_grave and each.cluster in comparison.production and is_old(each):
+            changed = (place for place in each.locations if _line(place, report) not in known)
+            for place in islice(changed, 1):
+                rules[place.path, place.line][each.rule.id] = None
+    for (path, line), names in islice(rules.items(), _MOST_LINES):
+        message = f"this changed line has findings that are not new ({', '.join(names)})"
+        yield Notice("compared", path, line, f"{message}: check that it opens no more")
+
+
 def new_and_undecided(comparison: Comparison) -> Iterator[Notice]:
     """New clusters for production of which it is not known whether they are open."""
     first: dict[Cluster, Undecided] = {}
     for each in comparison.report.undecided:
         is_new = each.cluster not in comparison.production
-        if is_new and "exposure" in _severe(each.rule, Severity.HIGH):
+        if is_new and "exposure" in _severe(each, Severity.HIGH):
             first.setdefault(each.cluster, each)
     for cluster, each in first.items():
         if comparison.report.environment_of(cluster).is_production:

@@ -119,6 +119,7 @@ class Earlier:
         """What a pull request makes unknown of its base's clusters, and what else it changes."""
         notices = [
             *lost_checks.newly_unknown(comparison, least),
+            *lost_checks.changed_exposures(comparison, least),
             *lost_checks.programs(comparison),
             *lost_checks.new_and_undecided(comparison),
             *gone_clusters.of_unseen_modules(comparison),

@@ -282,6 +282,7 @@ class _ClusterJudge:
                 str(cases[0].reason),
                 _locations(cases),
                 all(isinstance(case.reason, UnknownDefault) for case in cases),
+                tuple(case.subject.environment for case in cases),
             )
             for cases in self._shown(self._undecided)
         ]

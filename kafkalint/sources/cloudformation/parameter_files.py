@@ -7,11 +7,14 @@ https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/s
 from __future__ import annotations
 
 import posixpath
+import re
+from collections import defaultdict
 from collections.abc import Iterator
+from typing import Any
 
 from kafkalint.cloud import supplied_values
 from kafkalint.cloud.supplied_values import Values
-from kafkalint.errors import InputError
+from kafkalint.errors import InputError, SyntaxProblem
 from kafkalint.formats import yaml
 from kafkalint.formats.text import Lines, Text
 from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
@@ -22,12 +25,7 @@ from kafkalint.values import Origin, Value
 
 _SAM = "samconfig"
 _SETS = regex(r"Parameter|template-file-path|\[\s*\"\w+=")
-_ENVIRONMENT = regex(r"(?m)^[ \t]*\[\s*([\w-]+)\.")
-_OVERRIDES = regex(
-    r"parameter_overrides[\"']?\s*[:=]\s*"
-    r"(\"{3}(?:[^\"]|\"(?!\"\"))*+|\[[^\]]*\]|.*(?:\n[ \t]*+(?:- .*|\w+=\S.*))*+)"
-)
-_COMMENT = regex(r"(?m)^[ \t]*+#.*")
+_KEY = regex(r"parameter_overrides\s*=")
 _PAIR = regex(
     r"(?<!\w)(?:ParameterKey=)?(\w+)(?:,ParameterValue)?=(?:\\?[\"']([^\"'\\]*)\\?[\"']|([^\s\"',]+))"
 )
@@ -79,14 +77,62 @@ def _at(node: Node) -> Origin:
 
 
 def _of_sam(text: Text) -> dict[str, Values]:
-    """The overrides of each environment of a configuration of SAM, as if it were a file."""
-    files: dict[str, Values] = {}
-    lines, environments = Lines(text), list(_ENVIRONMENT.finditer(text.content))
-    content = _COMMENT.sub(lambda comment: " " * len(comment[0]), text.content)
-    for overrides in _OVERRIDES.finditer(content):
-        names = [match[1] for match in environments if match.start() < overrides.start()]
-        name = names[-1] if names else ""
-        values = files.setdefault(f"{text.path}/{name}", {})
-        for pair in _PAIR.finditer(content, overrides.start(1), overrides.end(1)):
-            values[pair[1]] = Value(pair[2] or pair[3], (lines.origin(pair.start(), pair.end()),))
+    """The overrides of each environment of a configuration of SAM, as if it were a file.
+
+    Raises InputError.
+    """
+    lines, files = Lines(text), dict[str, Values]()
+    places = defaultdict[tuple[str, str], list[re.Match[str]]](list)
+    for match in _PAIR.finditer(_KEY.sub(lambda key: " " * len(key[0]), text.content)):
+        places[_pair(match)].append(match)
+    for name, overrides in _overrides(text):
+        start, values = text.content.find(name), files.setdefault(f"{text.path}/{name}", {})
+        for pair in map(_pair, _PAIR.finditer(overrides)):
+            place = next((each.span() for each in places[pair] if each.start() > start), (0, 1))
+            values[pair[0]] = Value(pair[1], (lines.origin(*place),))
     return files
+
+
+def _pair(match: re.Match[str]) -> tuple[str, str]:
+    return match[1], match[2] or match[3] or ""
+
+
+def _overrides(text: Text) -> Iterator[tuple[str, str]]:
+    """Each environment with what `sam deploy` gets: its own overrides, or the global ones."""
+    for name, commands in _configuration(text).items():
+        for command in ("deploy", "global"):
+            held = commands
+            for key in (command, "parameters", "parameter_overrides"):
+                held = held.get(key) if isinstance(held, dict) else None
+            if held is not None:
+                yield name, " ".join(_assignments(held))
+                break
+
+
+def _assignments(held: Any) -> Iterator[str]:
+    """Overrides are a text, a map, or a list of these."""
+    for each in held if isinstance(held, list) else [held]:
+        if isinstance(each, dict):
+            yield from (f'{name}="{value}"' for name, value in each.items())
+        else:
+            yield str(each)
+
+
+def _configuration(text: Text) -> dict[str, Any]:
+    if not text.path.endswith(".toml"):
+        root = next((each.root for each in yaml.read(text)), None)
+        return _plain(root) if isinstance(root, Mapping) else {}
+    import tomllib
+
+    try:
+        return tomllib.loads(text.content)
+    except (ValueError, RecursionError):
+        raise SyntaxProblem("not valid TOML", path=text.path) from None
+
+
+def _plain(node: Node) -> Any:
+    if isinstance(node, Mapping):
+        return {entry.key.text: _plain(entry.value) for entry in node}
+    if isinstance(node, Sequence):
+        return [*map(_plain, node)]
+    return scalar_text(node) if isinstance(node, Scalar) else None

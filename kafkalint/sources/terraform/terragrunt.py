@@ -244,12 +244,12 @@ class _File(Surroundings):
         Terraform runs in a copy of the module, from where a relative path may lead anywhere.
         """
         commands = self.value(arguments.expression("commands")).or_else(())
-        is_given = isinstance(commands, tuple) and all(
+        is_for_deploying = isinstance(commands, tuple) and all(
             any(each.data == command for each in commands) for command in _COMMANDS
         )
         for listed in filter(None, map(arguments.expression, _VAR_FILES)):
             paths = self.value(listed).data
-            for path in paths if is_given and isinstance(paths, tuple) else [absent()]:
+            for path in paths if is_for_deploying and isinstance(paths, tuple) else [absent()]:
                 is_outside = str(path.data).startswith("..")
                 yield None if is_outside else self.path_of(path)
 

@@ -10,7 +10,7 @@ from kafkalint.cloud.typed_arguments import integer, items, refers_to, text
 from kafkalint.kafka import versions
 from kafkalint.model.managed import Ingress
 from kafkalint.regex import regex
-from kafkalint.values import Origin, Value, known, unknown
+from kafkalint.values import Origin, Value, absent, known, unknown
 
 _RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
 _RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")
@@ -140,9 +140,9 @@ def _ranges(
     if not everything and first is not None and last is not None:
         low, high = integer(first), integer(last)
     for argument in _RANGES:
-        value = rule.get(argument)
-        for item in items(value) or () if value is not None else ():
-            place = item.origins or (value.origins if value is not None else ()) or origins
+        value = rule.get(argument, absent())
+        for item in [value] if value.is_unknown else items(value) or ():
+            place = item.origins or value.origins or origins
             yield Ingress(
                 name,
                 place[0],
