@@ -722,6 +722,8 @@ def test_why_repeats_no_password_that_kafka_took_for_a_key(
         "CMD register hunter2Xk9fP2mQ7vL4",
         "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
         'test: curl -u "admin:correct hunter2 staple" http://localhost',
+        "KAFKA_OPTS: -Dldap.bindpw=hunter2",
+        "Line 4: expected [option key], found [hunter2]",
         "run: docker login -u ci -p hunter2 example.com",
         "test: mysql -h db -u root -phunter2 -e 'select 1'",
         "run: echo hunter2 | docker login --password-stdin example.com",
@@ -971,3 +973,10 @@ def test_number_that_is_a_password_is_never_used(
     shown = capsys.readouterr().out
     assert "aws_msk_cluster.a" in shown
     assert "7_3_9" not in shown
+
+
+def test_secret_that_is_a_part_of_a_key_does_not_show_its_value() -> None:
+    redaction = Redaction((), {"Password": "‹hidden›"})
+    option = "-Djavax.net.ssl.trustStorePassword=hunter2"
+    assert "hunter2" not in redaction.source("compose.yml", f"KAFKA_OPTS: {option}")
+    assert "hunter2" not in redaction.text(f"it starts with {option}")

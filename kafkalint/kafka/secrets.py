@@ -76,6 +76,7 @@ CREDENTIALS = regex(
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200}):?@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
     r"|\b(?:key|flag) \\?['\"]([^\n]{1,200}?)\\?['\"] in JAAS"  # a misquoted password
+    r"|\bexpected \[[^\]\n]{1,40}\], found \[([^\n]{1,200})\]"  # the same, as Java says it
     r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
     r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
     r"|\b(?i:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
@@ -194,7 +195,7 @@ def resembles_sensitive(key: str) -> bool:
     alike = any(word in _SHORT or _is_near(word) for word in words) or any(
         _ends_like(joined, end) for end in _ENDS
     )
-    return alike and not _is_known(key)
+    return (alike or joined.endswith(("pw", "pwd", "passcode"))) and not _is_known(key)
 
 
 def _points(key: str) -> bool:

@@ -33,6 +33,7 @@ _REFERENCE = regex(
     r"""["']?(?:[‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\."""
     r"|\${1,2}(?:[{(‹]|(?:[A-Z\d_]++|[a-z_]++)\b))"
 )
+_OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
@@ -127,7 +128,8 @@ class Redaction:
         A command is shown whole or not at all: hiding a part could take a quote with it.
         """
         shown = self._url_passwords.sub(HIDDEN, self._without_secrets(text))
-        shown = CREDENTIALS.sub(_hide_credential, _without_assigned(shown))
+        shown = _without_assigned(_OF_HIDDEN_KEY.sub(rf"\1{HIDDEN}", shown))
+        shown = CREDENTIALS.sub(_hide_credential, shown)
         shown = secret_lines.COMMENT.sub(lambda comment: _without_random(comment[0]), shown)
         prompt = _PROMPT.match(text) if shown != text else None
         return f"{prompt[0]}{HIDDEN}" if prompt else shown
@@ -178,7 +180,8 @@ class Redaction:
 
     def _source(self, path: str, text: str) -> str:
         lines = split_lines(self._secrets.sub(lambda match: _masked(match[0]), text))
-        places = [*secret_lines.find(lines), *self._sensitive_places(path, lines)]
+        written = split_lines(text)  # a known secret may be a part of another one's key
+        places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
         for number, on_line in groupby(sorted(places), itemgetter(0)):
             line, out, at = lines[number], [], 0
             for _, start, end in on_line:
@@ -320,7 +323,7 @@ def _hide_credential(match: re.Match[str]) -> str:
 
 
 def _masked(text: str) -> str:
-    return "".join([character if character == "\n" else MASK for character in text])
+    return "".join([character if character in "\r\n" else MASK for character in text])
 
 
 def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:

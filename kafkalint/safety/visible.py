@@ -14,6 +14,7 @@ _UNSEEN = regex(
     r"\U0001bca0-\U0001bca3\U0001d173-\U0001d17a"  # formats of shorthand and music
     r"\ud800-\udfff\ue000-\uf8ff\U000e0000-\U0010ffff]"  # no characters, private ones, tags
     rf"|(?<![{_EMOJI}])\u200d|\u200d(?![{_EMOJI}])"  # it joins emoji, and hides elsewhere
+    r"|(?<![^\x00-\"$-)+-/:-\x7f])[\ufe0e\ufe0f]"  # they choose a look for emoji, and keys (#*0-9)
     # Commands to the machines that run CI jobs: "##[error]" anywhere, "::error::" at the beginning
     # of a line, where wrapping may put it. "::ffff:10.0.0.1" is none.
     r"|(?<=#)#(?=\w{0,20}\[)|(?<!\S):(?=:[A-Za-z-]{0,20}[g-zG-Z])"

@@ -34,7 +34,8 @@ JOINT = "\1"
 """Stands for a space at which no line is broken."""
 _SPACE = regex(r"\s")
 _HEAD = regex(
-    r"(?<!\s)\s+(?=[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next|이유|조치|다음):?\s)"
+    r"(?<!\s)\s+(?=[^\x00-\x7f\w\s]{0,9}"  # such as marks that take no room
+    r"(?:[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next|이유|조치|다음):?\s))"
     r"|(?<=\s[$#%>])\s+",
     re.IGNORECASE,
 )
