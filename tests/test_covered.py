@@ -494,7 +494,12 @@ Resources:
     [
         (TEMPLATE_OF_AWS, "prod.json", '[{"ParameterKey": "mode", "ParameterValue": "%s"}]'),
         (TEMPLATE_OF_AWS, "params/prod.json", '{"Parameters": {"mode": "%s"}}'),
-        (TEMPLATE_OF_AWS, "parameters.json", '["mode=%s"]'),
+        (TEMPLATE_OF_AWS, "parameters-prod.json", '["mode=%s"]'),
+        (
+            TEMPLATE_OF_AWS,
+            "samconfig.toml",
+            '[default.deploy.parameters]\nparameter_overrides="mode=%s"',
+        ),
         (
             TEMPLATE_OF_AWS,
             "samconfig.toml",
@@ -1917,11 +1922,6 @@ spec:
             {".env.production": "MODE=SSL\n"},
         ),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/values-prod.yaml": "tls: true\n"}),
-        (
-            {"compose.yml": COMPOSE.format("${MODE:-SSL}")},
-            {"compose.yml": COMPOSE.format("${MODE:-PLAINTEXT}")},
-            {".env.template": "MODE=SSL\n"},
-        ),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/prod.yaml": "tls: true\n"}),
         (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"examples/app.yaml": OWN_RELEASE}),
         (
@@ -2235,3 +2235,25 @@ def test_changed_line_of_an_older_exposure_is_named(
     write(folder, {"server.properties": opened(BROKER)})
     assert status(*BASE) == 0
     assert "server.properties:4: this changed line has findings" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "safe", "others"),
+    [
+        ("compose.yml", COMPOSE.format("${MODE:-SSL}"), "-SSL", {".env.template": "MODE=SSL\n"}),
+        ("main.tf", encrypted(MSK), "TLS", {"uat.tfvars": 'encryption = "TLS"\n'}),
+        (
+            "template.yaml",
+            TEMPLATE_OF_AWS,
+            " TLS",
+            {"params-uat.json": '{"Parameters": {"mode": "TLS"}}'},
+        ),
+    ],
+)
+def test_values_for_another_environment_hide_no_default(
+    tree: Tree, path: str, text: str, safe: str, others: dict[str, str]
+) -> None:
+    folder = tree({path: text, **others})
+    commit()
+    write(folder, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
+    assert status(*BASE) == 3

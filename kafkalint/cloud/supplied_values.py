@@ -10,6 +10,8 @@ from kafkalint.files import environment_files
 from kafkalint.values import Value, unknown
 
 _DIFFER = "files of variables set it differently: choose one with --var-file"
+_PERHAPS = "its file may not be for production"
+"""The reason that marks a value of `others`."""
 
 Values = dict[str, Value[Any]]
 
@@ -37,11 +39,28 @@ def beside(
 
 def chosen(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
     """Those for production, and those for no environment."""
+    others = agreed(files[path] for path in environment_files.for_any(files, folder))
     return SuppliedValues(
         agreed(files[path] for path in environment_files.for_production(files, folder)),
-        agreed(files[path] for path in environment_files.for_any(files, folder)),
+        {name: _with_reason(value, _PERHAPS) for name, value in others.items()},
         files,
     )
+
+
+def before_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
+    """A supplied value; unknown where production may not get it, and has another default."""
+    if value.reason != _PERHAPS:
+        return value
+    if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
+        return _with_reason(value, "")
+    reason = "a file that may not be for production replaces its default"
+    return unknown(reason, *default.origins[:1], *value.origins[:1])
+
+
+def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
+    if not value.is_known:
+        return value
+    return Value(value.data, value.origins, value.provenance, reason, value.sensitive)
 
 
 def agreed(alternatives: Iterable[Values]) -> Values:

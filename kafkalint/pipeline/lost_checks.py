@@ -56,8 +56,7 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
     decided |= {(each.cluster, each.rule.id) for each in earlier.findings}
     known = {_check(each, each.cluster) for each in earlier.undecided}
     same = Counter(
-        (_check(each, each.cluster), _line(each.locations[0], earlier))
-        for each in earlier.undecided
+        (_check(each, each.cluster), _lines(each, earlier)) for each in earlier.undecided
     )
     lost = defaultdict[tuple[Cluster, bool], list[Undecided]](list)
     for each in comparison.report.undecided:
@@ -68,7 +67,7 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
         was_decided = (before, each.rule.id) in decided
         is_grave = any(severity >= least for severity, _ in _outcomes(each))
         may_break = was_decided and each.cluster.managed is None
-        written = (check, _line(each.locations[0], comparison.report))
+        written = (check, _lines(each, comparison.report))
         if same[written] > 0:
             same[written] -= 1
         elif impacts or (is_grave and was_decided):
@@ -83,6 +82,10 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
 
 def _check(undecided: Undecided, cluster: Cluster) -> tuple[Cluster, str, str]:
     return cluster, undecided.rule.id, _PATH.sub("", undecided.reason)
+
+
+def _lines(undecided: Undecided, report: Report) -> frozenset[str]:
+    return frozenset(_line(place, report) for place in undecided.locations)
 
 
 def _line(place: Origin, report: Report) -> str:

@@ -15,8 +15,8 @@ from kafkalint.pipeline.unjudged_files import text_of
 from kafkalint.regex import regex
 
 _VALUES = regex(
-    r"(?:\.tfvars(?:\.json)?|\.env(?:\.[\w-]{1,99})?|(?:values|param).{0,200}\.(?:ya?ml|json)"
-    r"|(?:^|/)prod(?:uction)?\.(?:[\w.-]{1,99}\.)?(?:ya?ml|json))\Z"
+    r"(?:\.tfvars|\.json|\.env(?:\.[\w-]{1,99})?|(?:values|param).{0,200}\.ya?ml"
+    r"|(?:^|/)prod(?:uction)?\.(?:[^/]{1,200}\.)?ya?ml)\Z"
 )
 _MANIFESTS = (".yaml", ".yml", ".json")
 _RELEASE = regex(r"\b(?:argoproj\.io|helm\.toolkit\.fluxcd\.io)/v\d")
@@ -25,8 +25,8 @@ _RELEASE = regex(r"\b(?:argoproj\.io|helm\.toolkit\.fluxcd\.io)/v\d")
 def without(comparison: Comparison) -> dict[str, bytes]:
     """Contents with which these files change nothing.
 
-    They are named for production, alternatives to a `.env`, releases of Argo CD and Flux, or what
-    only OpenTofu reads in the place of a file of Terraform.
+    They are named for production, releases of Argo CD and Flux, or what only OpenTofu reads in the
+    place of a file of Terraform.
     """
     entries = {file for cluster in comparison.production for file in files_of(cluster)[:1]}
     boundary = Boundary(base=comparison.revision)
@@ -34,8 +34,6 @@ def without(comparison: Comparison) -> dict[str, bytes]:
     def is_new(path: str, earlier: str) -> bool:
         is_manifest = path.endswith(_MANIFESTS) and not earlier.endswith(_MANIFESTS)
         if is_manifest and _RELEASE.search(text_of(path, boundary)):
-            return True
-        if not earlier and posixpath.basename(path).startswith(".env."):
             return True
         was_one = _VALUES.search(earlier) and telling_word(earlier).lower() in NAMES
         if earlier == path or was_one or not _VALUES.search(path):

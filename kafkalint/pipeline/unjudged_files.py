@@ -93,11 +93,10 @@ _EMPTY = regex(
 """Lines that do nothing by themselves, without the blanks around them."""
 _FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
 """A mapping on one line, of which only a part may be judged."""
-_OUTSIDE = ("/", "~", "..")  # of the project: these folders are the host's own
 _TRUSTED = regex(
     r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
     r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.location\Z"
-    r"|principal\.[\w.]*(?:rules|class)\Z"
+    r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
 )
 """Settings that control which principal a client gets, or which has full access."""
 _AGENT = regex(r"-(?:agent|javaagent|Xrun)")
@@ -270,10 +269,11 @@ def _mentions(clusters: Iterable[Cluster]) -> Callable[[str], object]:
 def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     """What may do more than any rule judges.
 
-    Super users and what assigns principals, folders of the host, agents in the broker's
-    process, commands of health checks, and what lets others in who may not log in themselves.
+    Super users and what assigns principals, controllers, folders of the host, agents in the
+    broker's process, commands of health checks, and what lets others in without their own login.
     """
     for cluster in clusters:
+        yield [each.range for each in cluster.ingress]
         for service in cluster.related_services:
             yield [service.anchor, vars(service)] if service.role == "rest-proxy" else []
     for node in [node for cluster in clusters for node in cluster.nodes]:
@@ -281,11 +281,7 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
         yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
         if container := node.container:
             yield container.healthcheck
-            yield [
-                each
-                for each in container.mounts
-                if each.kind == "bind" and (each.source.or_else("") or "/").startswith(_OUTSIDE)
-            ]
+            yield [each for each in container.mounts if each.kind == "bind"]
 
 
 def _new_images(comparison: Comparison) -> Iterator[Image]:

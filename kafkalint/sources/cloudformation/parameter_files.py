@@ -15,6 +15,7 @@ from typing import Any
 from kafkalint.cloud import supplied_values
 from kafkalint.cloud.supplied_values import Values
 from kafkalint.errors import InputError, SyntaxProblem
+from kafkalint.files.environment_files import NAMES, for_production
 from kafkalint.formats import yaml
 from kafkalint.formats.text import Lines, Text
 from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
@@ -85,8 +86,11 @@ def _of_sam(text: Text) -> dict[str, Values]:
     places = defaultdict[tuple[str, str], list[re.Match[str]]](list)
     for match in _PAIR.finditer(_KEY.sub(lambda key: " " * len(key[0]), text.content)):
         places[_pair(match)].append(match)
-    for name, overrides in _overrides(text):
-        start, values = text.content.find(name), files.setdefault(f"{text.path}/{name}", {})
+    environments = dict(_overrides(text))
+    is_named = for_production(environments, "")
+    for name, overrides in environments.items():
+        purpose = NAMES[0] if name == "default" and not is_named else name  # SAM takes it unasked
+        start, values = text.content.find(name), files.setdefault(f"{text.path}/{purpose}", {})
         for pair in map(_pair, _PAIR.finditer(overrides)):
             place = next((each.span() for each in places[pair] if each.start() > start), (0, 1))
             values[pair[0]] = Value(pair[1], (lines.origin(*place),))

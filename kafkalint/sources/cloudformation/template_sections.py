@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalint.cloud.supplied_values import before_default
 from kafkalint.errors import SyntaxProblem
 from kafkalint.formats import yaml
 from kafkalint.formats.text import Text
@@ -53,14 +54,15 @@ class Template:
         kind = body.word("Type")
         if body.word("NoEcho").lower() == "true":
             return unknown(f"the parameter {name} is a secret", declared)
-        if argument is not None:
-            value: Value[object] = argument.at((*argument.origins, declared))
-        else:
-            default = body.entries.get("Default")
-            if default is None or not isinstance(default.value, Scalar):
-                return unknown(f"the parameter {name} has no default", declared)
+        default, value = body.entries.get("Default"), None
+        if default is not None and isinstance(default.value, Scalar):
             origin = default.origin._replace(logical=declared.logical)
-            value = Value(scalar_text(default.value), (origin,), Provenance.EXPLICIT)
+            value = Value[object](scalar_text(default.value), (origin,), Provenance.EXPLICIT)
+        if argument is not None:
+            argument = before_default(argument, value)
+            value = argument.at((*argument.origins, declared))
+        if value is None:
+            return unknown(f"the parameter {name} has no default", declared)
         if kind.startswith("AWS::SSM::Parameter::Value"):
             return unknown(f"the parameter {name} comes from Parameter Store", declared)
         if (kind.startswith("List<") or kind == "CommaDelimitedList") and value.is_known:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 from kafkalint.cloud.resource import Reference, changed, inside, used_at
+from kafkalint.cloud.supplied_values import before_default
 from kafkalint.formats.hcl.tree import Attribute, Block, Body, Literal
 from kafkalint.formats.text import Text
 from kafkalint.kafka.secrets import is_distinct, is_sensitive
@@ -181,6 +182,8 @@ class Module(Surroundings):
         may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
+        elif value is not None and self.call_arguments is None:
+            value = before_default(value, self._default(name, default) if default else None)
         if value is None:
             why = f"{self.published} may change it" if self.published else ""
             reason = why or f"var.{name} is set when Terraform runs"

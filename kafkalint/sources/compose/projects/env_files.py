@@ -79,12 +79,12 @@ def supplied_variables(project: Project, folder: str, around: Variables) -> Vari
         )
         around = {**_texts(supplied.production), **around}
     around = project_variables(project, documents.perhaps(own), around)
-    return {**_texts(supplied.others), **around} if offered else around
+    return {**_texts(supplied.others, True), **around} if offered else around
 
 
-def _texts(values: Mapping[str, Value[str]]) -> dict[str, VariableValue]:
+def _texts(values: Mapping[str, Value[str]], is_doubtful: bool = False) -> dict[str, VariableValue]:
     """The values as Compose puts them into a text; one that is not known stays a reference."""
     return {
-        name: VariableValue(value.or_else(f"${{{name}}}"), value.origins)
+        name: VariableValue(value.or_else(f"${{{name}}}"), value.origins, is_doubtful)
         for name, value in values.items()
     }

@@ -24,10 +24,14 @@ _BRACE = regex(r"[{}]")
 
 
 class VariableValue(NamedTuple):
-    """A variable's value and the places that give it (an `.env` line)."""
+    """A variable's value and the places that give it (an `.env` line).
+
+    One that `is_doubtful` comes from a file that Compose may not be given.
+    """
 
     text: str
     origins: tuple[Origin, ...] = ()
+    is_doubtful: bool = False
 
 
 Variables = Mapping[str, VariableValue]
@@ -92,6 +96,9 @@ class _Resolver:
         fills = value is not None and (value.text != "" or not (operator or "").startswith(":"))
         if operator in ("-", ":-") and not fills:
             return self.resolve(operand, depth + 1)
+        may_be_unset = value is not None and value.is_doubtful and operator not in (None, "?", ":?")
+        if value and may_be_unset and ("+" in operator or operand != value.text):
+            return f"${{{name}}}"
         if operator in ("+", ":+") and value is not None:
             self._use(value)
             return self.resolve(operand, depth + 1) if fills else ""
