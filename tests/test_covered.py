@@ -2203,6 +2203,7 @@ RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
     [
         ({"c/values-prod-eu.yaml": "# soon\n"}, "c/values-prod.yaml", "tls: true\n", 1),
         ({"c/values-prod-eu.yaml": "tls: true\n"}, "c/values-prod.yaml", "tls: true\n", 3),
+        ({"c/values/x.tf": ""}, "c/values/prod.yaml", "tls: true\n", 1),
         ({}, "c/values-prod.yaml", "name: a\n---\ntls: true\n", 1),
         ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "apps/prod.yaml", RELEASE_OF_KAFKA, 1),
         ({"apps/us.yaml": RELEASE_OF_KAFKA}, "apps/eu.yaml", RELEASE_OF_KAFKA, 3),
@@ -2257,3 +2258,30 @@ def test_values_for_another_environment_hide_no_default(
     commit()
     write(folder, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
     assert status(*BASE) == 3
+
+
+def test_file_that_moves_to_another_cluster_is_gone(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    users = 'resource "aws_msk_scram_secret_association" "orders" {}\n'
+    tree({"prod/main.tf": encrypted(MSK), "dev/main.tf": encrypted(MSK), "prod/users.tf": users})
+    commit()
+    git("mv", "prod/users.tf", "dev/users.tf")
+    assert status(*BASE) == 0
+    assert "prod/users.tf (gone)" in capsys.readouterr().out
+
+
+def test_values_for_production_cannot_be_switched_off(tree: Tree) -> None:
+    folder = tree({"main.tf": encrypted(MSK), "envs/prod.tfvars": 'encryption = "TLS"\n'})
+    commit()
+    write(folder, {"envs/prod.tfvars": 'encryption = "PLAINTEXT"\n', "envs/versions.tf": "# none"})
+    git("add", "-A")
+    assert status(*BASE) == 3
+
+
+def test_secret_with_the_name_of_a_variable_hides_no_finding(tree: Tree) -> None:
+    name = "KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS"
+    client = f"  ui:\n    image: kafbat/kafka-ui\n    environment:\n      {name}: localhost:9092\n"
+    decoy = f"{encrypted(COMPOSE)}      A_PASSWORD: {name}\n"
+    tree({"prod/compose.yml": encrypted(INSIDE) + client, "dev/compose.yml": decoy})
+    assert run(["check", "--select", "client-cannot-connect"]) == 1

@@ -980,3 +980,20 @@ def test_secret_that_is_a_part_of_a_key_does_not_show_its_value() -> None:
     option = "-Djavax.net.ssl.trustStorePassword=hunter2"
     assert "hunter2" not in redaction.source("compose.yml", f"KAFKA_OPTS: {option}")
     assert "hunter2" not in redaction.text(f"it starts with {option}")
+
+
+def test_user_of_a_login_module_without_its_backslashes_is_hidden(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    users = 'user_alice="Summer-Rain24!"\nuser_alice="Summer-Rain24!";\n'
+    (tmp_path / "server.properties").write_text(f"broker.id=1\nzookeeper.connect=zk:2181\n{users}")
+    run(["check", "--format", "json", str(tmp_path)])
+    written = capsys.readouterr().out
+    assert "setting-outranked" in written
+    assert "Summer" not in written
+
+
+def test_edited_line_shows_no_end_of_a_folded_secret() -> None:
+    text = 'a: "ssl.key.password=correct\\\n  \\ horse-Battery9\\nnum.partitions=1"\n'
+    redaction = Redaction((), {}, lambda path: text)
+    assert "horse" not in redaction.line("a.yaml", text.split("\n")[1].replace("=1", "=3"))

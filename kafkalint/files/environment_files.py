@@ -42,13 +42,15 @@ def telling_word(path: str) -> str:
     return next((word for word in words if word.lower() in DEVELOPMENT | PRODUCTION), "")
 
 
-def alternatives(folder: str, listed: Callable[[str], Sequence[str]]) -> Iterator[str]:
+def alternatives(
+    folder: str, listed: Callable[[str], Sequence[str]], owners: tuple[str, ...] = _OWNERS
+) -> Iterator[str]:
     """The files in a folder, and in those below it that have a file or a folder for each one."""
     for group in _FOLDERS:
         for own in ("", *NAMES):
             within = posixpath.join(folder, group, own).rstrip("/")
             paths = listed(within)
-            if within == folder or not any(path.endswith(_OWNERS) for path in paths):
+            if within == folder or not any(path.endswith(owners) for path in paths):
                 yield from paths
 
 
@@ -56,7 +58,7 @@ def chart_values(folder: str, listed: Callable[[str], Sequence[str]]) -> list[st
     """The files of values that a Helm chart is installed with for production."""
     paths = (
         path
-        for path in alternatives(folder, listed)
+        for path in alternatives(folder, listed, owners=())
         if path.endswith((".yaml", ".yml"))
         and ("values" in posixpath.relpath(path, folder or ".") or _stem(path) in NAMES)
     )

@@ -76,7 +76,7 @@ _GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S
 """A value without anything between it and its key."""
 _BEHIND = regex(
     r"(?m)^[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
-    r"[\w.-]{0,200}(?i:password|secret|token): ?([^\s\"',]{1,200})"
+    r"[\w.-]{0,200}(?i:password|secret|token|\bpwd?|\bpass): ?([^\s\"',]{1,200})"
 )
 """A secret behind another setting, as in a comment, which is a part of that one's value."""
 _DOLLAR = regex(r"""(?i:password|secret)s?["']?[=:] ?["']?[\w!@#%^&*+.-]{1,80}\$(\w{1,200})""")

@@ -124,6 +124,11 @@ def is_sensitive(key: str) -> bool:
     return bool(_SECRET.search(name)) and not _FILE_NAMES.search(name)
 
 
+def is_of_user(key: str) -> bool:
+    """`user_alice` is how a login module writes a password; `user_data` is a machine's script."""
+    return key.startswith("user_") and not key.startswith("user_data")
+
+
 def is_secret(key: str, text: object = "") -> bool:
     """Whether `text`, to which `key` is set, must not be shown.
 
@@ -134,7 +139,7 @@ def is_secret(key: str, text: object = "") -> bool:
         return True
     if not isinstance(text, str) or text.lower() in _PLAIN:
         return False
-    if CREDENTIALS.search(text):
+    if CREDENTIALS.search(text) or is_of_user(key):
         return True
     from kafkalint.kafka.definitions import settings
 

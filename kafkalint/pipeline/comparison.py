@@ -168,6 +168,15 @@ class Comparison(Record):
         files = {file for each in clusters for file in files_of(each)}
         return files.union(now for now, earlier in self.changes.items() if earlier in files)
 
+    def followed(self) -> set[str]:
+        """The earlier names of files that the same cluster still uses."""
+        return {
+            self._was(file)
+            for now, earlier in self.before.items()
+            for file in map(_from_here, now.used_files)
+            if self._was(file) in map(_from_here, earlier.used_files)
+        }
+
     def mounted(self) -> frozenset[str]:
         """Property files that were brokers for production, and are only parts of others now."""
         own = self.files_today(each for each in self._earlier_production if each.platform == "vm")

@@ -62,3 +62,14 @@ def of_terraform_init(comparison: Comparison) -> Iterator[Notice]:
     paths = (path for path in comparison.changes if "/.terraform/" in f"/{path}")
     for path in islice(filter(disk.exists, paths), bool(comparison.production)):
         yield Notice("unreadable", path, 0, "Terraform writes this file: remove it from Git")
+
+
+def no_longer_read(comparison: Comparison) -> Iterator[Notice]:
+    """Files of values for production that are still there, and that no cluster gets any more."""
+    used = {file for each in comparison.report.clusters for file in each.used_files}
+    earlier = {file for each in comparison.production.values() for file in each.used_files}
+    for path in sorted(earlier - used):
+        is_named = telling_word(posixpath.basename(path)).lower() in NAMES
+        if is_named and _VALUES.search(path) and disk.exists(path):
+            message = f"it gives values to a cluster in {comparison.revision}, and is not read now"
+            yield Notice("unreadable", path, 0, message)

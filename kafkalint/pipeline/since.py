@@ -124,6 +124,7 @@ class Earlier:
             *lost_checks.new_and_undecided(comparison),
             *gone_clusters.of_unseen_modules(comparison),
             *new_values.of_terraform_init(comparison),
+            *new_values.no_longer_read(comparison),
         ]
         notices += [*lost_records.notices(comparison), *unjudged_files.notices(comparison, commit)]
         if contents := new_values.without(comparison):  # nothing may deploy them

@@ -104,8 +104,8 @@ _BESIDE = ("memo", "related_services")  # what has no place in the files of brok
 _MOST_PAIRS = 250_000  # of lines, that are compared in their order
 _ROOM = 800  # characters, which every reporter shows
 _LONGEST = 80
-_FIRST, _MENTIONS, _OTHER, _LAST = range(4)
-"""The order of names: files that mention Kafka before others, prose and programs after each."""
+_OWN, _FIRST, _MENTIONS, _OTHER, _LAST = range(5)
+"""The order of names: files of production, those that mention Kafka, others; prose after each."""
 
 
 class _Lines(NamedTuple):
@@ -139,6 +139,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     added = _Lines.of(report.clusters, _new_images(comparison))
     removed = _Lines.of(comparison.earlier.clusters)
     is_related = _mentions(clusters)
+    own = {file for each in comparison.production.values() for file in each.used_files}
     collected, others = list[Notice](), list[tuple[int, str]]()
     for path, earlier in sorted(changes.items()) if clusters else ():
         folder, charts, _ = path.rpartition("charts/")
@@ -165,16 +166,16 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             if line := own_services.first_new(content, "" if was_inert else known, unsecured):
                 collected.append(Notice("unreadable", path, line, _FORWARDED))
             rank = _FIRST if is_related(text if path in judged else path + content) else _OTHER
+            rank = _OWN if path in own else rank
             if path not in judged:
                 others.append((rank, _short(path)))
             elif rest := added.unjudged(path, lines):
                 others.append((rank, f"{_short(path)}:{rest[0]}"))
             elif removed.unjudged(earlier, _new_lines(known, content)):
                 others.append((_FIRST, f"{_short(path)} (removed lines)"))
-    followed = {earlier for path, earlier in changes.items() if path in judged}
-    for path in {*git.deleted(commit)} - followed if clusters else ():
+    for path in {*git.deleted(commit)} - comparison.followed() if clusters else ():
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
-        others.append((rank, f"{_short(path)} (gone)"))
+        others.append((_OWN if path in own else rank, f"{_short(path)} (gone)"))
     lists = {_UNJUDGED: [name for _, name in sorted(others)]}
     lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, judged)}
     return collected + [

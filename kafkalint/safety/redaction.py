@@ -20,6 +20,7 @@ from kafkalint.kafka.secrets import (
     random_words,
     resembles_sensitive,
 )
+from kafkalint.model import Cluster
 from kafkalint.record import Record, replace, set_field
 from kafkalint.regex import regex
 from kafkalint.safety import processor_time
@@ -36,7 +37,7 @@ _REFERENCE = regex(
 _OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
-_PIECE = regex(r"""[^\s"',;{}\[\]]{3,}""")
+_PIECE = regex(r"""[^\s"',;{}\[\]\\]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
@@ -101,8 +102,10 @@ class Redaction:
             self._named(text): HIDDEN for text in self._replacements.keys() - self._names
         }
         self._secrets = _any_of(self._replacements)
+        self._records = records
         for record in records:
-            self._hide_name(record)
+            if isinstance(record, Cluster):  # others keep their names until they are judged
+                self._hide_name(record)
 
     def _hide_name(self, record: Record) -> None:
         """A secret may be what something is called."""
@@ -200,6 +203,8 @@ class Redaction:
 
     def report(self, report: Report) -> Report:
         """All that leaves with a report."""
+        for record in self._records:
+            self._hide_name(record)
         return replace(
             report,
             hide=self.hide,

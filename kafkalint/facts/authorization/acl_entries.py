@@ -317,7 +317,8 @@ def removal(acl: Acl) -> Value[str]:
     kind = acl.resource_type.or_else("")
     option = "--user-principal" if kind == "user" else f"--{kind.replace('_', '-')}"
     pattern = acl.pattern.or_else("literal")
-    if acl.cluster.running is None or not kind or pattern not in ("literal", "prefixed"):
+    patterns = ("literal",) if kind == "cluster" else ("literal", "prefixed")
+    if acl.cluster.running is None or not kind or pattern not in patterns:
         return absent(acl.anchor)
     allow = f"--{acl.permission.need()}"
     words = ["--remove", "--force", f"{allow}-principal", acl.principal.need()]

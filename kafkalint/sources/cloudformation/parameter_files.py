@@ -44,7 +44,7 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
                 return {}
             if posixpath.basename(path).startswith(_SAM):
                 return _of_sam(text)
-            return {path: dict(_parameters(text))} if _SETS.search(text.content) else {}
+            return {path: dict(_parameters(text))} if _SETS.search(text.plain) else {}
         except InputError as problem:
             workspace.leave_out(path, problem)
             return {}

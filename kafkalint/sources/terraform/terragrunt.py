@@ -43,7 +43,7 @@ _VAR_FILES = ("required_var_files", "optional_var_files")
 """In the order in which Terraform gets them."""
 _COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
 _OF_KAFKA = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
-_DECLARES = regex(r"(?m)^\s*+(?:resource|module|locals|variable)\b")
+_DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
 _GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
 _COMMANDS = ("plan", "apply")
 _IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
