@@ -170,12 +170,11 @@ class Comparison(Record):
 
     def followed(self) -> set[str]:
         """The earlier names of files that the same cluster still uses."""
-        return {
-            self._was(file)
-            for now, earlier in self.before.items()
-            for file in map(_from_here, now.used_files)
-            if self._was(file) in map(_from_here, earlier.used_files)
-        }
+        files = set[str]()
+        for now, earlier in self.before.items():
+            names = {self._was(_from_here(file)) for file in now.used_files}
+            files |= names.intersection(map(_from_here, earlier.used_files))
+        return files
 
     def mounted(self) -> frozenset[str]:
         """Property files that were brokers for production, and are only parts of others now."""

@@ -5,12 +5,14 @@ from __future__ import annotations
 import os
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from functools import lru_cache
 from itertools import islice
 from typing import Any
 
 from kafkalint.expression.expression import Expression, allow_work
 from kafkalint.expression.expression_tree import Environment
 from kafkalint.findings import Notice, Report, Severity, Undecided
+from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Port, Variable
 from kafkalint.pipeline.comparison import PRODUCTION, SEVERE, Comparison
@@ -30,6 +32,7 @@ _KNOWN_CODE = (
     "org.apache.kafka.common.security.",
     "org.apache.kafka.metadata.authorizer.",
 )
+_split = lru_cache(maxsize=8)(split_lines)  # a file may have thousands of findings
 _OPENS_PORTS = ("network_mode", "ports")
 _MOST_LINES = 5
 _REMEDY = "write it in these files, or give it with --var-file"
@@ -90,7 +93,7 @@ def _lines(undecided: Undecided, report: Report) -> frozenset[str]:
 
 def _line(place: Origin, report: Report) -> str:
     """What is written there."""
-    lines = report.texts.get(place.path, "").split("\n")
+    lines = _split(report.texts.get(place.path, ""))
     return "".join(lines[place.line - 1 : place.line]).strip()
 
 

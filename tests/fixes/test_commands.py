@@ -148,6 +148,15 @@ def test_acl_that_matches_no_client_is_removed_and_no_other() -> None:
     )
 
 
+def test_no_command_removes_the_literal_acl_of_a_cluster_for_a_prefixed_one() -> None:
+    kind = {"resource_type": "CLUSTER", "pattern_type": "PREFIXED"}
+    acls = [acl("User:app", "kafka-cluster", host="10.0.0.0/8", **kind)]
+
+    (solution,) = solved("acl-ineffective-host", authorizer=True, acls=acls)
+
+    assert solution.commands == ()
+
+
 def test_acls_of_a_deleted_user_are_removed_one_by_one() -> None:
     listener = {"listeners": "SASL_SSL://:9092", "inter__broker__listener__name": "SASL_SSL"}
     sasl = {"listener__security__protocol__map": "SASL_SSL:SASL_SSL", "process__roles": "broker"}
