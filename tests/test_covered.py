@@ -1929,6 +1929,11 @@ spec:
             {"v.tf": VARIABLE % "PLAINTEXT"},
             {"v.tofu": VARIABLE % "TLS"},
         ),
+        (
+            {"main.tf": encrypted(MSK)},
+            {"main.tf": opened(MSK)},
+            {"override.tofu": VARIABLE % "TLS"},
+        ),
     ],
 )
 def test_new_values_for_production_hide_no_other_change(
@@ -1954,7 +1959,7 @@ def test_values_that_are_renamed_for_production_hide_no_other_change(tree: Tree)
 
 @pytest.mark.parametrize(
     ("folder", "name", "expected"),
-    [("prod", "orders", 1), ("prod", "trial", 0), ("k8s", "orders", 0)],
+    [("prod", "orders", 1), ("prod", "trial", 0), ("k8s", "orders", 1)],
 )
 def test_resource_that_kubectl_applies_over_production_is_for_production(
     tree: Tree, folder: str, name: str, expected: int

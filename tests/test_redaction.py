@@ -997,3 +997,10 @@ def test_edited_line_shows_no_end_of_a_folded_secret() -> None:
     text = 'a: "ssl.key.password=correct\\\n  \\ horse-Battery9\\nnum.partitions=1"\n'
     redaction = Redaction((), {}, lambda path: text)
     assert "horse" not in redaction.line("a.yaml", text.split("\n")[1].replace("=1", "=3"))
+
+
+def test_what_is_hidden_across_two_commands_leaves_no_part_of_them() -> None:
+    command = "kafka-acls.sh --remove --allow-host '%s' --topic ';touch a;# password='"
+    advice = f"Remove this ACL:\n  {command % '*'}\n  {command % 'a=b*'}\n"
+    redaction = Redaction((), {})
+    assert "touch" not in redaction.hide(redaction.hide(advice))

@@ -293,7 +293,7 @@ class Comparison(Record):
         if not is_old or notice.kind != "unreadable":
             return notice
         message = f"{notice.message} (nor is it read in {self.revision})"
-        return notice._replace(kind="skipped", message=message)
+        return notice._replace(kind="compared", message=message)
 
     def worse(self, least: Severity) -> Iterator[Notice]:
         """What is new in clusters for production, where the new report leaves out other files."""

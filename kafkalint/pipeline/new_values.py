@@ -25,8 +25,7 @@ _RELEASE = regex(r"\b(?:argoproj\.io|helm\.toolkit\.fluxcd\.io)/v\d")
 def without(comparison: Comparison) -> dict[str, bytes]:
     """Contents with which these files change nothing.
 
-    They are named for production, releases of Argo CD and Flux, or what only OpenTofu reads in the
-    place of a file of Terraform.
+    They are named for production, releases of Argo CD and Flux, or what only OpenTofu reads.
     """
     entries = {file for cluster in comparison.production for file in files_of(cluster)[:1]}
     boundary = Boundary(base=comparison.revision)
@@ -43,18 +42,20 @@ def without(comparison: Comparison) -> dict[str, bytes]:
 
     changes = comparison.changes.items() if entries else ()
     new = {path: b"" for path, earlier in changes if path not in entries and is_new(path, earlier)}
-    return new | {path: text_of(other, boundary).encode() for path, other in _shadows(comparison)}
+    return new | dict(_of_opentofu(comparison, boundary))
 
 
-def _shadows(comparison: Comparison) -> Iterator[tuple[str, str]]:
-    """Each new file of OpenTofu with the one of Terraform that its cluster has lost to it."""
+def _of_opentofu(comparison: Comparison, boundary: Boundary) -> Iterator[tuple[str, bytes]]:
+    """New files that Terraform does not read, each with what it reads instead."""
     for now, earlier in comparison.production.items():
         own, known = {*files_of(now)}, comparison.files_today([earlier])
         lost = {posixpath.basename(path): path for path in sorted(known - own)}
-        for path in own - known:
-            other = lost.get(posixpath.basename(path).replace(".tofu", ".tf"))
-            if other and ".tofu" in path:
-                yield path, other
+        is_first = not any(".tofu" in path for path in known)
+        for path in (each for each in own - known if ".tofu" in each):
+            if other := lost.get(posixpath.basename(path).replace(".tofu", ".tf")):
+                yield path, text_of(other, boundary).encode()
+            elif is_first:
+                yield path, b""
 
 
 def of_terraform_init(comparison: Comparison) -> Iterator[Notice]:

@@ -14,7 +14,7 @@ from pathlib import Path
 from kafkalint.config import baseline
 from kafkalint.errors import UsageError
 from kafkalint.files import disk, git
-from kafkalint.files.environment_files import DEVELOPMENT, NAMES, telling_word
+from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import AUTO, FOR_PRODUCTION, Environment, Finding, Notice, Report, Severity
 from kafkalint.model import Cluster
 from kafkalint.pipeline import gone_clusters, lost_checks, lost_records, new_values, unjudged_files
@@ -25,6 +25,7 @@ from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.rules import engine
 from kafkalint.safety import bugs, processor_time
+from kafkalint.values import absent
 
 _COMMIT = regex(r"[0-9a-f]{40}")
 _SEPARATED = "data-left-behind"
@@ -101,7 +102,7 @@ class Earlier:
             options = replace(options, standalone=standalone)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
         demoted = comparison.environments()
-        environments = demoted | _applied_with_production(comparison)
+        environments = demoted | _applied_with_production(comparison, options)
         environments |= _configured_for_production(comparison, options)
         if environments:
             options = replace(options, environments=environments)
@@ -228,22 +229,23 @@ def _is_old(comparison: Comparison) -> Callable[[Finding], bool]:
     return lambda finding: comparison.was_implied(finding) or is_known(finding)
 
 
-def _applied_with_production(comparison: Comparison) -> dict[str, Environment]:
-    """New resources, by ID, with the name of a cluster for production, in its folder for that.
+def _applied_with_production(comparison: Comparison, options: Options) -> dict[str, Environment]:
+    """New resources, by ID, with the folder, namespace and name of a cluster for production.
 
     `kubectl apply` of the folder gives the cluster what the last file says, whatever its name.
     """
     report = comparison.report
 
-    def place(cluster: Cluster) -> tuple[str, str]:
-        return posixpath.dirname(cluster.anchor.path), cluster.name
+    def place(cluster: Cluster) -> tuple[str, ...]:
+        namespace = cluster.metadata.get("namespace", absent()).or_else("")
+        return posixpath.dirname(cluster.anchor.path), namespace, cluster.name
 
     taken = {place(each) for each in comparison.production if each.platform == "strimzi"}
     return {
         each.id: Environment(PRODUCTION, "a cluster for production beside it has its name")
         for each in report.clusters
         if each not in comparison.before and not report.environment_of(each).is_production
-        if place(each) in taken and telling_word(place(each)[0]).lower() in NAMES
+        if place(each) in taken and options.configuration.environment(each) is None
     }
 
 

@@ -40,6 +40,8 @@ _WORD = regex(r"\w{4,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]\\]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
+_PASTED = regex(r"(?m)^([ \t]*+(?:\$ )?)kafka-[a-z-]{1,40}\.sh .*")
+"""A line that is a command."""
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
 _NOTHING = r"\A(?!)"  # which is not tried at every character
@@ -134,8 +136,12 @@ class Redaction:
         shown = _without_assigned(_OF_HIDDEN_KEY.sub(rf"\1{HIDDEN}", shown))
         shown = CREDENTIALS.sub(_hide_credential, shown)
         shown = secret_lines.COMMENT.sub(lambda comment: _without_random(comment[0]), shown)
-        prompt = _PROMPT.match(text) if shown != text else None
-        return f"{prompt[0]}{HIDDEN}" if prompt else shown
+        if shown == text:
+            return text
+        if prompt := _PROMPT.match(text):
+            return f"{prompt[0]}{HIDDEN}"
+        whole = {*text.split("\n")}
+        return _PASTED.sub(lambda line: line[0] if line[0] in whole else line[1] + HIDDEN, shown)
 
     def text(self, text: str) -> str:
         """A sentence or an advice without any secret, in characters that can be seen."""

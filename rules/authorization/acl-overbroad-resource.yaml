@@ -23,7 +23,10 @@ fix:
   summary: Replace this ACL by narrower ones
   stages:
     - Allow {acl.principal} the operations that it uses, on its own topics and groups or on their common prefix.
-    - 'Remove this ACL{has(acl.removal) ? ", with --bootstrap-server added:\n\n    " + acl.removal : "."}'
+    - |-
+      Remove this ACL{cluster.is_running ? ", with --bootstrap-server added:" : "."}
+
+          {has(acl.removal) ? acl.removal : ""}
     - Watch kafka.authorizer.logger for clients that are denied.
 examples:
   - bad: snapshot.yaml

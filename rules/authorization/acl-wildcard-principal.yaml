@@ -21,7 +21,10 @@ fix:
   summary: Replace this ACL by one for each service
   stages:
     - Give each service an ACL of its own, for only what it needs.
-    - 'Remove this ACL{has(acl.removal) ? ", with --bootstrap-server added:\n\n    " + acl.removal : "."}'
+    - |-
+      Remove this ACL{cluster.is_running ? ", with --bootstrap-server added:" : "."}
+
+          {has(acl.removal) ? acl.removal : ""}
     - Watch kafka.authorizer.logger for clients that are denied.
 examples:
   - bad: snapshot.yaml

@@ -355,3 +355,12 @@ def test_command_in_a_stage_is_shown_whole_on_one_line_or_not_at_all(
 
     lines = [line for line in stream.getvalue().splitlines() if "kafka-acls.sh" in line]
     assert [name in shlex.split(line) for line in lines] == [True] * is_shown
+
+
+def test_acls_that_share_a_finding_each_get_a_whole_command() -> None:
+    acls = [acl("User:*", "orders", host=host) for host in ("10.0.0.1", "10.0.0.2")]
+
+    (finding,) = audited("acl-wildcard-principal", authorizer=True, acls=acls).findings
+
+    commands = [line for line in finding.fix.split("\n") if "kafka-acls.sh" in line]
+    assert [line.split()[-1] for line in commands] == ["literal", "literal"]
