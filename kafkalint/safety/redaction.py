@@ -70,6 +70,7 @@ class Redaction:
         )
         self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
         self.hide = cache(self._hide)  # many findings have one advice, and every format asks
+        self.source = cache(self._limited_source)
         self._line = cache(self._lone_line)
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
         self._fragments: dict[str, list[str]] = {}
@@ -176,7 +177,7 @@ class Redaction:
             self._fragments[path] = sorted(pieces, key=len, reverse=True)
         return self._fragments[path]
 
-    def source(self, path: str, text: str) -> str:
+    def _limited_source(self, path: str, text: str) -> str:
         """The content of a file with MASK for every character of a secret, and "\\n" for breaks.
 
         All of it is masked where looking for secrets takes too much processor time.
@@ -275,12 +276,9 @@ class _Sources(Mapping[str, str]):
     def __init__(self, texts: Mapping[str, str], source: Callable[[str, str], str]) -> None:
         self._texts = texts
         self._source = source
-        self._done: dict[str, str] = {}
 
     def __getitem__(self, path: str) -> str:
-        if path not in self._done:
-            self._done[path] = self._source(path, self._texts[path])
-        return self._done[path]
+        return self._source(path, self._texts[path])
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._texts)
