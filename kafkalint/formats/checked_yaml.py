@@ -35,7 +35,7 @@ _SAYINGS = {
 
 def whole(path: str, content: str) -> Mapping:
     """Everything in the file. Raises FileError where it is not one YAML mapping."""
-    value = _plain(_root(path, content))
+    value = tree_node.plain(_root(path, content))
     if not isinstance(value, dict):
         raise FileError("must be a YAML mapping", path=path, line=1, column=1)
     return value
@@ -136,14 +136,6 @@ def _root(path: str, content: str) -> Node | None:
     if len(documents) != 1:
         raise FileError("must hold a single YAML document", path=path, line=1, column=1)
     return documents[0].root
-
-
-def _plain(node: Node | None) -> Any:
-    if isinstance(node, tree_node.Mapping):
-        return {entry.key.text: _plain(entry.value) for entry in node}
-    if isinstance(node, Sequence):
-        return [_plain(item) for item in node]
-    return node.text if isinstance(node, Scalar) else None
 
 
 def _place(node: Node | None, where: Path, offset: int) -> tuple[int, int]:

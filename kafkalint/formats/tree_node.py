@@ -6,8 +6,8 @@ place of a span: most nodes are never asked where they are, so the span is made 
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import NamedTuple, Protocol
+from collections.abc import Callable, Iterator
+from typing import Any, NamedTuple, Protocol
 
 from kafkalint.formats.places import Places
 from kafkalint.formats.text import Lines, Text
@@ -270,3 +270,12 @@ class Sequence(Node):
 
     def __repr__(self) -> str:
         return f"Sequence({len(self.items)})"
+
+
+def plain(node: Node | None, text: Callable[[Scalar], str] = lambda scalar: scalar.text) -> Any:
+    """Dicts and lists without places, in which every scalar is its `text`."""
+    if isinstance(node, Mapping):
+        return {entry.key.text: plain(entry.value, text) for entry in node}
+    if isinstance(node, Sequence):
+        return [plain(item, text) for item in node]
+    return text(node) if isinstance(node, Scalar) else None

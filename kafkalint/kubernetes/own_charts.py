@@ -187,10 +187,9 @@ class _Renderer:
 
     def texts(self, folder: str, overrides: Sequence[Mapping]) -> dict[str, Text]:
         """The text of each template that makes the same resources in all releases."""
-        releases = [of_node(each, self._marks) for each in overrides] or self._for_production(
-            folder
-        )
-        texts, *others = (dict(self._release(folder, values)) for values in releases or [{}])
+        written = [of_node(each, self._marks) for each in overrides]
+        releases = written or self._for_production(folder) or [{}]
+        texts, *others = (dict(self._release(folder, values)) for values in releases)
         for other in others:
             paths = {*texts, *other}
             self.failed |= {p for p in paths if _essence(texts.get(p)) != _essence(other.get(p))}

@@ -18,7 +18,7 @@ from kafkalint.errors import InputError, SyntaxProblem
 from kafkalint.files.environment_files import NAMES, for_production
 from kafkalint.formats import yaml
 from kafkalint.formats.text import Lines, Text
-from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence, plain
 from kafkalint.regex import regex
 from kafkalint.source_interface import Workspace
 from kafkalint.sources.cloudformation.template_sections import scalar_text
@@ -125,18 +125,10 @@ def _assignments(held: Any) -> Iterator[str]:
 def _configuration(text: Text) -> dict[str, Any]:
     if not text.path.endswith(".toml"):
         root = next((each.root for each in yaml.read(text)), None)
-        return _plain(root) if isinstance(root, Mapping) else {}
+        return plain(root, scalar_text) if isinstance(root, Mapping) else {}
     import tomllib
 
     try:
         return tomllib.loads(text.content)
     except (ValueError, RecursionError):
         raise SyntaxProblem("not valid TOML", path=text.path) from None
-
-
-def _plain(node: Node) -> Any:
-    if isinstance(node, Mapping):
-        return {entry.key.text: _plain(entry.value) for entry in node}
-    if isinstance(node, Sequence):
-        return [*map(_plain, node)]
-    return scalar_text(node) if isinstance(node, Scalar) else None
