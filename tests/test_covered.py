@@ -808,13 +808,16 @@ def test_honest_changes_bring_back_no_known_fault(tree: Tree) -> None:
     assert run(command) == 1
 
 
-def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(tree: Tree) -> None:
+def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
     broken = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: [\n"
     tree({"compose.yml": COMPOSE.format("SSL"), "kafka.yaml": broken, "README.md": "Shop"})
     commit()
 
     write(Path(), {"README.md": "Shops"})
-    assert status(*BASE) == 0
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "kafka.yaml" in capsys.readouterr().out
     write(Path(), {"kafka.yaml": f"{broken}# more\n"})
     git("add", "-A")
     assert status(*BASE) == 3
@@ -2188,6 +2191,7 @@ SAM_YAML = "{deploy: {parameters: {parameter_overrides: %s}}}\n"
             "prod: " + SAM_YAML % "[A=b, mode=%s]" + "dev: " + SAM_YAML % "mode=TLS",
         ),
         ("samconfig.yaml", "prod: " + SAM_YAML % "[{mode: %s}]"),
+        ("prod.json", '{"P\\u0061rameters": {"mode": "%s"}}'),
         ("prod.yaml", "template-file-path: template.yaml\nparameters:\n  mode: %s\n"),
     ],
 )

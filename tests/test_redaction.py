@@ -423,6 +423,14 @@ def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
     assert "Garden" not in stream.getvalue()
 
 
+@pytest.mark.parametrize("word", ["pw", "pass", "token"])
+def test_password_in_a_comment_that_is_a_part_of_a_value_is_hidden(word: str) -> None:
+    line = f"unclean.leader.election.enable=true # {word}: Winter7-Garden\n"
+    shown = everything(audited(server_properties=BROKER + line))
+    assert "is not true or false" in shown
+    assert "Garden" not in shown
+
+
 def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:
     secret = password(random.Random(5))
     text = f"{SERVICE}      KAFKA_MESSAGE_MAX_BYTES: ${{DB_PASSWORD}}\n"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from fake_cluster import GARBAGE, HANG, FakeCluster
+from fake_cluster import GARBAGE, HANG, FakeCluster, Handler, response
 from jsonschema import Draft202012Validator
 from multitool import Multitool
 
@@ -26,6 +26,39 @@ def cluster() -> Iterator[FakeCluster]:
 @pytest.fixture(autouse=True)
 def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
+
+
+def settings(value: str, *names: str) -> Handler:
+    """A broker that has these settings for whatever it is asked about."""
+
+    def answer(request: object) -> object:
+        kind = response("DescribeConfigs")
+        result = kind.DescribeConfigsResult
+        entry = result.DescribeConfigsResourceResult
+        return kind(
+            results=[
+                result(
+                    error_code=0,
+                    error_message=None,
+                    resource_type=each.resource_type,
+                    resource_name=each.resource_name,
+                    configs=[
+                        entry(
+                            name=name,
+                            value=value,
+                            read_only=False,
+                            config_source=4,
+                            is_sensitive=False,
+                            synonyms=[],
+                        )
+                        for name in names
+                    ],
+                )
+                for each in request.resources  # type: ignore[attr-defined]
+            ]
+        )
+
+    return answer
 
 
 class Told:
@@ -168,6 +201,19 @@ class TestSnapshots:
 
         assert (second.status, second.out) == (first.status, first.out)
 
+    @pytest.mark.parametrize("name", ["taken.json", "taken.snapshot"])
+    def test_no_command_takes_it_for_the_settings_of_a_client(
+        self, live: type[Told], name: str
+    ) -> None:
+        fake = FakeCluster(
+            3, {"DescribeConfigs": settings("true", "unclean.leader.election.enable")}
+        )
+        told = live("--bootstrap", fake.bootstrap[0], "--snapshot", name, "--format", "json")
+        fake.close()
+
+        assert f"--bootstrap-server {fake.bootstrap[0]}" in told.out
+        assert f"--command-config {name}" not in told.out
+
     def test_only_its_owner_can_read_it(self, cluster: FakeCluster, live: type[Told]) -> None:
         Path("taken.json").write_text("{}")
         Path("taken.json").chmod(0o644)
@@ -218,42 +264,14 @@ class TestSecrets:
 
     def test_no_broker_can_have_one_repeated(self, live: type[Told]) -> None:
         """A broker that sends back what it was told, in an error and as a setting."""
-        from fake_cluster import response
 
         def repeat(request: object) -> object:
             return response("DescribeAcls")(
                 error_code=-1, error_message=f"who is {PLANTED}?", resources=[]
             )
 
-        def settings(request: object) -> object:
-            kind = response("DescribeConfigs")
-            result = kind.DescribeConfigsResult
-            entry = result.DescribeConfigsResourceResult
-            names = ["listener.name.x.ssl.keystore.password", "my.plugin.secret"]
-            return kind(
-                results=[
-                    result(
-                        error_code=0,
-                        error_message=None,
-                        resource_type=each.resource_type,
-                        resource_name=each.resource_name,
-                        configs=[
-                            entry(
-                                name=name,
-                                value=PLANTED,
-                                read_only=False,
-                                config_source=4,
-                                is_sensitive=False,
-                                synonyms=[],
-                            )
-                            for name in names
-                        ],
-                    )
-                    for each in request.resources  # type: ignore[attr-defined]
-                ]
-            )
-
-        fake = FakeCluster(handlers={"DescribeAcls": repeat, "DescribeConfigs": settings})
+        held = settings(PLANTED, "listener.name.x.ssl.keystore.password", "my.plugin.secret")
+        fake = FakeCluster(handlers={"DescribeAcls": repeat, "DescribeConfigs": held})
         Path("client.properties").write_text(f"sasl.password={PLANTED}\nsasl.username=a\n")
         given = ("--bootstrap", fake.bootstrap[0], "--command-config", "client.properties")
         told = live(*given, "--snapshot", "taken.json", "--format", "json", "--show", "undecided")

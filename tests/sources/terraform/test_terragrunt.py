@@ -282,6 +282,7 @@ def test_files_of_variables_do_not_count_where_a_unit_may_overrule_them(
         ("provider_override.tf", 'provider "aws" {}', True),
         ("tags.tf", "locals {}", True),
         ("tags_override.tf", "locals {}", False),
+        ("tags_override.tf.json", '{"locals": {}}', False),
         ("main.tf", 'resource "aws_msk_cluster" "this" {}', False),
     ],
 )
