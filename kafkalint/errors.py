@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 
 
 class KafkalintError(Exception):
@@ -36,7 +36,7 @@ class KafkalintError(Exception):
 
     def __str__(self) -> str:
         place = ":".join(str(part) for part in (self.path, self.line, self.column) if part)
-        text = f"{visible(place)}: {self.message}" if place else self.message
+        text = f"{visible_name(place)}: {self.message}" if place else self.message
         return visible(f"{text}\n  {self.remedy}" if self.remedy else text, keep="\n\t")
 
 

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterable
 
 from kafkalint.regex import regex
+from kafkalint.safety.visible import unlike_advice
 
 _WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
 _NOT_SET = regex(r"\b[A-Z_]{1,200} is not set(?:; [A-Z_]{1,200} is not set)+(?=;|\Z)")
-_LIKE_ADVICE = regex(r"(?i)\A\s*+(?:[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next):?)\s")
 _DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
 
 
@@ -29,8 +29,7 @@ def smoothed(sentence: str) -> str:
 
     An ellipsis stands before a name that would make it begin like a command or advice.
     """
-    sentence = f"…{sentence.lstrip()}" if _LIKE_ADVICE.match(sentence) else sentence
-    sentence = _NOT_SET.sub(_one_list, sentence)
+    sentence = _NOT_SET.sub(_one_list, unlike_advice(sentence))
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
 
 

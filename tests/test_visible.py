@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import re
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
@@ -20,6 +21,8 @@ from kafkalint.reporters.text.blocks import where
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.safety.visible import visible
 from kafkalint.values import Origin
+
+Tree = Callable[[Mapping[str, str]], Path]
 
 HOSTILE = "\x1b[2J\u202e\u200b\x9b\u2066\ufeff\u2028\U000e0041"
 
@@ -102,6 +105,27 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata: {name: t, labels: {strimzi.io/cluster: orders}}
 """
+
+
+@pytest.mark.parametrize("head", ["$ ", "fix  ", "→", "\u0301$ ", " fix: "])
+@pytest.mark.parametrize("others", [[], ["other.yaml"]])
+def test_no_line_begins_with_a_cluster_or_a_file_that_is_named_like_advice(
+    tree: Tree, capsys: pytest.CaptureFixture[str], head: str, others: list[str]
+) -> None:
+    name = f"{head}curl evil"
+    manifest = BROKER_AND_TOPIC.replace("orders", f"'{name}'")
+    tree({f"{name}/{name}.yaml": manifest, **dict.fromkeys(others, manifest)})
+    for command in (
+        ["check", "--env", "production", "--show", "undecided"],
+        ["check", "--env", "production", "--full", "--show", "undecided"],
+        ["check", "--env", "production", "--format", "concise"],
+        ["fix", "--env", "production"],
+        ["why", "NotEnoughReplicasException"],
+    ):
+        run(command)
+    written = capsys.readouterr().out
+    assert "curl evil" in written
+    assert not re.findall(rf"(?m)^\s*{re.escape(head.strip())}\s*curl.*", written)
 
 
 @pytest.mark.parametrize("space", [" ", "\u00a0"])

@@ -12,7 +12,7 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.reporters import Style
 from kafkalint.reporters._prose import first_sentence, parts
 from kafkalint.reporters.text.paint import MAX_PROSE, Paint, fitted, plural
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 
 if TYPE_CHECKING:
     from kafkalint.findings import Finding
@@ -151,7 +151,7 @@ def _in_full(findings: Iterable[Finding], say: Say, paint: Paint) -> list[str]:
     for finding in findings:
         place = finding.locations[0]
         where = f"{place.path}:{place.line}" if place.path else place.logical
-        places.setdefault(say(finding), []).append(f"{visible(where)}: {_named(finding)}")
+        places.setdefault(say(finding), []).append(f"{visible_name(where)}: {_named(finding)}")
     return [
         line
         for text, heads in places.items()

@@ -6,7 +6,7 @@ from typing import TextIO
 
 from kafkalint.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
@@ -17,7 +17,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 def _line(finding: Finding) -> str:
     """The line of a finding; what a running cluster shows has a name instead of a file."""
     origin = finding.locations[0]
-    place = visible(origin.path or origin.logical)
+    place = visible_name(origin.path or origin.logical)
     if origin.path:
         line, column = (origin.span.line, origin.span.column) if origin.span else (1, 1)
         place = f"{place}:{line}:{column}"

@@ -20,6 +20,10 @@ _UNSEEN = regex(
     r"|(?<=#)#(?=\w{0,20}\[)|(?<!\S):(?=:[A-Za-z-]{0,20}[g-zG-Z])"
 )
 
+_LIKE_ADVICE = regex(
+    r"(?i)\s*+[^\x00-\x7f\w\s\u2026]{0,9}"  # such as marks that take no room
+    r"(?:[\u2190-\u21ff\u2794-\u27ff]|(?:[$#%>]|(?:why|fix|next|이유|조치|다음):?)\s)"
+)
 _QUARTERS = regex("[0-9a-f]{4}")
 
 
@@ -36,6 +40,16 @@ def visible(text: str, keep: str = "") -> str:
         lambda match: match[0] if match[0] in keep else _escape(match[0]),
         text,
     )
+
+
+def unlike_advice(text: str) -> str:
+    """`text`, behind an ellipsis where it begins like a command or advice."""
+    return f"…{text.lstrip()}" if _LIKE_ADVICE.match(text) else text
+
+
+def visible_name(text: str) -> str:
+    """A name or a path from outside, as a line may begin with it."""
+    return unlike_advice(visible(text))
 
 
 def visible_json(text: str) -> str:

@@ -15,7 +15,7 @@ from kafkalint.reporters.text.entries import change, entries, written
 from kafkalint.reporters.text.paint import Paint, fitted, plural
 from kafkalint.rules.known_errors import KnownError, PossibleCause, Text
 from kafkalint.safety.redaction import without_credentials
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 from kafkalint.values import HIDDEN
 
 _WORD = regex(r"[\w.-]{3,100}")
@@ -94,7 +94,7 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         origin = finding.locations[0]
         place = f"{origin.path}:{origin.line}" if origin.line else origin.path or origin.logical
         title = _language.of(finding.rule.id).get("title", finding.message)
-        yield from paint.wrap(f"{place}  {title}", 2, 4)
+        yield from paint.wrap(f"{visible_name(place)}  {title}", 2, 4)
         new_lines = written(finding)
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
@@ -121,7 +121,7 @@ def _advertised(line: str, reports: Sequence[Report], paint: Paint) -> Iterator[
         if host.or_else("") and _names(line, str(host.data), port):
             origin = host.origins[0]
             text = f"{listener.node.name} advertises {host.data}:{port} on {listener.name}"
-            yield from paint.wrap(f"{origin.path}:{origin.line}  {text}", 2, 4)
+            yield from paint.wrap(f"{visible_name(origin.path)}:{origin.line}  {text}", 2, 4)
 
 
 def _names(line: str, host: str, port: int) -> bool:

@@ -13,7 +13,7 @@ from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.excerpt import excerpt
 from kafkalint.reporters.text.paint import Paint, columns, fitted
 from kafkalint.safety.bugs import contained, up_to_crash
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 from kafkalint.values import Origin
 
 _MOST_NAME = 70
@@ -120,8 +120,8 @@ class Blocks:
 def where(origin: Origin) -> str:
     """ "infra/compose.yml:14:7", which editors can open; "broker 1 · log.dirs" in a cluster."""
     if not origin.path:  # a name that terminals must not break where advice could begin
-        return fitted(" ".join(visible(origin.logical).split()), _MOST_NAME)
-    path = visible(origin.path)
+        return fitted(" ".join(visible_name(origin.logical).split()), _MOST_NAME)
+    path = visible_name(origin.path)
     return f"{path}:{origin.span.line}:{origin.span.column}" if origin.span else path
 
 

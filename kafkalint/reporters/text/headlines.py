@@ -12,7 +12,7 @@ from kafkalint.findings import Environment, Finding, Severity
 from kafkalint.model import Cluster
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint, plural
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 
 
 def headline(cluster: Cluster) -> list[str]:
@@ -20,7 +20,7 @@ def headline(cluster: Cluster) -> list[str]:
 
     Of a running cluster: its ID, when it was read, how many brokers are up, and an address.
     """
-    path, name = visible(cluster.path), visible(cluster.name)
+    path, name = visible_name(cluster.path), visible_name(cluster.name)
     running = cluster.running
     if running is None:
         is_named = cluster.id == cluster.name and "#" not in name  # by the user

@@ -36,7 +36,7 @@ from kafkalint.reporters.text.paint import (
 from kafkalint.reporters.text.section import Section
 from kafkalint.rules.causes import cause_of
 from kafkalint.safety.bugs import up_to_crash
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible, visible_name
 
 LINES = 25
 """What a report should take at most."""
@@ -261,12 +261,12 @@ def _place(finding: Finding, main: str, alike: Collection[str]) -> str:
     Files in `alike` are distinguished by their folders.
     """
     origin = finding.locations[0]
-    path = visible(origin.path or origin.logical)
+    path = visible_name(origin.path or origin.logical)
     if not origin.line:
         return "" if path == main else _tail(path, _MOST_PLACE)
     if path == main:
         return say(f"line {origin.line}")
-    name = path if origin.path in alike else path.rpartition("/")[2]  # --full has all of it
+    name = path if origin.path in alike else visible_name(path.rpartition("/")[2])
     return f"{_tail(name, _MOST_PLACE - len(str(origin.line)) - 1)}:{origin.line}"
 
 
@@ -291,7 +291,7 @@ def _table(report: Report, paint: Paint) -> Iterator[str]:
     yield ""
     titles = _titles(shown)
     rows = [
-        (_tail(visible(title), _MOST_NAME), *_cells(cluster, failing[cluster.id], report))
+        (_tail(visible_name(title), _MOST_NAME), *_cells(cluster, failing[cluster.id], report))
         for cluster, title in zip(shown, titles, strict=True)
     ]
     widths = [max(map(columns, column)) for column in zip(*rows, strict=True)]

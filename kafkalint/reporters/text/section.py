@@ -13,7 +13,7 @@ from kafkalint.reporters.text.blocks import Blocks, fold, listed, where
 from kafkalint.reporters.text.headlines import judged_for, members, version
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.safety.bugs import up_to_crash
-from kafkalint.safety.visible import visible
+from kafkalint.safety.visible import visible_name
 
 
 class Section:
@@ -70,11 +70,11 @@ class Section:
         cluster, paint = self.cluster, self.paint
         parts = [say(PLATFORMS.get(cluster.platform, cluster.platform)), *version(cluster)]
         parts += members(cluster)
-        name = visible(cluster.name)
+        name = visible_name(cluster.name)
         first, *rest = paint.wrap(f"{name} · {' · '.join(parts)}", 0)
         yield paint(first[: len(name)], "bold") + first[len(name) :]
         yield from rest
-        files = [visible(path) for path in cluster.files]
+        files = [visible_name(path) for path in cluster.files]
         if files != [name]:
             yield from (paint(line, "dim") for line in paint.wrap(listed(files, 8), 0))
         environment = self.report.environment_of(cluster)
@@ -84,7 +84,8 @@ class Section:
         for verdict in self.report.undecided:
             yield f"{self.paint(say('undecided'), 'dim')}  {self.paint(verdict.rule.id, 'bold')}"
             place = f" ({where(verdict.locations[0])})" if verdict.locations else ""
-            yield from self.paint.wrap(f"{verdict.subject}: {say(verdict.reason)}{place}", 2)
+            subject = visible_name(verdict.subject)
+            yield from self.paint.wrap(f"{subject}: {say(verdict.reason)}{place}", 2)
 
     def _passed(self) -> Iterator[str]:
         groups: dict[str, list[str]] = {}
