@@ -22,7 +22,7 @@ from kafkalint.kafka.definitions import settings
 from kafkalint.kafka.secrets import CREDENTIALS, is_secret, is_sensitive
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style
-from kafkalint.safety.redaction import Redaction, shown_error
+from kafkalint.safety.redaction import Redaction, shown_error, without_credentials
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -429,6 +429,25 @@ def test_password_in_a_comment_that_is_a_part_of_a_value_is_hidden(word: str) ->
     shown = everything(audited(server_properties=BROKER + line))
     assert "is not true or false" in shown
     assert "Garden" not in shown
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "http://influx:8086/write?db=k&u=kafka&p=Garden6!",
+        "postgresql://kafka:Zq7$kP/Garden@db/audit",
+        "postgresql://kafka:Zq7/kP,Garden@db/audit",
+    ],
+)
+def test_password_that_a_url_should_have_escaped_is_hidden(url: str) -> None:
+    shown = everything(audited(server_properties=f"{BROKER}audit.db.url={url}\n"))
+    assert "audit.db.url=" in shown
+    assert "Garden" not in shown
+
+
+def test_each_login_of_a_command_is_hidden() -> None:
+    line = """command: bash -c "curl -u a:first! h && curl -u 'a:Garden!' h\""""
+    assert "Garden" not in without_credentials(line)
 
 
 def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:

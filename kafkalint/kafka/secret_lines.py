@@ -30,7 +30,7 @@ _OPTION = regex(
 _OF_DOCKERFILE = regex(r"(?i)^[\s#]{0,80}ENV\s{1,80}([\w.-]{1,200})\s+")
 _USER_OPTION = regex(
     r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
-    r"""[^\s:"']{1,200}:(\S++(?:(?<!["',]) [^"'\n]{1,200}(?=["']))?)"""
+    r"""[^\s:"']{1,200}:(\S++(?:(?<!["',]) [^"'\n]{1,200}(?=["'](?!\w)))?)"""
     r"|\b(?:sshpass|login|mysql|mariadb)\b[^\n;&|]{0,200}? -p ?(\S+)"
     r"|\b(?:echo|printf) ([^\n;&|>]{1,200}+)[|>][^\n;&]{0,200}?(?i:passw|cred(?:ential)?s\b)"
 )

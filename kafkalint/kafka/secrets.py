@@ -62,7 +62,7 @@ _ORDINARY = regex(r"[a-z]{1,11}|[A-Z_]+|[\d.,:-]{1,11}|.{0,4}")
 _PLAIN = frozenset({"", "true", "false", "yes", "no", "none", "null", "required", "requested"})
 
 _OF_URL = (  # as a path, a URL has one slash; many a password has one or an @, a port has none
-    r":/{1,2}[^\s/@:]*:([^\s/]+|(?!\d{1,5}/)[^\s/@\"',;<>{}$]{0,99}/[^\s\"',<>{}]{1,99})@"
+    r":/{1,2}[^\s/@:]*:([^\s/]+|(?!\d{1,5}/|\$)[^\s/@\"',;<>{}]{0,99}/[^\s\"'<>{}]{1,99})@"
 )
 OF_URL = regex(_OF_URL)
 """The password in a URL."""
@@ -71,7 +71,7 @@ CREDENTIALS = regex(
     rf"(?:{_OF_URL}"
     r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
     r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
-    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code|auth))=([^\s&;\"']+)"
+    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code|auth)|p)=([^\s&;\"']+)"
     r"|\b(?:(?:Account|SharedAccess)Key=|(?i:x-api-key):[ \t]{0,9})([^\s&;\"']{8,})"
     r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200}):?@"  # a token in the place of a user
     r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"

@@ -35,7 +35,8 @@ def in_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
     encoded = msgspec.json.encode(snapshot)
     repeated = [
         each
-        for each in {*settings.secrets()}  # a broker can ask for the same login again and again
+        for secret in {*settings.secrets()}  # a broker can ask for the same login again and again
+        for each in {secret, secret.upper()}  # as the name of a listener
         if len(each) >= _SHORTEST_IN_NAMES and is_distinct(each)
         if msgspec.json.encode(each)[1:-1] in encoded
     ]

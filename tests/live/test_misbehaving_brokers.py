@@ -399,8 +399,9 @@ def logging_in(fake: FakeCluster, password: str, code: int = 0) -> Settings:
     return Settings(fake.bootstrap, sasl=Sasl("PLAIN", "admin", password), hidden=("changeit",))
 
 
-def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make) -> None:
-    topics = page(topic("of-Xk39fLq2Zr", partition(0)))
+@pytest.mark.parametrize("name", ["of-Xk39fLq2Zr", "of-XK39FLQ2ZR"])
+def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make, name: str) -> None:
+    topics = page(topic(name, partition(0)))
     fake = cluster(handlers={"DescribeTopicPartitions": lambda _: topics})
 
     snapshot = take(logging_in(fake, "Xk39fLq2Zr"), SECONDS, PATIENT, probe=False)
