@@ -739,7 +739,7 @@ def test_resource_of_msk_is_named_before_other_changes(
 ) -> None:
     folder = tree({"compose.yml": encrypted(COMPOSE)})
     commit()
-    write(folder, {"a.md": "Kafka", "z.tf.txt": 'resource "aws_msk_cluster" "orders" {}'})
+    write(folder, {"a.md": "Orders", "z.tf.txt": 'resource "aws_msk_cluster" "orders" {}'})
     git("add", "-A")
     assert status(*BASE, "--format", "markdown") == 0
     assert capsys.readouterr().out.replace("\\", "").endswith("judges: z.tf.txt, a.md\n")
@@ -2205,6 +2205,16 @@ def test_parameters_of_cloudformation_count_however_they_are_written(
 
 
 RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
+RELEASE_WITH_FILE = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "valueFiles: [v.yaml]")
+FLUX = """\
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: kafka}
+spec:
+  chart:
+    spec: {chart: ./c, sourceRef: {kind: GitRepository, name: infra}, valuesFiles: [%s]}
+  values: %s
+"""
 
 
 @pytest.mark.parametrize(
@@ -2216,6 +2226,12 @@ RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
         ({}, "c/values-prod.yaml", "name: a\n---\ntls: true\n", 1),
         ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "apps/prod.yaml", RELEASE_OF_KAFKA, 1),
         ({"apps/us.yaml": RELEASE_OF_KAFKA}, "apps/eu.yaml", RELEASE_OF_KAFKA, 3),
+        ({"c/.helmignore": "values-*.yaml\n"}, "c/values-prod.yaml", "tls: true\n", 1),
+        ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 1),
+        ({"apps/uat.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 3),
+        ({"apps/a.yaml": RELEASE_WITH_FILE}, "c/v.yaml", "name: a\n---\ntls: true\n", 1),
+        ({}, "clusters/kafka.yaml", FLUX % ("", "{tls: true}"), 1),
+        ({"clusters/kafka.yaml": FLUX % ("a.yaml", "{}")}, "a.yaml", "tls: true\n", 1),
     ],
 )
 def test_values_of_one_release_count_beside_those_of_others(
@@ -2225,6 +2241,65 @@ def test_values_of_one_release_count_beside_those_of_others(
     commit()
     write(folder, {path: text.replace("true", "false")})
     assert status(*BASE) == expected
+
+
+def test_values_that_only_a_condition_uses_are_among_the_judged_files(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({**OWN_CHART, "c/values-prod.yaml": "tls: true\n"})
+    commit()
+    write(folder, {"c/values-prod.yaml": "tls: yes\n"})
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "were judged: c/values-prod.yaml" in capsys.readouterr().out.replace("\\", "")
+
+    write(folder, {"c/values-prod.yaml": "tls: [\n"})
+    assert status(*BASE) == 3
+
+
+def test_helm_installs_texts_but_for_its_notes(tree: Tree) -> None:
+    folder = tree(OWN_CHART)
+    commit()
+    for name, expected in (("NOTES.txt", 0), ("more.txt", 1)):
+        write(folder, {f"c/templates/{name}": opened(STRIMZI).replace("orders", "more")})
+        assert status() == expected
+
+
+@pytest.mark.parametrize(
+    ("path", "text"),
+    [
+        ("inventories/prod-eu/group_vars/kafka.yml", "has_tls: no\n"),
+        ("playbooks/kafka.yml", "- hosts: kafka\n  vars:\n    has_tls: n\n"),
+        ("production", "[kafka]\nkafka-1 has_tls=\n"),
+        ("deploy.sh", "ansible-playbook site.yml -e '{has_tls: no}'\n"),
+    ],
+)
+def test_what_ansible_may_be_given_elsewhere_is_not_passed_over(
+    tree: Tree, path: str, text: str
+) -> None:
+    template = BROKER.format("{{ 'SSL' if has_tls else 'PLAINTEXT' }}")
+    role = dict.fromkeys(TEMPLATE, template) | {"roles/kafka/defaults/main.yml": "has_tls: yes\n"}
+    folder = tree(role)
+    commit()
+    write(folder, {path: text})
+    git("add", "-A")
+    assert status(*BASE) == 3
+
+
+def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
+    folder = tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
+    commit()
+    write(folder, {"roles/kafka/defaults/main.yml": "protocol: PLAINTEXT\n"})
+    write(folder, {"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_copy_without_a_namespace_beside_a_cluster_is_for_production(tree: Tree) -> None:
+    folder = tree({"k8s/kafka.yaml": encrypted(STRIMZI).replace("orders", "orders, namespace: a")})
+    commit()
+    write(folder, {"k8s/kafka_test.yaml": opened(STRIMZI)})
+    git("add", "-A")
+    assert status(*BASE) == 1
 
 
 def test_unsafe_default_of_msk_does_not_excuse_another_one(tree: Tree) -> None:

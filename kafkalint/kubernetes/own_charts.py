@@ -10,7 +10,6 @@ from functools import cache, lru_cache, reduce
 from typing import Any, NamedTuple
 
 from kafkalint.errors import InputError, LimitExceeded
-from kafkalint.files import environment_files
 from kafkalint.formats import yaml
 from kafkalint.formats.places import Kind, Marks
 from kafkalint.formats.text import Lines, Text
@@ -45,6 +44,7 @@ _NEXT = {
 """What only a release knows, for two of them; the names are as long, as some charts cut them."""
 _KUBERNETES = "v1.34.0"
 _HELM = "v3.19.0"
+_NOTES = "NOTES.txt"
 _ENDINGS = (".yaml", ".yml", ".tpl")
 _SERVER = regex(
     r"(?:[iI]mage|[rR]epository|[nN]ame)[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)"
@@ -98,12 +98,14 @@ class RenderedChart(NamedTuple):
     """What the templates of a chart and of its dependencies make, by their paths.
 
     `templates` are all of them, and `failed` those that fail or use what is not known here.
+    `value_files` are those that its releases take values from.
     """
 
     folder: str
     texts: dict[str, Text]
     templates: frozenset[str]
     failed: frozenset[str]
+    value_files: frozenset[str] = frozenset()
 
     def covers(self, path: str) -> bool:
         """Whether all that a template makes is here, or all that these values are for."""
@@ -120,16 +122,14 @@ class RenderedChart(NamedTuple):
 
 
 def render(
-    folder: str, load: Load, below: List, cut_short: CutShort, overrides: Sequence[Mapping] = ()
+    folder: str, load: Load, below: List, cut_short: CutShort, releases: Sequence[Mapping] = ()
 ) -> RenderedChart:
-    """Render the chart in a folder; one that names no server of Kafka's is left as it is.
+    """Render the chart in a folder.
 
-    Its values are each of `overrides`, or of the files for production: what differs is not known.
+    It gets the values of each of `releases`: what differs between them is not known.
     """
     files = below(folder)
     paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
-    if not paths or not any(_names_server(path, load) for path in files):
-        return RenderedChart(folder, {}, frozenset(), frozenset())
     ignored = helm_ignore.ignored(folder, files, load)
 
     def packed(at: str) -> list[str]:
@@ -137,10 +137,17 @@ def render(
 
     try:
         renderer = _Renderer(load, packed, sorted(paths - ignored))
-        return RenderedChart(folder, renderer.texts(folder, overrides), paths, renderer.failed)
+        return RenderedChart(folder, renderer.texts(folder, releases), paths, renderer.failed)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
         return RenderedChart(folder, {}, paths, paths)
+
+
+def has_server(folder: str, load: Load, below: List) -> bool:
+    """Whether the chart in a folder has templates, and names a server of Kafka's."""
+    files = below(folder)
+    has_templates = any(_TEMPLATE.search(f"/{path}") for path in files)
+    return has_templates and any(_names_server(path, load) for path in files)
 
 
 def _names_server(path: str, load: Load) -> bool:
@@ -185,11 +192,10 @@ class _Renderer:
         self._marks = marks.copy()
         self.failed = frozenset(paths) - self._templates.keys()
 
-    def texts(self, folder: str, overrides: Sequence[Mapping]) -> dict[str, Text]:
+    def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
         """The text of each template that makes the same resources in all releases."""
-        written = [of_node(each, self._marks) for each in overrides]
-        releases = written or self._for_production(folder) or [{}]
-        texts, *others = (dict(self._release(folder, values)) for values in releases)
+        written = [of_node(each, self._marks) for each in releases]
+        texts, *others = (dict(self._release(folder, values)) for values in written or [{}])
         for other in others:
             paths = {*texts, *other}
             self.failed |= {p for p in paths if _essence(texts.get(p)) != _essence(other.get(p))}
@@ -205,7 +211,7 @@ class _Renderer:
             next_data = self._data(chart._replace(values=copied(chart.values)), _NEXT)
             for path in chart.templates:
                 name = posixpath.basename(path)
-                if path in self._templates and name[0] != "_" and not name.endswith(".txt"):
+                if path in self._templates and name[0] != "_" and not name.endswith(_NOTES):
                     data["Template"] = next_data["Template"] = {
                         "Name": chart.named(path),
                         "BasePath": f"{chart.name}/templates",
@@ -258,14 +264,6 @@ class _Renderer:
             return {}
         documents = (of_node(each, self._marks) for each in roots if isinstance(each, Mapping))
         return reduce(merged, documents, dict(next(documents, {})))
-
-    def _for_production(self, folder: str) -> list[dict[str, Any]]:
-        """The values of each file for production that has any."""
-        files = self._below(folder)
-        paths = environment_files.chart_values(
-            folder, lambda at: [path for path in files if posixpath.dirname(path) == at]
-        )
-        return [*filter(None, map(self._yaml, paths))]
 
     def _chart(
         self, folder: str, over: dict[str, Any], shared: dict[str, Any], above: str = ""

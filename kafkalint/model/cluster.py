@@ -151,6 +151,7 @@ class Cluster(Entity):
     unknown_topics_reason: str = ""
     """Why a running cluster may have more topics than these; files never list them all."""
     files: tuple[str, ...] = ()
+    value_files: tuple[str, ...] = ()  # those that its own chart is rendered with
     acls: tuple[Acl, ...] = ()
     unknown_acls_reason: str = (
         "these files show no ACLs"  # why there may be more; "": these are all
@@ -200,7 +201,8 @@ class Cluster(Entity):
     def used_files(self) -> set[str]:
         """Its files, and those that give its nodes settings: mounted ones, and env files."""
         values = (value for node in self.nodes for value in node.settings.values())
-        return {*self.files, *(origin.path for value in values for origin in value.origins)}
+        origins = (origin.path for value in values for origin in value.origins)
+        return {*self.files, *self.value_files, *origins}
 
     def member(self, host: str) -> Node | RelatedService | None:
         """What runs under a host name in its containers' network, None if that is not described."""

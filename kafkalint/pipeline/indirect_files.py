@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator
-from contextlib import suppress
 
 from kafkalint.errors import InputError
 from kafkalint.files.discovery import Claims, Discovery
-from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.files.exclusion import Excluded, skips_folder
 from kafkalint.files.workspace import Files
 from kafkalint.findings import Notice
-from kafkalint.formats.tree_node import Mapping
 from kafkalint.kubernetes.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.model import Cluster
+from kafkalint.record import replace
 from kafkalint.safety import bugs
 from kafkalint.source_interface import SourceFile
 
@@ -30,17 +29,22 @@ def rendered(
     if folders <= {None}:
         return
     from kafkalint.kubernetes import own_charts  # few checks need it
+    from kafkalint.pipeline import chart_releases
 
     def cut_short(path: str, reason: str) -> None:
         notices.append(Notice("unreadable", path, 0, reason))
 
-    by_chart = _release_values(discovered, files, notices)
+    by_chart = chart_releases.deployed(discovered, files, notices)
     for folder in sorted(each for each in folders if each is not None):
         claimed: list[tuple[str, SourceFile]] = []
         with bugs.contained(notices, "rendering its templates", folder):
-            values = by_chart.get(folder or ".", [])
+            if not own_charts.has_server(folder, files.read, files.below):
+                continue
+            releases = chart_releases.judged(folder, by_chart.get(folder or ".", []), files)
+            values = [each.values for each in releases]
             chart = own_charts.render(folder, files.read, files.below, cut_short, values)
-            files.charts.append(chart)
+            value_files = frozenset().union(*(each.files for each in releases))
+            files.charts.append(chart._replace(value_files=value_files))
             everything = "\n".join(text.content for text in chart.texts.values())
             names = claims(f"{folder}/templates/all.yaml", everything.encode())
             for path, text in chart.texts.items():
@@ -50,32 +54,11 @@ def rendered(
         yield from claimed
 
 
-def _release_values(
-    discovered: Discovery, files: Files, notices: list[Notice]
-) -> dict[str, list[Mapping]]:
-    """What each application of Argo CD sets for a chart of the project, by the chart's folder.
-
-    Those for development count only where there are no others.
-    """
-    by_chart: dict[str, list[Mapping]] = {}
-    trials: dict[str, list[Mapping]] = {}
-    for file in discovered.files:
-        if b"Application" not in file.content or not file.path.endswith((".yaml", ".yml")):
-            continue
-        if files.trust_group(file.path):  # a step's values are not for a stranger's templates
-            continue
-        from kafkalint.kubernetes import objects
-        from kafkalint.sources.helm import deployed_charts
-
-        kind = trials if telling_word(file.path).lower() in DEVELOPMENT else by_chart
-        with bugs.contained(notices, "reading what it installs", file.path), suppress(InputError):
-            for each in objects.read(files.take(file.path, file.content)).objects:
-                for chart in (
-                    deployed_charts.read(each, files) if each.kind == "Application" else ()
-                ):
-                    if chart.path and chart.written.entries:
-                        kind.setdefault(posixpath.normpath(chart.path), []).append(chart.written)
-    return trials | by_chart
+def with_value_files(cluster: Cluster, files: Files) -> Cluster:
+    """`cluster` with the files that its chart took values from: a condition leaves no trace."""
+    charts = (each for each in files.charts if not each.texts.keys().isdisjoint(cluster.files))
+    paths = {path for each in charts for path in each.value_files}
+    return replace(cluster, value_files=tuple(sorted(paths))) if paths else cluster
 
 
 def listed(

@@ -97,7 +97,7 @@ def read_clusters(
     nothing: tuple[Cluster, ...] = ()
     assembled = bugs.skip_crash(
         lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
-        readings.clusters(),
+        [indirect_files.with_value_files(each, files) for each in readings.clusters()],
         nothing,
         lambda error, cluster: notices.append(
             bugs.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)

@@ -241,6 +241,7 @@ def _applied_with_production(comparison: Comparison, options: Options) -> dict[s
         return posixpath.dirname(cluster.anchor.path), namespace, cluster.name
 
     taken = {place(each) for each in comparison.production if each.platform == "strimzi"}
+    taken |= {(folder, "", name) for folder, _, name in taken}  # the command may name the namespace
     return {
         each.id: Environment(PRODUCTION, "a cluster for production beside it has its name")
         for each in report.clusters

@@ -56,7 +56,7 @@ _CONFIGURES = (
 """Settings of brokers by their own names."""
 _SETS = (
     r"(?:\b(?:TF_VAR_)?(?:{})|(?:\bTF_VAR_|[\s\"']--?(?:var|set)[=\s][\"']?)(?:{}))"
-    r"[\"']?\s*[:=]\s*[\"']?(?:\w*PLAINTEXT|[Ff]alse|[Nn]one|NONE)\b"
+    r"[\"']?\s*[:=]\s*[\"']?(?:\w*PLAINTEXT|(?i:false|none|no|off)|0(?!\.))\b"
 )
 """Variables that secure a cluster, with values that do not; some names are words of any text."""
 _FORWARDS = (
@@ -76,6 +76,7 @@ _ALTERS = (
 _SECURES = regex(r"(?i)protocol|auth|encrypt|ssl|tls|public|acl|unclean|client_?broker")
 _VARIABLE = regex(
     r"\$\{([A-Za-z_]\w{3,})|\bvar\.(\w+)|Ref[\"']?:?\s*[\"']?(\w{4,})|\{\{-?\s*(\w{4,})"
+    r"|\bif (?:not )?([a-z]\w*_\w+)"
 )
 _REWRITTEN = "this has changed, and Git writes files with other content than it tracks"
 _BY_PROCESS = "this link may lead to another file for the program that deploys it"
@@ -151,8 +152,9 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             if disk.is_link(path) and disk.differs_by_process(path):
                 collected.append(Notice("unreadable", path, 0, _BY_PROCESS))
             content = text_of(path, boundary)
+            whole = f"{path}\n{content}"
             if path not in judged and _only_quotes(path, content):
-                others.append((_MENTIONS if is_related(path + content) else _LAST, _short(path)))
+                others.append((_MENTIONS if is_related(whole) else _LAST, _short(path)))
                 continue
             committed = (git.committed(commit, earlier) if earlier else None) or b""
             known = committed.decode("utf-8", "replace")
@@ -165,7 +167,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             collected += () if is_read else _dangers(path, lines, text, patterns)
             if line := own_services.first_new(content, "" if was_inert else known, unsecured):
                 collected.append(Notice("unreadable", path, line, _FORWARDED))
-            rank = _FIRST if is_related(text if path in judged else path + content) else _OTHER
+            rank = _FIRST if is_related(text if path in judged else whole) else _OTHER
             rank = _OWN if path in own else rank
             if path not in judged:
                 others.append((rank, _short(path)))

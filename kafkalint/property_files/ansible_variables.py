@@ -37,6 +37,7 @@ _DELIMITERS = frozenset(
 """Options of Ansible's `template` task."""
 _INVENTORIES = ("inventory", "inventories")
 _SETTING = ("tasks", *_INVENTORIES)
+_HOSTS = tuple(f"/{name}" for name in ("hosts", "inventory", *environment_files.NAMES))
 _WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
 
 
@@ -61,7 +62,7 @@ class Variables:
         names = ("", *environment_files.NAMES)
         inventories = [f"{each}/{name}".rstrip("/") for each in _INVENTORIES for name in names]
         around = [parent, *(_join(parent, each) for each in inventories)] if last == "roles" else []
-        self._roots = dict.fromkeys([self._role, *around])
+        self._roots = around or [self._role]
         self._depth = 0
         self._left = _MOST_EXPRESSIONS
         self._is_partial = False  # variables of the role could not be read
@@ -137,14 +138,24 @@ class Variables:
         """
         defaults, own = (self._main(self._role, name, "main") for name in ("defaults", "vars"))
         everywhere = [x for root in self._roots for x in self._main(root, "group_vars", "all")]
-        groups, hosts = (
-            [path for root in self._roots for path in self._of_each(_join(root, name))]
-            for name in ("group_vars", "host_vars")
-        )
-        some = [*self._listed(_join(self._role, "vars")), *groups, *hosts]
+        groups = self._of_hosts(self._roots, "group_vars")
+        some = [*self._listed(_join(self._role, "vars")), *groups]
+        some += self._of_hosts(self._roots, "host_vars")
+        some += self._of_hosts(self._other_roots, "group_vars", "host_vars")
         narrower = [self._read([path]) for path in some if path not in {*own, *everywhere}]
         of_groups = [self._read([path]) for path in groups]
         return self._read(own), [self._read(everywhere), self._read(defaults), *of_groups], narrower
+
+    @cached_property
+    def _other_roots(self) -> list[str]:
+        """Inventories for a part of production (`prod-eu`), and the folder of playbooks."""
+        project = self._roots[0]
+        folders = [x for y in _INVENTORIES for x in self._workspace.folders(_join(project, y))]
+        roots = [*environment_files.for_production(folders, project), _join(project, "playbooks")]
+        return [root for root in roots if root not in self._roots]
+
+    def _of_hosts(self, roots: Iterable[str], *names: str) -> list[str]:
+        return [path for root in roots for x in names for path in self._of_each(_join(root, x))]
 
     @property
     def has_other_delimiters(self) -> bool:
@@ -155,10 +166,10 @@ class Variables:
     def _mentioned(self) -> frozenset[str]:
         """Names that tasks, playbooks and inventories set, however they do it."""
         names: set[str] = set()
-        for root in self._roots:
+        for root in dict.fromkeys([self._role, *self._roots, *self._other_roots]):
             for folder in (root, *(_join(root, name) for name in _SETTING)):
                 for path in self._workspace.list(folder):
-                    if path.endswith((*_YAML, ".ini", "/hosts", "/inventory")):
+                    if f"/{path}".endswith((*_YAML, ".ini", *_HOSTS)):
                         text = self._text(path)
                         names.update(_WORD.findall(text.content) if text else ())
         return frozenset(names)

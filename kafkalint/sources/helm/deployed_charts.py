@@ -8,9 +8,11 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterator, Sequence
+from functools import reduce
 from typing import NamedTuple
 
 from kafkalint.formats import yaml
+from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Mapping, Node, Scalar
 from kafkalint.kubernetes import objects
 from kafkalint.kubernetes.fields import Field, root
@@ -35,7 +37,7 @@ class DeployedChart(NamedTuple):
     """A chart that is installed: from a repository of charts, or the folder `path` of a project.
 
     `written` has all values, of which `own` are the application's. `unseen` says why there may be
-    others, "" where there are none.
+    others, "" where there are none. `files` are those that the values are written in.
     """
 
     source: Field
@@ -45,6 +47,7 @@ class DeployedChart(NamedTuple):
     written: Mapping
     own: Mapping
     unseen: str
+    files: frozenset[str]
 
 
 def read(resource: KubernetesObject, workspace: Workspace) -> Iterator[DeployedChart]:
@@ -52,11 +55,15 @@ def read(resource: KubernetesObject, workspace: Workspace) -> Iterator[DeployedC
     spec = root(resource).get("spec")
     if resource.kind == "HelmRelease":
         chart = spec.get("chart", "spec")
-        layers = [_referenced(each, workspace) for each in spec.get("valuesFrom").items()]
+        is_here = chart.get("sourceRef", "kind").word == "GitRepository"
+        names = chart.get("valuesFiles").items() if is_here else ()
+        layers = [_file(each.word, "", workspace) for each in names]
+        layers += [_referenced(each, workspace) for each in spec.get("valuesFrom").items()]
         if spec.get("postRenderers").is_filled:
             layers.append(("postRenderers", None))
         repository, version = chart.get("sourceRef", "name").word, chart.get("version").word
-        yield _deployed(chart, repository, version, "", [*layers, *_inline(spec)])
+        path = chart.get("chart").word if is_here else ""
+        yield _deployed(chart, repository, version, path, [*layers, *_inline(spec)])
         return
     for source in [spec.get("source"), *spec.get("sources").items()]:
         repository, version = source.get("repoURL").word, source.get("targetRevision").word
@@ -81,7 +88,8 @@ def _deployed(
             continue
         written = merged(written, layer)
         own = own if name else merged(own, layer)
-    return DeployedChart(source, repository, version, path, written, own, unseen)
+    files = frozenset(layer.path for _, layer in layers if layer is not None)
+    return DeployedChart(source, repository, version, path, written, own, unseen, files)
 
 
 def _set_by(helm: Field) -> Iterator[Layer]:
@@ -110,7 +118,13 @@ def _at(path: str, value: Node) -> Mapping:
 def _file(name: str, path: str, workspace: Workspace) -> Layer:
     shared = _OF_SOURCE.match(name)
     place = name[shared.end() :] if shared else posixpath.join(path, name)
-    return name, yaml.mapping(readable(workspace, posixpath.normpath(place)))
+    return name, values_in(readable(workspace, posixpath.normpath(place)))
+
+
+def values_in(text: Text | None) -> Mapping | None:
+    """What a file of values sets, if anything: Helm merges its documents."""
+    documents = yaml.mappings(text)
+    return reduce(merged, documents) if documents else None
 
 
 def _referenced(reference: Field, workspace: Workspace) -> Layer:

@@ -35,6 +35,8 @@ class Selector(NamedTuple):
     has_expressions: bool
 
 
+_APPLIED = (".yaml", ".yml", ".json")
+"""What `kubectl apply` takes of a folder: no template beside these replaces what they say."""
 MAX_SERVICES = 50
 """Services of one pod that are looked at."""
 
@@ -55,7 +57,7 @@ class Resources:
         self.notices = notices
         self.customized = customized
         self._by_name: dict[tuple[str, str], list[KubernetesObject]] = {}
-        for each in objects:
+        for each in sorted(objects, key=lambda each: each.root.path.endswith(_APPLIED)):
             self._by_name.setdefault((each.kind, each.name), []).append(each)
         # Every pod asks for all of them.
         self._selectors = cache(self._read_selectors)

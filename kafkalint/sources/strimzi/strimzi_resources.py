@@ -44,7 +44,7 @@ class Resources:
 
         Where several `Kafka` have its name (an environment each, or alternatives), a resource
         belongs to the closest one; node pools may be shared by several that are equally close.
-        Of resources with one name the closest to `kafka` counts.
+        Of resources with one name the closest to `kafka` counts, and the last of a file.
         """
         closest: dict[str, KubernetesObject] = {}
         for each in self.of_kind(kind):
@@ -52,7 +52,8 @@ class Resources:
             if not any(owner is kafka for owner in owners[: None if kind == _POOL else 1]):
                 continue
             known = closest.get(each.name)
-            if known is None or distance(each, kafka) < distance(known, kafka):
+            is_later = known is not None and known.root.path == each.root.path
+            if known is None or is_later or distance(each, kafka) < distance(known, kafka):
                 closest[each.name] = each
         return list(closest.values())
 

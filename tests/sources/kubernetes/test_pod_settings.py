@@ -114,6 +114,7 @@ def test_last_config_map_of_a_name_and_namespace_counts(read_one: Callable[..., 
     others = {
         "a.yaml": plain.format(3, "{name: kafka-config}"),
         "b.yaml": plain.format(6, "{name: kafka-config}"),
+        "b.yaml.j2": plain.format(7, "{name: kafka-config}"),
         "c.yaml": plain.format(9, "{name: kafka-config, namespace: demo}"),
     }
     assert settings(read_one(manifest, others), "num.partitions") == ["6"] * 3

@@ -105,6 +105,12 @@ def test_alternatives_with_one_name_keep_their_own_pools(tmp_path: Path) -> None
     assert counts == {"small.yaml#orders": 1, "large.yaml#orders": 3}
 
 
+def test_last_pool_of_a_name_in_a_file_counts(tmp_path: Path) -> None:
+    single = POOL.replace("replicas: 3", "replicas: 1")
+    cluster = the_cluster(check(tmp_path, {"all.yaml": f"{KAFKA}---\n{POOL}---\n{single}"}))
+    assert broker_count(cluster).data == 1
+
+
 def test_namespaces_keep_pools_apart(tmp_path: Path) -> None:
     kafka = KAFKA.replace("name: orders", "name: orders\n  namespace: shop", 1)
     pool = POOL.replace("name: nodes", "name: nodes\n  namespace: bank", 1)
