@@ -202,6 +202,10 @@ class _Task(NamedTuple):
     plans: Sequence[Plan]
 
 
+def _best_plan(tasks: Sequence[_Task]) -> Plan:
+    return {change: way for task in tasks for change, way in (*task.plans, {})[0].items()}
+
+
 class EditProver:
     """Proves edits for the changes in some files, as many as possible with each reading."""
 
@@ -261,24 +265,34 @@ class EditProver:
         return list(dict.fromkeys(islice(ways, _MOST_WAYS)))
 
     def _try(self, tasks: Sequence[_Task]) -> None:
-        """Prove all tasks at once; where that fails, half of them, down to single plans.
+        """Prove all tasks at once; where that fails, a part of them, down to single plans.
 
         Arguments of a resource are proven one by one: which of them had an effect, and which had
         none, does not show otherwise.
         """
         arguments = [task for task in tasks if task.wanted[0].target == "argument"]
-        plan = {change: way for task in tasks for change, way in (*task.plans, {})[0].items()}
+        plan = _best_plan(tasks)
         if len(arguments) < 2 and self.proves(plan):
             self.ways |= plan
         elif len(tasks) > 1:
-            middle = len(tasks) // 2
-            self._try(tasks[:middle])
-            self._try(tasks[middle:])
+            first = self._fitting(tasks)
+            first = first if 0 < len(first) < len(tasks) else tasks[: len(tasks) // 2]
+            taken = {*map(id, first)}
+            self._try(first)
+            self._try([task for task in tasks if id(task) not in taken])
         elif len(tasks[0].plans) > 1:
             self._try([_Task(tasks[0].wanted, tasks[0].plans[1:])])
         elif len(tasks[0].wanted) > 1:
             for change in tasks[0].wanted:
                 self._try([self._task([change])])
+
+    def _fitting(self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()) -> Sequence[_Task]:
+        """The tasks whose edits are in the way of no earlier ones, which takes no reading."""
+        if edited(parts(_best_plan([*beside, *tasks]).values()), self._solver.source) is not None:
+            return tasks
+        middle = len(tasks) // 2
+        first = self._fitting(tasks[:middle], beside) if middle else ()
+        return [*first, *self._fitting(tasks[middle:], [*beside, *first])] if middle else ()
 
     def proves(self, plan: Plan) -> bool:
         """Whether the edits, made at the same time, have their effects and no others."""
