@@ -9,6 +9,7 @@ from enum import IntEnum
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from kafkalint.record import Record, field, replace
+from kafkalint.safety import shell_words
 from kafkalint.values import HIDDEN, Origin
 
 if TYPE_CHECKING:
@@ -89,8 +90,8 @@ def _with_loop(commands: Sequence[str]) -> Sequence[str]:
     names = [column for column in columns if len(set(column)) > 1]
     if len(names) != 1:
         return commands
-    body = ['"$name"' if column is names[0] else shlex.quote(column[0]) for column in columns]
-    return [f"for name in {shlex.join(names[0])}; do {' '.join(body)}; done"]
+    body = ['"$name"' if column is names[0] else shell_words.quote(column[0]) for column in columns]
+    return [f"for name in {shell_words.join(names[0])}; do {' '.join(body)}; done"]
 
 
 class Solver(Protocol):

@@ -26,6 +26,7 @@ BASICS = {
     "safety.bounded_patterns",
     "safety.budget",
     "safety.process_limits",
+    "safety.shell_words",
     "safety.visible",
     "sentences",
     "values",

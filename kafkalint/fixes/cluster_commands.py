@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterator, Sequence
 
 from kafkalint.facts.health.running_cluster import uses_eligible_replicas
@@ -13,6 +12,7 @@ from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, changes
 from kafkalint.kafka.config_commands import alter_arguments
 from kafkalint.kafka.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Running
+from kafkalint.safety import shell_words
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
 """Tools that took --command-config only in Kafka 4.2, and their older name for it."""
@@ -64,7 +64,7 @@ def _connected(command: str, running: Running) -> str:
     if running.command_config:
         option = _CONFIG_OPTIONS.get(program.partition(" ")[0], "--command-config")
         reach += [option, running.command_config]
-    return f"{program} {shlex.join(reach)} {rest}"
+    return f"{program} {shell_words.join(reach)} {rest}"
 
 
 def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iterator[str]:
@@ -73,10 +73,11 @@ def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iter
         return
     if change.target == "topic":
         if change.key == PARTITIONS and LEGAL_NAME.fullmatch(change.name):
-            pattern = shlex.quote(change.name.replace(".", r"\."))  # alone among Kafka's tools
+            # Alone among Kafka's tools, this one takes a pattern.
+            pattern = shell_words.quote(change.name.replace(".", r"\."))
             yield f"kafka-topics.sh --alter --topic {pattern} --partitions {change.new}"
         elif change.key not in (PARTITIONS, REPLICAS):
-            name = shlex.quote(change.name)
+            name = shell_words.quote(change.name)
             yield f"kafka-configs.sh --entity-type topics --entity-name {name} {alter}"
     elif change.target == "set" and cluster.managed is None:
         yield from _of_broker(change, alter, cluster, wanted)

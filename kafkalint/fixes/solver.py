@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
@@ -18,6 +17,7 @@ from kafkalint.fixes.source_text import Replacement, SourceText, Way
 from kafkalint.fixes.source_text import edits as edits_of
 from kafkalint.model import Cluster
 from kafkalint.rules.platform_fixes import fix_for
+from kafkalint.safety import shell_words
 from kafkalint.safety.processor_time import limited
 
 Read = Callable[[Sequence[str], Mapping[str, bytes]], Sequence[Cluster]]
@@ -112,7 +112,7 @@ class Solver:
         ]
         left = [one for each in findings for one in self.changes(each) if one not in ways]
         if left and self.is_spent:
-            path = shlex.quote(left[0].anchor.path)
+            path = shell_words.quote(left[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
         names: dict[str, dict[str, None]] = {}
         for change in left:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-import shlex
 
 from kafkalint.regex import regex
+from kafkalint.safety import shell_words
 
 KEY = regex(r"\w[\w.-]*", re.ASCII)
 """A key that the tool reads as one: a comma or an equals sign would begin another."""
@@ -22,4 +22,4 @@ def alter_arguments(key: str, value: str | None) -> str:
     if value is None:
         return f"--alter --delete-config {key}"
     listed = f"[{value}]" if "," in value else value
-    return f"--alter --add-config {shlex.quote(f'{key}={listed}')}"
+    return f"--alter --add-config {shell_words.quote(f'{key}={listed}')}"

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.findings import Notice
 from kafkalint.live.required_permissions import NEEDS
 from kafkalint.live.snapshot import Refusal, Snapshot
 from kafkalint.regex import regex
+from kafkalint.safety import shell_words
 from kafkalint.safety.visible import visible
 
 NAMED = 6  # subjects of one notice
@@ -77,7 +77,7 @@ def _grants(user: str, snapshot: Snapshot) -> Iterator[str]:
     """The commands that let a user read all that is read here, and change nothing."""
     reach = ["--bootstrap-server", ",".join(snapshot.bootstrap)]
     reach += ["--command-config", ADMIN] if snapshot.principal else []
-    program = f"kafka-acls.sh {shlex.join(reach)} --add --allow-principal {shlex.quote(user)}"
+    program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
     both = "--operation Describe --operation DescribeConfigs --cluster --topic '*'"
     # Before Kafka 4.0, which tells what is fenced, groups have no settings to describe.
     if any(broker.fenced is not None for broker in snapshot.brokers or ()):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -16,6 +15,7 @@ from kafkalint.facts.nodes.platform_names import PLATFORMS
 from kafkalint.formats import checked_yaml
 from kafkalint.model import Cluster
 from kafkalint.rules import rule_file
+from kafkalint.safety import shell_words
 from kafkalint.values import Value
 
 EFFECTS = {
@@ -236,7 +236,7 @@ def _text(template: Template, environment: Environment) -> str:
 def _quoted(command: Template, environment: Environment) -> str:
     """The command, with everything that is filled in quoted for the shell."""
     return "".join(
-        piece if isinstance(piece, str) else shlex.quote(piece(environment))
+        piece if isinstance(piece, str) else shell_words.quote(piece(environment))
         for piece in command.pieces
     )
 

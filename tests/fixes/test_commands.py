@@ -5,6 +5,8 @@ from __future__ import annotations
 import io
 import json
 import shlex
+import shutil
+import subprocess
 from types import SimpleNamespace
 from typing import Any
 
@@ -16,6 +18,7 @@ from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
 from kafkalint.live import model, snapshot, snapshot_files
 from kafkalint.pipeline import audit
 from kafkalint.record import replace
+from kafkalint.safety import shell_words
 
 
 def solved(rule: str, **cluster: Any) -> list[Solution]:
@@ -116,8 +119,8 @@ def acl(principal: str, resource: str, **changed: str) -> dict[str, str]:
 
 @pytest.mark.parametrize("form", ["text", "html"])
 def test_loop_of_which_a_part_would_be_hidden_is_not_shown(form: str) -> None:
-    """Only together these names look like a password, and hiding that takes a quote with it."""
-    names = ["1.password", "=", 'A";do reboot;done;#', "z"]
+    """Only together these names look like a password, and hiding a part may take a quote."""
+    names = ["1.password", "2.billing", 'A";do reboot;done;#', "z"]
     acls = [acl("User:app", name, host="10.0.0.0/8", resource_type="GROUP") for name in names]
     report = audited("acl-ineffective-host", authorizer=True, acls=acls)
     (finding, *_) = report.findings
@@ -194,6 +197,32 @@ def test_group_name_is_quoted_for_the_shell() -> None:
     assert solution.commands == (
         "kafka-consumer-groups.sh --bootstrap-server b1:9092 --describe --group 'a; reboot'",
     )
+
+
+@pytest.mark.parametrize("shell", ["sh", "bash", "zsh", "fish"])
+@pytest.mark.parametrize(
+    "name", ["a\\'\";echo b;#", "a\\\\b", "a\\", "a\\.b", "=ls", "%self", "$(id)"]
+)
+def test_each_shell_gives_a_tool_the_name_as_it_is(shell: str, name: str) -> None:
+    if shutil.which(shell) is None:
+        pytest.skip(f"{shell} is not installed")
+    offsets = [{"topic": "orders", "partition": 0, "committed": 0, "end": 500, "lag": 500}]
+    group = {"id": name, "state": "STABLE", "type": "consumer", "members": [{"id": "1"}]}
+    (solution,) = solved("consumer-group-behind", groups=[{**group, "offsets": offsets}])
+
+    word = solution.commands[0].partition("--group ")[2]
+
+    assert subprocess.check_output([shell, "-c", f"printf %s {word}"], text=True) == name
+
+
+def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
+    """Fish would read on there."""
+    assert shell_words.quote("a b\\'c") == "'a b'\\\\''\"'\"'c'"
+
+
+def test_snapshot_with_a_refusal_of_no_broker_is_judged() -> None:
+    refusal = {"call": "Connect", "scope": "broker one", "kind": "timeout", "error": "no answer"}
+    assert not audited("consumer-group-behind", brokers=[broker(1)], refusals=[refusal]).crashes
 
 
 def overridden_settings(key: str, source: str) -> dict[str, Any]:

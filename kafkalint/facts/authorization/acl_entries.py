@@ -7,7 +7,6 @@ operation; READ, WRITE, DELETE and ALTER imply DESCRIBE).
 
 from __future__ import annotations
 
-import shlex
 from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -18,6 +17,7 @@ from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.model import Acl, Cluster, Part, Topic
 from kafkalint.record import set_field
 from kafkalint.regex import regex
+from kafkalint.safety import shell_words
 from kafkalint.safety.visible import visible
 from kafkalint.values import (
     Origin,
@@ -329,7 +329,7 @@ def removal(acl: Acl) -> Value[str]:
         words += ["--resource-pattern-type", pattern]
     if any(word != visible(word).strip() for word in words):
         return absent(acl.anchor)
-    return known(f"kafka-acls.sh {shlex.join(words)}", acl.anchor)
+    return known(f"kafka-acls.sh {shell_words.join(words)}", acl.anchor)
 
 
 @fact

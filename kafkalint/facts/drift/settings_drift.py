@@ -7,7 +7,6 @@ file without a restart of the broker.
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -26,6 +25,7 @@ from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka.definitions import settings as kafka_settings
 from kafkalint.model import Node, Topic
 from kafkalint.record import replace
+from kafkalint.safety import shell_words
 from kafkalint.safety.visible import visible
 from kafkalint.values import Value, absent, all_origins
 
@@ -195,7 +195,7 @@ def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
             remedy = f"{tool or 'Give the topic its value'}, or correct the files"
             more = {"cause": _BY_DEFAULT, "remedy": remedy}
         if not tool:  # which would take the change back
-            name = shlex.quote(visible(written.name))
+            name = shell_words.quote(visible(written.name))
             more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
         how = CHANGED if own is not None else UNAPPLIED
         yield difference(f"{key} of topic {written.name}", how, text, here, **more)

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import shlex
-
 from kafkalint.facts import fact
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.model import Cluster, Node, Topic
+from kafkalint.safety import shell_words
 from kafkalint.safety.visible import visible
 from kafkalint.values import Value, absent, all_origins, known, unknown
 
@@ -53,7 +52,7 @@ def throttle_removal(cluster: Cluster) -> str:
         is_topic = isinstance(owner, Topic)
         kind, name = ("topics", owner.name) if is_topic else ("brokers", owner.name.split()[-1])
         lines.append(
-            f"kafka-configs.sh --entity-type {kind} --entity-name {shlex.quote(name)} "
+            f"kafka-configs.sh --entity-type {kind} --entity-name {shell_words.quote(name)} "
             f"--alter --delete-config {','.join(keys)}"
         )
     return "\n".join(map(visible, lines))

@@ -14,12 +14,14 @@ from kafkalint.live.snapshot import Certificate as SeenCertificate
 from kafkalint.live.snapshot import OpenPort as SeenPort
 from kafkalint.live.snapshot import Probe, QuorumMember, Refusal, Snapshot
 from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Running
+from kafkalint.regex import regex
 from kafkalint.safety.visible import visible
 from kafkalint.values import Origin, Value, absent, known, unknown
 
 T = TypeVar("T")
 
 NOWHERE = Origin("", None)
+_BROKER = regex(r"broker (-?\d{1,10})")
 
 SNAPSHOTS = (".json", ".yaml")
 """What a snapshot is kept in, which stands for the client's settings where there are none."""
@@ -44,9 +46,9 @@ def _counts(refused: Refusal, scope: str) -> bool:
 def unconnected(snapshot: Snapshot) -> dict[int, str]:
     """The unreachable brokers, and why."""
     return {
-        int(refused.scope.removeprefix("broker ")): refused.error
+        int(broker[1]): refused.error
         for refused in snapshot.refusals
-        if refused.call == "Connect" and refused.scope.startswith("broker ")
+        if refused.call == "Connect" and (broker := _BROKER.fullmatch(refused.scope))
     }
 
 
