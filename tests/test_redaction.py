@@ -445,6 +445,14 @@ def test_password_that_a_url_should_have_escaped_is_hidden(url: str) -> None:
     assert "Garden" not in shown
 
 
+def test_password_that_yaml_takes_for_an_alias_is_hidden(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / "compose.yml").write_text(f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *Xk2-p9v-Lm4\n")
+    assert run(["check", str(tmp_path)]) == 3
+    assert "p9v" not in "".join(capsys.readouterr())
+
+
 def test_each_login_of_a_command_is_hidden() -> None:
     line = """command: bash -c "curl -u a:first! h && curl -u 'a:Garden!' h\""""
     assert "Garden" not in without_credentials(line)
@@ -566,6 +574,27 @@ def test_no_piece_of_a_secret_is_in_a_report_on_a_template() -> None:
     text = "node.id=1\nprocess.roles=broker\nlog.retention.hours={{ GIVEN | list | join(' ') }}\n"
     shown = everything(audited(Options(variables={"GIVEN": secret}), server_properties_j2=text))
     assert " ".join(secret) not in shown
+
+
+def test_settings_that_pulumi_keeps_secret_are_in_no_report() -> None:
+    program = """\
+name: shop
+runtime: yaml
+resources:
+  settings:
+    type: aws:msk:Configuration
+    properties:
+      serverProperties:
+        fn::secret: |
+          num.partitions=Garden-2024
+          num.io.threads=8
+  orders:
+    type: aws:msk:Cluster
+    properties: {configurationInfo: {arn: "${settings.arn}", revision: 1}}
+"""
+    shown = everything(audited(Pulumi_yaml=program))
+    assert "is not a whole number" in shown
+    assert "Garden" not in shown
 
 
 def test_a_parameter_that_is_not_echoed_is_in_no_report() -> None:

@@ -37,6 +37,7 @@ _REFERENCE = regex(
 _OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
 _MASKED = regex(f"{MASK}+")
 _WORD = regex(r"\w{4,}")
+_JOINED = regex(r"\w[\w-]{3,}")
 _PIECE = regex(r"""[^\s"',;{}\[\]\\]{3,}""")
 _SEPARATOR = regex(r"[:=]\s*")
 _COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
@@ -253,7 +254,8 @@ class Redaction:
         words = set[str]()
         for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
             for match in _MASKED.finditer(shown):
-                words.update(_WORD.findall(line[match.start() : match.end()]))
+                for pattern in (_WORD, _JOINED):
+                    words.update(pattern.findall(line[match.start() : match.end()]))
         message = _any_of(word for word in words if word in notice.message).sub(
             HIDDEN, notice.message
         )

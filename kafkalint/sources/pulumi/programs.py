@@ -28,12 +28,13 @@ _GUARDS = {"protect": "protect", "retainOnDelete": "retain"}
 
 
 class Program:
-    """One project."""
+    """One project; `secrets` are the texts that its resources have got from `fn::secret`."""
 
     def __init__(self, path: str, root: Mapping) -> None:
         self.path = path
         self.declared = root.mapping("resources") or Mapping(path, root.span)
         self._variables = root.mapping("variables") or Mapping(path, root.span)
+        self.secrets: set[str] = set()
         self._known: dict[str, Value[Any]] = {}
         self._steps = 0
 
@@ -91,7 +92,9 @@ class Program:
         for entry in node if isinstance(node, Mapping) else ():
             name = entry.key.text
             if name == "fn::secret":
-                return self.evaluate(entry.value, *origins, depth=depth + 1).as_secret()
+                secret = self.evaluate(entry.value, *origins, depth=depth + 1)
+                self.secrets.update([secret.data] if isinstance(secret.data, str) else ())
+                return secret.as_secret()
             if name.startswith("fn::"):
                 return unknown(f"{name} is evaluated at deployment", *origins)
             place = entry.origin._replace(logical=f"{logical}.{name}")

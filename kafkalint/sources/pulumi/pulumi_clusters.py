@@ -53,7 +53,7 @@ def read_stacks(
                 root = _root(file.text)
                 runtime = _runtime(root)
                 if not runtime:
-                    stack = _of_program(file.text, root)
+                    stack = _of_program(file.text, root, workspace)
                 elif _speaks_of_kafka(file.text, workspace):
                     languages.append((runtime, file.text))
         except InputError as problem:
@@ -103,9 +103,13 @@ def _runtime(project: Mapping | None) -> str:
     return name if name and name != "yaml" else ""
 
 
-def _of_program(text: Text, root: Mapping | None) -> Stack | None:
-    resources = tuple(Program(text.path, root).resources()) if root is not None else ()
-    if root is None or not resources:
+def _of_program(text: Text, root: Mapping | None, workspace: Workspace) -> Stack | None:
+    if root is None:
+        return None
+    program = Program(text.path, root)
+    resources = tuple(program.resources())
+    workspace.concealed.update(program.secrets)
+    if not resources:
         return None
     section = root.entries["resources"].key
     name = root.word("name") or posixpath.basename(posixpath.dirname(text.path))
