@@ -1290,6 +1290,38 @@ def test_old_branch_does_not_bring_back_what_its_base_has_removed(
     assert run(["check", "--select", RULE, *base]) == expected
 
 
+def test_old_branch_does_not_open_again_what_its_base_has_closed(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    opening = 'encryption = "PLAINTEXT"\n'
+    folder = tree({"main.tf": encrypted(MSK), "terraform.tfvars": opening, "z.auto.tfvars": "\n"})
+    commit()
+    git("branch", "old")
+    git("rm", "-q", "terraform.tfvars")
+    write(folder, {"later.txt": "Kafka"})
+    commit()
+    git("branch", "base")
+    git("checkout", "-q", "old")
+    command = ["check", "--select", RULE, "--since", "base", "--suppressions-from", "base"]
+
+    write(folder, {"README.md": "Shop"})
+    commit()
+    assert run([*command, "--format", "markdown"]) == 0
+    assert capsys.readouterr().out.endswith("changes that no rule judges: README.md\n")
+
+    write(folder, {"z.auto.tfvars": opening})
+    commit()
+    assert run(command) == 1
+
+
+def test_broker_does_not_silently_get_the_ports_of_another_container(tree: Tree) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    other = "    network_mode: service:net\n  net: {image: alpine, ports: ['9092:9092']}\n"
+    write(folder, {"compose.yml": encrypted(COMPOSE) + other})
+    assert status(*BASE) == 3
+
+
 def test_link_among_own_rules_shows_no_file_of_the_runner(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

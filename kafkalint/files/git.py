@@ -329,7 +329,8 @@ def folder_in(tree: str, folder: str) -> str:
     """What `folder` is in a `tree` of its repository; `folder` itself where that has none."""
     name = name_of(folder)
     earlier = os.path.join(tree, name or "")
-    return folder if name is None or not os.path.isdir(earlier) else earlier
+    is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
+    return earlier if is_there else folder
 
 
 def _check_out(commit_id: str, folder: str) -> bool:

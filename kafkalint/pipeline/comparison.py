@@ -286,6 +286,16 @@ class Comparison(Record):
                 models.update(dict.fromkeys(others, brokers(earlier)))
         return models
 
+    def changed_clusters(self, deleted: Iterable[str]) -> set[Cluster]:
+        """The clusters that use a file which has changed, or used one."""
+        paths = {*self.changes, *deleted}
+        return {
+            now
+            for now in self.report.clusters
+            for each in (now, self.before.get(now, now))
+            if not paths.isdisjoint(map(_from_here, filter(None, each.used_files)))
+        }
+
     def as_known(self, notice: Notice) -> Notice:
         """A notice of the new report; a file that was not readable earlier is nothing new."""
         known = (each._replace(line=notice.line) for each in self.earlier.notices)

@@ -11,6 +11,7 @@ from typing import Any
 
 from kafkalint.expression.expression import Expression, allow_work
 from kafkalint.expression.expression_tree import Environment
+from kafkalint.facts.listeners.published_ports import is_in_network_of_another
 from kafkalint.findings import Notice, Report, Severity, Undecided
 from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
@@ -18,7 +19,7 @@ from kafkalint.model import Cluster, Port, Variable
 from kafkalint.pipeline.comparison import PRODUCTION, SEVERE, Comparison
 from kafkalint.regex import regex
 from kafkalint.safety.model_secrets import records_and_secrets
-from kafkalint.values import Origin, UnknownDefault, Value
+from kafkalint.values import Origin, UnknownDefault, Value, unknown
 
 _CODE = regex(r"principal.*rules$|principal\.builder|authorizer\.class|callback\.handler")
 """Settings that name code or rules which decide who a client is, and what it may do."""
@@ -34,6 +35,7 @@ _KNOWN_CODE = (
 )
 _split = lru_cache(maxsize=8)(split_lines)  # a file may have thousands of findings
 _OPENS_PORTS = ("network_mode", "ports")
+_SHARED = "another container publishes its ports"
 _MOST_LINES = 5
 _REMEDY = "write it in these files, or give it with --var-file"
 _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
@@ -139,6 +141,9 @@ def _unknown_values(comparison: Comparison) -> Iterator[Notice]:
 
 def _unknown(cluster: Cluster) -> Iterator[tuple[tuple[str, str], Value[Any]]]:
     """What is written and unknown in it, but for secrets: by its field and the reason."""
+    for container in filter(None, (node.container for node in cluster.nodes)):
+        if is_in_network_of_another(container):
+            yield ("network_mode", ""), unknown(_SHARED, *container.network_mode.origins)
     for record in records_and_secrets([cluster]):
         is_secret = isinstance(record, Variable) and is_sensitive(record.name)
         if is_secret or isinstance(record, Value):

@@ -61,15 +61,14 @@ class Earlier:
         commit = git.branch_point(revision)
         comparison = self._compare(report, revision, commit, "all findings count as new")
         is_old = is_there = _is_old(comparison)
-        tip = git.commit(revision)
+        tip, changed = git.commit(revision), set[Cluster]()
         if self._options.suppressions_from and tip != commit:
             is_there = _is_old(self._compare(report, revision, tip, "all findings count as new"))
-        added = {path for path, earlier in comparison.changes.items() if earlier != path}
+            changed = comparison.changed_clusters(git.deleted(commit))
 
         def is_excused(finding: Finding) -> bool:
-            """A file under a new name can bring back what the base has removed meanwhile."""
-            is_back = is_there is not is_old and not added.isdisjoint(files_of(finding.cluster))
-            return is_old(finding) and (not is_back or is_there(finding))
+            """Any change of a cluster can bring back what the base has removed meanwhile."""
+            return is_old(finding) and (finding.cluster not in changed or is_there(finding))
 
         return baseline.without(comparison.report, is_excused, f"older than {comparison.revision}")
 
@@ -108,7 +107,7 @@ class Earlier:
             options = replace(options, environments=environments)
             comparison = replace(comparison, report=audit_paths(self._paths, options))
         report = _limit_suppressions(comparison, revision)
-        new = self._taken_away(comparison, commit, least or Severity.LOW)
+        new = self._taken_away(comparison, git.branch_point(revision), least or Severity.LOW)
         if least is None:
             new = [n._replace(kind="compared") if n.kind == "unreadable" else n for n in new]
         paths = dict.fromkeys(each.path for each in report.clusters if each.id in demoted)
@@ -117,7 +116,10 @@ class Earlier:
         return replace(report, notices=notices, is_emptied=bool(comparison.earlier.clusters))
 
     def _taken_away(self, comparison: Comparison, commit: str, least: Severity) -> list[Notice]:
-        """What a pull request makes unknown of its base's clusters, and what else it changes."""
+        """What a pull request makes unknown of its base's clusters, and what else it changes.
+
+        It left the base at `commit`: what the base has changed since is none of its changes.
+        """
         notices = [
             *lost_checks.newly_unknown(comparison, least),
             *lost_checks.changed_exposures(comparison, least),

@@ -132,7 +132,7 @@ class _Lines(NamedTuple):
 
 def notices(comparison: Comparison, commit: str) -> list[Notice]:
     """One for each change that may weaken a judged cluster, and one that names all others."""
-    report, changes = comparison.report, comparison.changes
+    report, changes = comparison.report, git.changes(commit) or {}
     clusters = (*report.clusters, *comparison.earlier.clusters)
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
@@ -179,7 +179,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
         others.append((_OWN if path in own else rank, f"{_short(path)} (gone)"))
     lists = {_UNJUDGED: [name for _, name in sorted(others)]}
-    lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, judged)}
+    lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, changes)}
     return collected + [
         Notice("compared", "", 0, f"{title}: {_list(names)}")
         for title, names in lists.items()
@@ -195,12 +195,14 @@ def _only_quotes(path: str, content: str) -> bool:
     return not (_READ.search(path) or disk.is_link(path) or any(map(disk.exists, charts)))
 
 
-def _changed_files(comparison: Comparison, judged: set[str]) -> list[tuple[str, list[str]]]:
+def _changed_files(
+    comparison: Comparison, changes: Mapping[str, str]
+) -> list[tuple[str, list[str]]]:
     """All changed files that clusters are read from, by what they are.
 
     A reviewer sees them even where a change is written so that kafkalint misreads it.
     """
-    report, changes = comparison.report, comparison.changes
+    report, judged = comparison.report, _judged(comparison.report)
     own = {
         file
         for cluster in report.clusters

@@ -246,6 +246,11 @@ def is_on_host_network(container: Container | None) -> bool:
     return container is not None and container.network_mode.or_else("") == "host"
 
 
+def is_in_network_of_another(container: Container) -> bool:
+    """Whether the container has the addresses and ports of another one."""
+    return (container.network_mode.or_else("") or "").startswith(("service:", "container:"))
+
+
 def has_own_network(container: Container | None) -> bool:
     """Whether localhost in the container is neither the host's nor another container's."""
     if container is None or container.network_mode.is_unknown:
@@ -284,7 +289,7 @@ def exposure(listener: Listener) -> Value[str]:
     spans_machines = orchestrator(listener.node.cluster.platform).spans_machines
     if is_on_host_network(container):
         return bound.map(lambda _: "public" if spans_machines else "network")
-    if (container.network_mode.or_else("") or "").startswith(("service:", "container:")):
+    if is_in_network_of_another(container):
         return unknown("another container publishes its ports", *container.network_mode.origins)
     if not listener.port.is_known:
         return unknown(listener.port.reason or "it has no port", *listener.port.origins)

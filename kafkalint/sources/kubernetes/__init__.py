@@ -8,7 +8,10 @@ from kafkalint.source_interface import reader
 
 NAME = "kubernetes"
 
-_ABOUT_KAFKA = regex(rb"(?i)kafka|zoo|confluentinc|process\.roles|broker\.id|log\.dirs|listeners")
+_ABOUT_KAFKA = regex(
+    rb"(?i)kafka|zoo|confluentinc|process\.roles|broker\.id|log\.dirs|listeners"
+    rb"|port\"?: ?\d?909[2-4]\b"  # a Service may select brokers by any label
+)
 _KINDS = regex(
     rb"(?<![\w./-])(?:StatefulSet|Deployment|DaemonSet|ReplicaSet|Pod|Job|CronJob|ConfigMap|Secret"
     rb"|Service|PodDisruptionBudget|PersistentVolume|StorageClass|HorizontalPodAutoscaler|ScaledObject|Certificate|Kustomization)(?=[\"']?\s*(?:[\r\n,}#]|\Z))"

@@ -120,6 +120,11 @@ def test_last_config_map_of_a_name_and_namespace_counts(read_one: Callable[..., 
     assert settings(read_one(manifest, others), "num.partitions") == ["6"] * 3
 
 
+def test_service_need_not_speak_of_kafka() -> None:
+    content = b"apiVersion: v1\nkind: Service\nspec: {selector: {a: b}, ports: [{port: 9092}]}\n"
+    assert kubernetes.claims("public.yaml", content)
+
+
 def test_config_map_need_not_speak_of_kafka() -> None:
     content = OWN_PROPERTIES.replace("kafka-config", "settings").replace("KAFKA_", "")
     assert kubernetes.claims("settings.yaml", content.encode())
