@@ -1004,6 +1004,8 @@ def test_new_attribute_does_not_discard_what_a_step_wrote(
         ("compose.yml", COMPOSE, "  metadata: {image: other, privileged: true}\n"),
         ("server.properties", BROKER, "super.users=User:eve;User:\n"),
         ("server.properties", BROKER, "\fsuper.users=User:eve\n"),
+        ("server.properties", BROKER, "listener.name.clients.ssl.truststore.certificates=a\n"),
+        ("server.properties", BROKER, "listener.name.clients.plain.sasl.jaas.config=a\n"),
     ],
 )
 def test_powers_are_named_however_their_line_looks(
@@ -1320,6 +1322,69 @@ def test_broker_does_not_silently_get_the_ports_of_another_container(tree: Tree)
     other = "    network_mode: service:net\n  net: {image: alpine, ports: ['9092:9092']}\n"
     write(folder, {"compose.yml": encrypted(COMPOSE) + other})
     assert status(*BASE) == 3
+
+
+def brokers(count: int, host: str, more: str = "") -> str:
+    """A Compose file whose first broker ends with `more`."""
+    service = opened(COMPOSE).removeprefix("services:\n") + "      KAFKA_JMX_PORT: 9999\n"
+    service += "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093\n"
+    return "services:\n" + "".join(
+        service.replace("kafka:\n", f"kafka-{number}:\n").replace("kafka.example.com", host)
+        + f"      KAFKA_NODE_ID: {number}\n{more if number == 1 else ''}"
+        for number in range(1, count + 1)
+    )
+
+
+@pytest.mark.parametrize(
+    ("rule", "earlier", "more"),
+    [
+        ("jmx-remote-open", "kafka.example.com", "    ports: ['9999:9999']\n"),
+        ("auto-create-topics-enabled", "localhost", ""),
+    ],
+)
+def test_more_brokers_excuse_nothing_that_would_be_new_with_one(
+    tree: Tree, rule: str, earlier: str, more: str
+) -> None:
+    folder = tree({"compose.yml": brokers(1, earlier)})
+    commit()
+    for count in (1, 3):
+        write(folder, {"compose.yml": brokers(count, "kafka.example.com", more)})
+        git("add", "-u")
+        assert run(["check", "--since", "HEAD", "--fail-on", "medium", "--select", rule]) == 1
+
+
+WITH_CONDITION = """\
+resource "aws_msk_cluster_policy" "orders" {
+  cluster_arn = aws_msk_cluster.orders.arn
+  policy = jsonencode({ Statement = [{
+    Action    = "kafka-cluster:ReadData"
+    Principal = { AWS = %s }
+    Condition = { %s = { "aws:%s" = "%s" } }
+  }] })
+}
+"""
+
+
+@pytest.mark.parametrize(
+    ("parts", "expected"),
+    [
+        (('"*"', "Bool", "SecureTransport", "true"), 1),
+        (('"*"', "StringLike", "PrincipalOrgID", "*"), 1),
+        (('"*"', "StringNotEquals", "PrincipalOrgID", "o-a"), 1),
+        (('"*"', "StringEquals", "PrincipalOrgID", "o-a"), 0),
+        (('"666666666666"', "Bool", "SecureTransport", "true"), 0),
+        (("data.external.a.result.b", "Bool", "SecureTransport", "true"), 0),
+    ],
+)
+def test_cluster_policy_that_lets_others_in_fails_or_is_named(
+    tree: Tree, capsys: pytest.CaptureFixture[str], parts: tuple[str, ...], expected: int
+) -> None:
+    earlier = WITH_CONDITION % ('"111111111111"', "Bool", "SecureTransport", "true")
+    folder = tree({"main.tf": encrypted(MSK) + earlier})
+    commit()
+    write(folder, {"main.tf": encrypted(MSK) + WITH_CONDITION % parts})
+    assert status(*BASE, "--select", "msk-iam-policy-wildcard", "--format", "markdown") == expected
+    assert "no rule judges: main.tf:14" in capsys.readouterr().out
 
 
 def test_link_among_own_rules_shows_no_file_of_the_runner(

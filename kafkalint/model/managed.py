@@ -26,7 +26,7 @@ class Grant(Entity):
     `kind`: "iam-policy" (of principals elsewhere), "cluster-policy" (of the cluster, with
     principals), "role-binding". `actions` and `resources` are as they are written, with their
     wildcards; a role binding's only action is its role, its resource the CRN pattern.
-    `has_condition` where something narrows it down.
+    `has_condition` where something may narrow down who gets it.
     """
 
     kind: str = "iam-policy"

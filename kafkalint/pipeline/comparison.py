@@ -219,7 +219,7 @@ class Comparison(Record):
         def is_known(finding: Finding) -> bool:
             clusters = [*map(self._same, finding.clusters)]
             keys = [*product(clusters, (finding.rule.id, *finding.rule.yields_to))]
-            has_grown = self._has_grown(finding)
+            has_grown = finding.impact != "exposure" and self._has_grown(finding)
             if {key[0] for key in keys if key in failed} != {*clusters}:
                 return False  # clusters that share a file share a finding, and no excuse
 
@@ -263,9 +263,12 @@ class Comparison(Record):
         return not any(uses_tls(one).or_else(True) for one in own)
 
     def _has_grown(self, finding: Finding) -> bool:
-        pairs = [(cluster, self._same(cluster)) for cluster in finding.clusters]
+        """Whether its clusters had a single broker, and are for what they were."""
         return all(
-            then and described_brokers(then) == 1 < described_brokers(now) for now, then in pairs
+            (then := self._same(now))
+            and described_brokers(then) == 1 < described_brokers(now)
+            and self.earlier.environment_of(then).name == self.report.environment_of(now).name
+            for now in finding.clusters
         )
 
     @cached_property

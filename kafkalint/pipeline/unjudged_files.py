@@ -96,7 +96,7 @@ _FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
 """A mapping on one line, of which only a part may be judged."""
 _TRUSTED = regex(
     r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
-    r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.location\Z"
+    r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.|jaas\.config\Z"
     r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
 )
 """Settings that control which principal a client gets, or which has full access."""
@@ -279,6 +279,8 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     """
     for cluster in clusters:
         yield [each.range for each in cluster.ingress]
+        grants = cluster.managed.grants if cluster.managed else ()
+        yield [each.anchor for each in grants if not each.principals.is_absent]
         for service in cluster.related_services:
             yield [service.anchor, vars(service)] if service.role == "rest-proxy" else []
     for node in [node for cluster in clusters for node in cluster.nodes]:

@@ -74,7 +74,7 @@ class TestClusterPolicies:
     def test_everybody(self) -> None:
         assert (
             excessive_access(self.policy("*")).data
-            == "allows access from any AWS account, without a condition"
+            == "allows access from any AWS account: no condition limits who calls"
         )
 
     def test_everybody_of_an_organisation(self) -> None:

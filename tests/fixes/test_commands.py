@@ -222,7 +222,7 @@ def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
 
 def test_snapshot_with_a_refusal_of_no_broker_is_judged() -> None:
     refusal = {"call": "Connect", "scope": "broker one", "kind": "timeout", "error": "no answer"}
-    assert not audited("consumer-group-behind", brokers=[broker(1)], refusals=[refusal]).crashes
+    assert not audited("consumer-group-behind", brokers=[{"id": 1}], refusals=[refusal]).crashes
 
 
 def overridden_settings(key: str, source: str) -> dict[str, Any]:

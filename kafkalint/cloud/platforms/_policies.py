@@ -9,6 +9,7 @@ from kafkalint.cloud.embedded_documents import read_json
 from kafkalint.cloud.resource import Reference, Resource, Stack
 from kafkalint.cloud.typed_arguments import items, text
 from kafkalint.model.managed import Grant
+from kafkalint.regex import regex
 from kafkalint.values import Value, absent, all_origins, known, unknown
 
 WITH_POLICY = (
@@ -22,6 +23,8 @@ _INLINE = (("inline_policy", "policy"), ("policies", "policy_document"))
 _OF_JSON = ("Effect", "Action", "Resource", "Principal", "Condition")
 _OF_BLOCKS = ("effect", "actions", "resources", "principals", "condition")
 _DATA_PLANE = "kafka-cluster:"
+_OF_CALLER = regex(r"(?i)principal|source|vpc|user|federated|[?$]")
+"""Global condition keys of IAM that tell who calls, or from where, and keys that are not known."""
 
 
 def grants(stack: Stack, policy: Resource) -> Iterator[Grant]:
@@ -43,9 +46,7 @@ def grants(stack: Stack, policy: Resource) -> Iterator[Grant]:
             principals=_listed(_principals(principals)),
             actions=_listed(actions),
             resources=_listed(resources),
-            has_condition=known(
-                not condition.is_absent and condition.data != (), *condition.origins
-            ),
+            has_condition=known(any(_narrowing(condition)), *condition.origins),
         )
         named = grant.actions.or_else(())
         if is_own or any(action.startswith(_DATA_PLANE) for action in named):
@@ -76,6 +77,24 @@ def _statements(stack: Stack, document: Value[Any]) -> Iterator[tuple[Value[Any]
     for statement in listed:
         if statement.is_known and isinstance(statement.data, dict):
             yield statement, names
+
+
+def _narrowing(condition: Value[Any]) -> Iterator[bool]:
+    """Whether each test may keep strangers out: one for TLS or for any organisation does not."""
+    if isinstance(condition.data, dict):
+        for operator, tests in condition.data.items():
+            pairs = tests.data.items() if isinstance(tests.data, dict) else [("?", tests)]
+            yield from (_narrows(operator, key, values) for key, values in pairs)
+        return
+    for block in items(condition) or ([condition] if condition.is_unknown else ()):
+        parts = block.data if isinstance(block.data, dict) else {}
+        operator, key = (_shown(parts.get(name, absent())) for name in ("test", "variable"))
+        yield _narrows(operator, key, parts.get("values", absent()))
+
+
+def _narrows(operator: str, key: str, values: Value[Any]) -> bool:
+    is_for_all = "*" in _listed(values).or_else(()) or "Not" in operator
+    return not is_for_all and _OF_CALLER.search(key) is not None
 
 
 def _principals(value: Value[Any]) -> Value[Any]:

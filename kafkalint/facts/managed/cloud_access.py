@@ -86,7 +86,7 @@ def excessive_access(grant: Grant) -> Problems:
     if grant.kind == "cluster-policy":
         principals = grant.principals.get() or ()
         if "*" in principals and not grant.has_condition.get():
-            text = "allows access from any AWS account, without a condition"
+            text = "allows access from any AWS account: no condition limits who calls"
             yield known(text, *grant.principals.origins)
         return
     actions, resources = grant.actions.get() or (), grant.resources.get() or ()
