@@ -642,7 +642,7 @@ spec: {type: LoadBalancer, selector: {strimzi.io/cluster: orders}, ports: [{port
 """
 
 
-PATCH = '[{"op": "replace", "path": "/spec/kafka/listeners/0/tls", "value": false}]'
+JSON_PATCH = '[{"op": "replace", "path": "/spec/kafka/listeners/0/tls", "value": false}]'
 
 
 @pytest.mark.parametrize(
@@ -664,7 +664,12 @@ PATCH = '[{"op": "replace", "path": "/spec/kafka/listeners/0/tls", "value": fals
         (MSK, "Makefile", "report:\n\tencryption=none ./count.sh\n", 0),
         (BROKER, "tasks/main.yml", "- lineinfile: {path: /etc/server.properties, line: a=b}\n", 3),
         (STRIMZI, "service.yaml", SERVICE, 3),
-        (STRIMZI, "c/kustomization.yaml", f"kind: Component\npatches: [{{patch: '{PATCH}'}}]\n", 3),
+        (
+            STRIMZI,
+            "c/kustomization.yaml",
+            f"kind: Component\npatches: [{{patch: '{JSON_PATCH}'}}]\n",
+            3,
+        ),
         (STRIMZI, "service.yaml", SERVICE.replace("LoadBalancer", "ClusterIP"), 0),
     ],
 )
@@ -2099,7 +2104,7 @@ services:
       KAFKA_ADVERTISED_LISTENERS: SSL://kafka.example.com:9092
       KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
 """
-JMX = "      KAFKA_JMX_PORT: 9999\n"
+JMX_PORT = "      KAFKA_JMX_PORT: 9999\n"
 
 
 def with_port(port: str) -> str:
@@ -2115,8 +2120,8 @@ def with_port(port: str) -> str:
             SECURED + "      KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: true${Y}\n",
             3,
         ),
-        ("jmx-remote-open", SECURED, with_port("9999:9999") + JMX.replace("\n", "${Y}\n"), 3),
-        ("jmx-remote-open", SECURED + JMX, with_port("9999:9999${Y}") + JMX, 3),
+        ("jmx-remote-open", SECURED, with_port("9999:9999") + JMX_PORT.replace("\n", "${Y}\n"), 3),
+        ("jmx-remote-open", SECURED + JMX_PORT, with_port("9999:9999${Y}") + JMX_PORT, 3),
         ("min-isr-blocks-writes", SECURED, SECURED + "      KAFKA_MIN_INSYNC_REPLICAS: 5${Y}\n", 3),
         ("invalid-value", SECURED, SECURED + "      KAFKA_NUM_IO_THREADS: x${Y}\n", 0),
         ("broker-port-exposed", SECURED, SECURED + "    network_mode: host${Y}\n", 3),

@@ -453,6 +453,10 @@ def test_password_that_yaml_takes_for_an_alias_is_hidden(
     assert "p9v" not in "".join(capsys.readouterr())
 
 
+def test_login_of_kafdrop_is_hidden_whatever_it_looks_like() -> None:
+    assert "Garden" not in without_credentials('{SCHEMAREGISTRY_AUTH: "app:A1, Garden;"}')
+
+
 def test_each_login_of_a_command_is_hidden() -> None:
     line = """command: bash -c "curl -u a:first! h && curl -u 'a:Garden!' h\""""
     assert "Garden" not in without_credentials(line)

@@ -40,7 +40,7 @@ _SHORT = frozenset("creds pass pw pwd pswd pword pin bearer cookie storepass key
 _ENDS = (
     "keystorekey", "keystorecertificatechain", "truststorecertificates", "privatekey", "masterkey",
     "secretkey", "accesskey", "accountkey", "encryptionkey", "apikey", "userinfo", "jaasconfig",
-    "password", "secret", "authorization", "license", "licensekey",
+    "password", "secret", "authorization", "license", "licensekey", "registryauth",
 )  # fmt: skip
 """How names of secrets end, without what separates their words."""
 _HINTS = regex(

@@ -13,11 +13,14 @@ from typing import Any
 import pytest
 
 from kafkalint import reporters
+from kafkalint.cli.pages import error_page
 from kafkalint.findings import Report, Solution
 from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
 from kafkalint.live import model, snapshot, snapshot_files
 from kafkalint.pipeline import audit
 from kafkalint.record import replace
+from kafkalint.reporters.text.entries import change
+from kafkalint.reporters.text.paint import Paint
 from kafkalint.safety import shell_words
 
 
@@ -218,6 +221,27 @@ def test_each_shell_gives_a_tool_the_name_as_it_is(shell: str, name: str) -> Non
 def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
     """Fish would read on there."""
     assert shell_words.quote("a b\\'c") == "'a b'\\\\''\"'\"'c'"
+
+
+@pytest.mark.parametrize(
+    ("address", "name", "is_shown"),
+    [
+        ("b1:9092", "orders", True),
+        ("b1:9092 $(id) #", "orders", False),
+        ("b1:9092", "$(id)", False),
+    ],
+)
+def test_command_is_shortened_only_where_no_quote_can_be_lost(
+    address: str, name: str, is_shown: bool
+) -> None:
+    setting = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
+    topic = {"name": name, "partitions": [], "configs": {"unclean.leader.election.enable": setting}}
+    report = audited("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
+
+    assert report.findings[0].solution.commands
+    assert change(report.findings[0]).startswith("$ kafka-configs.sh … ") is is_shown
+    lines = error_page._places(report.findings, Paint(reporters.Style(width=40)))
+    assert any("→ $ " in line and line.endswith("=false") for line in lines) is is_shown
 
 
 def test_snapshot_with_a_refusal_of_no_broker_is_judged() -> None:

@@ -98,7 +98,9 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         new_lines = written(finding)
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
-        elif fix := change(finding):
+        elif (fix := change(finding)).startswith("$ "):
+            yield f"    → {visible(fix)}"  # wrapped, its words would begin other commands
+        elif fix:
             yield from paint.wrap(f"→ {fix}", 4, 6)
     if len(listed) > _MOST_ENTRIES:
         yield f"  and {plural(len(listed) - _MOST_ENTRIES, 'more finding')}: kafkalint check"

@@ -94,7 +94,9 @@ def change(finding: Finding) -> str:
     template = finding.rule.fix_template
     curing = [command for command in solution.commands if not _DESCRIBES.search(command)]
     if curing and not (template.is_staged(finding.subjects) or template.is_unsafe):
-        return f"$ {_CONNECTION.sub('…', curing[0], count=1)}"
+        command = _CONNECTION.sub("…", curing[0], count=1)
+        if "'" not in command:  # this and later cuts could take a quote from a name
+            return f"$ {command}"
     if fix := _language.of(finding.rule.id).get("fix"):
         return fix
     prose = ""
