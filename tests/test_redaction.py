@@ -5,6 +5,7 @@ from __future__ import annotations
 import io
 import json
 import random
+import re
 import string
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Mapping
@@ -455,6 +456,20 @@ def test_password_that_yaml_takes_for_an_alias_is_hidden(
 
 def test_login_of_kafdrop_is_hidden_whatever_it_looks_like() -> None:
     assert "Garden" not in without_credentials('{SCHEMAREGISTRY_AUTH: "app:A1, Garden;"}')
+
+
+def test_last_line_of_a_secret_is_not_named_as_a_key() -> None:
+    lines = "        q8ZrV1bT0mKx7LpW3sYd9HcA2fGj5NeU\n        Xk29fLq8Zr71BvT4mW0pHg==\n"
+    service = re.sub(r"image: .*", "image: confluentinc/cp-kafka:7.6.0", SERVICE)
+    text = f"{service}      KAFKA_DELEGATION_TOKEN_SECRET_KEY: |\n{lines}"
+    assert "Xk29fLq8" not in everything(audited(compose_yml=text))
+
+
+def test_colours_of_a_log_hide_no_key_of_a_secret(capsys: pytest.CaptureFixture[str]) -> None:
+    run(["why", "SaslAuthenticationException \x1b[36mtoken\x1b[0m=Xk29fLq8Zr71Bv"])
+    shown = capsys.readouterr().out
+    assert "‹hidden›" in shown
+    assert "Xk29fLq8" not in shown
 
 
 def test_each_login_of_a_command_is_hidden() -> None:

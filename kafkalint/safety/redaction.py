@@ -95,7 +95,7 @@ class Redaction:
             self._replacements |= {
                 text: HIDDEN
                 for whole in secret_texts(item.data)
-                for line in (whole, *whole.splitlines())
+                for line in _with_lines(whole)
                 for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
                 if is_distinct(secret)
                 for text in (secret, visible(secret), " ".join(secret.split()), repr(secret)[1:-1])
@@ -292,6 +292,11 @@ class _Sources(Mapping[str, str]):
 def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
     longest_first = sorted(texts, key=len, reverse=True)
     return re.compile("|".join(map(re.escape, longest_first)) or _NOTHING)
+
+
+def _with_lines(secret: str) -> list[str]:
+    """A secret and its lines. Kafka takes a later one for a key, without the padding of Base64."""
+    return [secret, *(each for line in secret.splitlines() for each in (line, line.rstrip("=")))]
 
 
 def _values(properties: str) -> Iterator[str]:

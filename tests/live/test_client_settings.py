@@ -366,6 +366,11 @@ class TestCommandLine:
     def test_password_without_its_equals_sign_is_not_repeated(self, between: str) -> None:
         assert PLANTED not in refusal("", f"sasl.password{between}{PLANTED}").message
 
+    def test_default_of_a_variable_is_not_repeated(self) -> None:
+        login = "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.username=a\n"
+        message = refusal(login, f"sasl.password=${{env:LOGIN:-{PLANTED}}}").message
+        assert message == "sasl.password: LOGIN takes no default"
+
     def test_a_slip_of_the_pen_is_told_from_what_is_of_no_use_here(self) -> None:
         refused = refusal("", "security.protocl=SSL")
         assert "security.protocol" in refused.remedy

@@ -19,6 +19,7 @@ from kafkalint.safety.visible import visible, visible_name
 from kafkalint.values import HIDDEN
 
 _WORD = regex(r"[\w.-]{3,100}")
+_COLOUR = regex(r"\x1b\[[\d;]{0,20}m")
 _OF_KAFKA = regex(r"(?i)username or password|invalid credentials|password (?:was|is) incorrect")
 """Words of error messages, which stand beside no secret."""
 
@@ -108,6 +109,7 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
 
 def _quoted(error: KnownError, line: str, paint: Paint) -> str:
     """The line that shows the error; where it is long, the part around the phrase."""
+    line = _COLOUR.sub("", line)  # which some loggers put between a key and its value
     if any(is_sensitive(word) for word in _WORD.findall(_OF_KAFKA.sub("", line))):
         line = f"{HIDDEN} (the line names a secret)"
     text = visible(without_credentials(line.strip()))

@@ -180,7 +180,8 @@ def _resolve(key: str, entry: Entry) -> str:
     def value(kind: str, rest: str) -> str:
         if kind == "env":
             if rest not in os.environ:
-                refuse(f"the variable {rest} is not set")
+                name, colon, _ = rest.partition(":")  # a default would be the secret itself
+                refuse(f"{name} takes no default" if colon else f"the variable {name} is not set")
             return os.environ[rest]
         place, _, name = rest.rpartition(":")
         if not place:
