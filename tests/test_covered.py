@@ -1008,6 +1008,7 @@ def test_new_attribute_does_not_discard_what_a_step_wrote(
         ("compose.yml", COMPOSE, "      KAFKA_SUPER_USERS: User:eve # note:\n"),
         ("compose.yml", COMPOSE, "  metadata: {image: other, privileged: true}\n"),
         ("server.properties", BROKER, "super.users=User:eve;User:\n"),
+        ("compose.yml", COMPOSE, "    ports: ['52.1.2.3:9092:9092']\n"),
         ("server.properties", BROKER, "\fsuper.users=User:eve\n"),
         ("server.properties", BROKER, "listener.name.clients.ssl.truststore.certificates=a\n"),
         ("server.properties", BROKER, "listener.name.clients.plain.sasl.jaas.config=a\n"),
@@ -1390,6 +1391,56 @@ def test_cluster_policy_that_lets_others_in_fails_or_is_named(
     write(folder, {"main.tf": encrypted(MSK) + WITH_CONDITION % parts})
     assert status(*BASE, "--select", "msk-iam-policy-wildcard", "--format", "markdown") == expected
     assert "no rule judges: main.tf:14" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("years", [(2020, 2021), (2021, 2020)])
+def test_merge_that_drops_a_fix_of_the_base_is_not_excused(
+    tree: Tree, monkeypatch: pytest.MonkeyPatch, years: tuple[int, int]
+) -> None:
+    """Of two commits that both branches have merged, Git names the later one."""
+    folder = tree({"compose.yml": opened(COMPOSE)})
+    commit()
+    git("branch", "start")
+    changes = {"fix": {"compose.yml": encrypted(COMPOSE)}, "side": {"README.md": "Shop"}}
+    for (name, files), year in zip(changes.items(), years, strict=True):
+        monkeypatch.setenv("GIT_COMMITTER_DATE", f"{year}-01-01T00:00:00")
+        git("checkout", "-q", "-b", name, "start")
+        write(folder, files)
+        commit()
+    for name, *merged in (("base", "fix"), ("stranger", "-s", "ours", "fix")):
+        git("checkout", "-q", "-b", name, "side")
+        git("merge", "-q", "-m", name, *merged)
+
+    assert run(["check", "--select", RULE, "--since", "base", "--suppressions-from", "base"]) == 1
+
+
+def test_file_that_compose_takes_in_the_place_of_production_is_for_production(tree: Tree) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    for name, expected in (("compose.dev.yml", 0), ("compose.yaml", 1)):
+        text = opened(COMPOSE).replace("kafka.example.com", "localhost")
+        write(folder, {name: text if expected else re.sub(r" +image: .*\n", "", text)})
+        git("add", "-A")
+        assert status(*BASE) == expected
+
+
+def test_chart_has_no_values_that_it_ignores(tree: Tree) -> None:
+    folder = tree(OWN_CHART)
+    commit()
+    write(folder, {"c/.helmignore": "values.yaml\n"})
+    git("add", "-A")
+    assert status(*BASE) == 1
+
+
+def test_blanks_push_no_folder_out_of_a_name(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = tree({"compose.yml": encrypted(COMPOSE)})
+    commit()
+    write(folder, {f"deploy/a{' ' * 100}b.txt": "a", f"deploy/{'c' * 100}.txt": "a"})
+    git("add", "-A")
+    assert status(*BASE, "--format", "markdown") == 0
+    assert "deploy/a b.txt, deploy/ccc" in capsys.readouterr().out
 
 
 def test_link_among_own_rules_shows_no_file_of_the_runner(

@@ -301,9 +301,12 @@ def commit(revision: str) -> str:
 
 
 def branch_point(revision: str) -> str:
-    """The commit at which the current branch left `revision`; "" where that is not here."""
-    point = _run(_root(), "merge-base", "--end-of-options", "HEAD", revision)  # none if shallow
-    return point.decode().strip() if point else commit(revision)
+    """The commit at which the current branch left `revision`; "" where that is not here.
+
+    It is `revision` itself in a shallow checkout, and where merges have made several such commits.
+    """
+    points = _run(_root(), "merge-base", "--all", "--end-of-options", "HEAD", revision) or b""
+    return points.decode().strip() if len(points.split()) == 1 else commit(revision)
 
 
 def missing(revision: str) -> str:

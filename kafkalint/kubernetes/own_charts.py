@@ -135,8 +135,11 @@ def render(
     def packed(at: str) -> list[str]:
         return [path for path in below(at) if path not in ignored]
 
+    def read(path: str) -> Text | None:
+        return None if path in ignored else load(path)
+
     try:
-        renderer = _Renderer(load, packed, sorted(paths - ignored))
+        renderer = _Renderer(read, packed, sorted(paths - ignored))
         return RenderedChart(folder, renderer.texts(folder, releases), paths, renderer.failed)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")

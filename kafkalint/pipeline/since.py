@@ -28,6 +28,7 @@ from kafkalint.safety import bugs, processor_time
 from kafkalint.values import absent
 
 _COMMIT = regex(r"[0-9a-f]{40}")
+_OF_COMPOSE = regex(r"(?:docker-)?compose\.ya?ml")
 _SEPARATED = "data-left-behind"
 """The rule that is for changes."""
 _NOTHING = Report("", "")
@@ -235,19 +236,24 @@ def _applied_with_production(comparison: Comparison, options: Options) -> dict[s
     """New resources, by ID, with the folder, namespace and name of a cluster for production.
 
     `kubectl apply` of the folder gives the cluster what the last file says, whatever its name.
+    Compose takes one of the files that have a name of its own, whichever is the older.
     """
     report = comparison.report
 
     def place(cluster: Cluster) -> tuple[str, ...]:
         namespace = cluster.metadata.get("namespace", absent()).or_else("")
-        return posixpath.dirname(cluster.anchor.path), namespace, cluster.name
+        folder, file = posixpath.split(cluster.anchor.path)
+        name = cluster.name if cluster.platform == "strimzi" else cluster.id
+        return folder, namespace, "" if _OF_COMPOSE.fullmatch(file) else name
 
-    taken = {place(each) for each in comparison.production if each.platform == "strimzi"}
+    files = {each.anchor.path for each in comparison.production}
+    taken = {*map(place, comparison.production)}
     taken |= {(folder, "", name) for folder, _, name in taken}  # the command may name the namespace
     return {
         each.id: Environment(PRODUCTION, "a cluster for production beside it has its name")
         for each in report.clusters
         if each not in comparison.before and not report.environment_of(each).is_production
+        if each.platform == "strimzi" or each.anchor.path not in files  # else with an override
         if place(each) in taken and options.configuration.environment(each) is None
     }
 

@@ -104,7 +104,7 @@ _AGENT = regex(r"-(?:agent|javaagent|Xrun)")
 _BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
 _MOST_PAIRS = 250_000  # of lines, that are compared in their order
 _ROOM = 800  # characters, which every reporter shows
-_LONGEST = 80
+_KEPT = 40  # characters at each end of a long path
 _OWN, _FIRST, _MENTIONS, _OTHER, _LAST = range(5)
 """The order of names: files of production, those that mention Kafka, others; prose after each."""
 
@@ -178,7 +178,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     for path in {*git.deleted(commit)} - comparison.followed() if clusters else ():
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
         others.append((_OWN if path in own else rank, f"{_short(path)} (gone)"))
-    lists = {_UNJUDGED: [name for _, name in sorted(others)]}
+    others.sort(key=lambda each: (each[0], "…" in each[1], each[1]))  # long names take most room
+    lists = {_UNJUDGED: [name for _, name in others]}
     lists |= {title: [*map(_short, paths)] for title, paths in _changed_files(comparison, changes)}
     return collected + [
         Notice("compared", "", 0, f"{title}: {_list(names)}")
@@ -228,8 +229,8 @@ def _list(names: Sequence[str]) -> str:
 
 
 def _short(path: str) -> str:
-    shown = visible(path)
-    return shown if len(shown) <= _LONGEST else f"…{shown[-_LONGEST:]}"
+    shown = " ".join(visible(path).split())
+    return shown if len(shown) <= 2 * _KEPT else f"{shown[:_KEPT]}…{shown[-_KEPT:]}"
 
 
 def _new_lines(text: str, earlier: str) -> dict[int, str]:
@@ -275,7 +276,7 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     """What may do more than any rule judges.
 
     Super users and what assigns principals, controllers, folders of the host, agents in the
-    broker's process, commands of health checks, and what lets others in without their own login.
+    broker's process, health checks, published ports, and what lets others in without their login.
     """
     for cluster in clusters:
         yield [each.range for each in cluster.ingress]
@@ -287,7 +288,7 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
         yield [value for key, value in node.settings.items() if _TRUSTED.search(key)]
         yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
         if container := node.container:
-            yield container.healthcheck
+            yield container.healthcheck, container.ports
             yield [each for each in container.mounts if each.kind == "bind"]
 
 
