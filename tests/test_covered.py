@@ -1443,6 +1443,36 @@ def test_blanks_push_no_folder_out_of_a_name(
     assert "deploy/a b.txt, deploy/ccc" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("is_added", [False, True])
+@pytest.mark.parametrize(("protocol", "expected"), [("SSL", 0), ("PLAINTEXT", 1)])
+def test_open_listener_excuses_no_other_of_a_renamed_or_new_broker(
+    tree: Tree, is_added: bool, protocol: str, expected: int
+) -> None:
+    two = BROKER.replace("listeners=", "listeners=OLD://10.0.0.1:9094,").replace(
+        "=CL", "=OLD:PLAINTEXT,CL"
+    )
+    folder = tree({"server.properties": two.format("SSL")})
+    commit()
+    if is_added:
+        two = two.replace("id=1", "id=2").replace("kafka-1.", "kafka-2.").replace(".1:", ".2:")
+    else:
+        git("rm", "-q", "server.properties")
+    write(folder, {"server2.properties": two.format(protocol)})
+    git("add", "-A")
+    assert status(*BASE) == expected
+
+
+def test_folder_that_is_named_like_one_of_a_process_is_not_passed_over(tree: Tree) -> None:
+    listed = "resources: [%skafka.yaml]\n"
+    folder = tree({"kafka.yaml": encrypted(STRIMZI), "kustomization.yaml": listed % ""})
+    commit()
+    write(
+        folder, {"proc/cwd/kafka.yaml": opened(STRIMZI), "kustomization.yaml": listed % "proc/cwd/"}
+    )
+    git("add", "-A")
+    assert status(*BASE) in FAILED
+
+
 def test_link_among_own_rules_shows_no_file_of_the_runner(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

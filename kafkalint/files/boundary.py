@@ -33,7 +33,8 @@ _CHANGED = (
     "changed by the pull request, so it is not read together with files that Git does not track"
 )
 _OTHER_SOURCES = "in a submodule, and .gitmodules has changed: merge that change by itself first"
-_INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED, _OTHER_SOURCES)
+_BY_PROCESS = "its path may lead elsewhere for the program that deploys it: choose another"
+_INCOMPLETE = (_TOO_LONG, _BY_PROCESS, _NEWLY_LINKED, _OTHER_SOURCES)
 _REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
@@ -81,8 +82,8 @@ class Boundary:
         names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
         if not _GIT_FOLDERS.isdisjoint(names):
             return _GIT
-        if self.base and "proc" in names and "cwd" in names:  # elsewhere for what deploys it
-            return _OUTSIDE
+        if self.base and "proc" in names and "cwd" in names:
+            return _BY_PROCESS
         if os.path.join(real, "").startswith(self._areas) or real in self._files:
             return ""
         is_link = os.path.join(os.path.abspath(path), "").startswith(self._areas)
@@ -188,7 +189,7 @@ class Boundary:
         Raises OSError or ValueError where the folder cannot be listed.
         """
         if reason := self.objection(folder):
-            if reason == _TOO_LONG:  # which would hide what is below it
+            if reason in _INCOMPLETE:  # which would hide what is below it
                 self.refusal(folder)
             return []
         return [

@@ -214,7 +214,9 @@ class Comparison(Record):
             for cluster, mark in product(finding.clusters, _marks(finding)):
                 left[cluster, finding.rule.id, mark].append(finding)
                 if node := _node(cluster, mark):
-                    left[cluster, finding.rule.id, node].append(finding)
+                    left[cluster, finding.rule.id, (node, _part(finding, node, mark))].append(
+                        finding
+                    )
 
         def is_known(finding: Finding) -> bool:
             clusters = [*map(self._same, finding.clusters)]
@@ -237,7 +239,9 @@ class Comparison(Record):
             for mark in _marks(finding):
                 nodes = [_node(now, mark) for now in finding.clusters]
                 models: list[Hashable] = [
-                    each for node in nodes if node for each in self._models.get(node, ())
+                    (each, _part(finding, node, mark))
+                    for node in filter(None, nodes)
+                    for each in self._models.get(node, ())
                 ]
                 if mark.startswith("topic ") and described_brokers(finding.cluster) == 1:
                     models.append(DEFAULT_TOPIC)
@@ -339,6 +343,11 @@ def _node(cluster: Cluster, mark: str) -> Node | None:
     while rest and rest not in names:
         rest = rest.partition(" ")[2]
     return names.get(rest)
+
+
+def _part(finding: Finding, node: Node, mark: str) -> str:
+    """Which listener, port or secret of a node is exposed: no other one is alike."""
+    return mark.removesuffix(node.name) if finding.impact == "exposure" else ""
 
 
 def files_of(cluster: Cluster) -> list[str]:
