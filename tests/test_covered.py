@@ -2389,6 +2389,9 @@ def test_parameters_of_cloudformation_count_however_they_are_written(
 
 RELEASE_OF_KAFKA = OWN_RELEASE.replace("infra.git", "kafka.git")
 RELEASE_WITH_FILE = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "valueFiles: [v.yaml]")
+RELEASE_WITH_PARAMETER = RELEASE_OF_KAFKA.replace(
+    "valuesObject: {tls: true}", "parameters: [{name: tls, value: 'true'}]"
+)
 FLUX = """\
 apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
@@ -2413,6 +2416,7 @@ spec:
         ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 1),
         ({"apps/uat.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 3),
         ({"apps/a.yaml": RELEASE_WITH_FILE}, "c/v.yaml", "name: a\n---\ntls: true\n", 1),
+        ({}, "apps/a.yaml", RELEASE_WITH_PARAMETER, 1),
         ({}, "clusters/kafka.yaml", FLUX % ("", "{tls: true}"), 1),
         ({"clusters/kafka.yaml": FLUX % ("a.yaml", "{}")}, "a.yaml", "tls: true\n", 1),
     ],
@@ -2437,6 +2441,28 @@ def test_values_that_only_a_condition_uses_are_among_the_judged_files(
 
     write(folder, {"c/values-prod.yaml": "tls: [\n"})
     assert status(*BASE) == 3
+
+
+def test_argo_drops_the_text_of_values_for_their_object(tree: Tree) -> None:
+    text = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "values: 'tls: true'")
+    folder = tree({**OWN_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
+    commit()
+    write(folder, {"apps/a.yaml": f"{text}      valuesObject: {{team: data}}\n"})
+    assert status(*BASE) == 1
+
+
+def test_flux_takes_no_values_from_another_namespace(tree: Tree) -> None:
+    release = FLUX.replace("kafka}", "kafka, namespace: shop}") % ("", "{}")
+    release += "  valuesFrom: [{kind: ConfigMap, name: kafka}]\n"
+    values = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kafka, namespace: %s}\n"
+    values += "data: {values.yaml: 'tls: %s'}\n"
+    folder = tree({**OWN_CHART, "apps/b.yaml": release, "apps/c.yaml": values % ("shop", "true")})
+    commit()
+    write(
+        folder, {"apps/a.yaml": values % ("bank", "true"), "apps/c.yaml": values % ("shop", "no")}
+    )
+    git("add", "-A")
+    assert status(*BASE) == 1
 
 
 def test_helm_installs_texts_but_for_its_notes(tree: Tree) -> None:

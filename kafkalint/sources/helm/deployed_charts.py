@@ -27,6 +27,8 @@ KINDS = frozenset({"Application", "HelmRelease"})
 _DOT = regex(r"(?<!\\)\.")
 _OF_SOURCE = regex(r"\$[\w-]+/")
 """`$values/kafka.yaml` is in the repository of the source with that `ref`."""
+_TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
+"""What is no text for `helm --set`, although a parameter has it in quotes."""
 _DATA = {"ConfigMap": "data", "Secret": "stringData"}
 
 Layer = tuple[str, Mapping | None]
@@ -58,7 +60,10 @@ def read(resource: KubernetesObject, workspace: Workspace) -> Iterator[DeployedC
         is_here = chart.get("sourceRef", "kind").word == "GitRepository"
         names = chart.get("valuesFiles").items() if is_here else ()
         layers = [_file(each.word, "", workspace) for each in names]
-        layers += [_referenced(each, workspace) for each in spec.get("valuesFrom").items()]
+        layers += [
+            _referenced(each, resource.namespace, workspace)
+            for each in spec.get("valuesFrom").items()
+        ]
         if spec.get("postRenderers").is_filled:
             layers.append(("postRenderers", None))
         repository, version = chart.get("sourceRef", "name").word, chart.get("version").word
@@ -98,16 +103,20 @@ def _set_by(helm: Field) -> Iterator[Layer]:
         yield each.get("path").word, None
     for each in helm.get("parameters").items():
         if value := each.get("value").node:
+            is_text = each.get("forceString").word == "true"
+            if isinstance(value, Scalar) and _TYPED.fullmatch(value.text) and not is_text:
+                value = Scalar(value.path, value.span, value.text.lower())
             yield "", _at(each.get("name").word, value)
 
 
 def _inline(field: Field) -> Iterator[Layer]:
-    """Each is a mapping or the text of one; the object wins."""
-    for key in ("values", "valuesObject"):
+    """Each is a mapping or the text of one; Argo CD takes the object alone if it has both."""
+    for key in ("valuesObject", "values"):
         node = field.get(key).node
         layer = yaml.mapping(node.read_on()) if isinstance(node, Scalar) else node
         if isinstance(layer, Mapping):
             yield "", layer
+            return
 
 
 def _at(path: str, value: Node) -> Mapping:
@@ -127,14 +136,15 @@ def values_in(text: Text | None) -> Mapping | None:
     return reduce(merged, documents) if documents else None
 
 
-def _referenced(reference: Field, workspace: Workspace) -> Layer:
+def _referenced(reference: Field, namespace: str, workspace: Workspace) -> Layer:
     """The values in a ConfigMap or Secret beside the release."""
     kind, name = reference.get("kind").word, reference.get("name").word
     folder = posixpath.dirname(reference.place.path)
     for path in workspace.list(folder or "."):
         text = readable(workspace, path) if path.endswith((".yaml", ".yml")) else None
         for each in objects.read(text).objects if text and name in text.plain else ():
-            if (each.kind, each.name) == (kind, name):
+            is_near = not namespace or each.namespace in ("", namespace)
+            if (each.kind, each.name) == (kind, name) and is_near:
                 data = root(each).get(_DATA.get(kind, ""))
                 held = data.get(reference.get("valuesKey").word or "values.yaml").node
                 if isinstance(held, Scalar):
