@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import partial
+from functools import lru_cache, partial
 from re import Match
 from typing import NamedTuple
 
@@ -78,15 +78,14 @@ def read(image: Image, texts: Texts, around: Texts = tuple) -> Iterator[tuple[Mi
 
     What is true of the variable SASL_MECHANISM is so of the setting sasl.mechanism.
     """
-    table = json_table("images", "mistakes.json")
-    mistakes = [Mistake(**each) for each in table["mistakes"]]
-    mistakes = [each for each in mistakes if _concerns(each, image, table["programs"])]
+    tag = "" if image.tag.is_unknown else image.tag.data or "latest"
+    mistakes = _of_image(image.repository, tag)
     written = list(texts()) if mistakes else []
     forms = [(form, text, places) for text, places in written for form in _forms(text)]
     others = [form for form, *_ in forms] + [text for text, _ in around()] if forms else []
-    for mistake in mistakes:
+    for mistake, pattern in mistakes:
         for form, text, places in forms:
-            match = re.search(mistake.text, form)
+            match = pattern.search(form)
             if match and _is_one(mistake, match, others):
                 name, _, value = text.partition("=")
                 says = mistake.says if form == text else _OTHERS.sub(_as_setting, mistake.says)
@@ -113,13 +112,21 @@ def _is_one(mistake: Mistake, match: Match[str], texts: Iterable[str]) -> bool:
     return not is_excused and any(re.search(also, text) for text in texts)
 
 
-def _concerns(mistake: Mistake, image: Image, programs: dict[str, str]) -> bool:
+@lru_cache(maxsize=256)
+def _of_image(repository: str, tag: str) -> list[tuple[Mistake, re.Pattern[str]]]:
+    """Its mistakes with their patterns; `tag` is "" where it is not known."""
+    table = json_table("images", "mistakes.json")
+    mistakes = (Mistake(**each) for each in table["mistakes"])
+    own = (each for each in mistakes if _concerns(each, repository, tag, table["programs"]))
+    return [(each, regex(each.text)) for each in own]
+
+
+def _concerns(mistake: Mistake, repository: str, tag: str, programs: dict[str, str]) -> bool:
     """Whether it is one of the image, in its version; several images may have one name."""
-    if not re.search(programs.get(mistake.image, mistake.image), f"/{image.repository}"):
+    if not re.search(programs.get(mistake.image, mistake.image), f"/{repository}"):
         return False
     if not (mistake.since or mistake.before):
         return True
-    tag = "" if image.tag.is_unknown else image.tag.data or "latest"
     version = _NEWEST if tag == "latest" else versions.parts(tag)
     lowest, end = versions.parts(mistake.since) or (0, 0), versions.parts(mistake.before)
     return version is not None and lowest <= version < (end or (*_NEWEST, 0))
