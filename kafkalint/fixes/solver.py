@@ -30,6 +30,8 @@ MOST_READS = 150
 """How often the same files are read again before the rest is left to people."""
 MOST_BYTES = 2_000_000
 """How much one report reads again in all. Larger ones say the rest in words; `fix` has no limit."""
+MOST_IN_VAIN = 200_000
+"""How much of that may prove nothing for the same files."""
 _LEAST_BYTES = 5_000
 """What reading anything counts for, where many small files describe a cluster each."""
 _MOST_WAYS = 8
@@ -55,8 +57,8 @@ class Solver:
         self._read = read
         self._content = content
         self._hide = hide
-        self._is_unlimited = is_unlimited
-        self._bytes = 0
+        self.is_unlimited = is_unlimited
+        self.bytes_read = 0
         self._findings: tuple[Finding, ...] = ()
         self._solutions: dict[str, Solution] = {}
         self._provers: dict[Sequence[str], EditProver] = {}
@@ -160,17 +162,17 @@ class Solver:
     def read(self, paths: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:
         """The clusters as edited files describe them; none where these cannot be read."""
         texts = [source.content for path in paths if (source := self.source(path))]
-        self._bytes += max(_LEAST_BYTES, sum(map(len, texts)))
+        self.bytes_read += max(_LEAST_BYTES, sum(map(len, texts)))
         clusters: Sequence[Cluster] = ()
         with suppress(KafkalintError):  # such as a name that can be shown but not opened
             clusters = self._read(paths, contents)
-        self._bytes += _BYTES_A_CLUSTER * max(0, len(clusters) - _FEW_CLUSTERS)
+        self.bytes_read += _BYTES_A_CLUSTER * max(0, len(clusters) - _FEW_CLUSTERS)
         return clusters
 
     @property
     def is_spent(self) -> bool:
         """Whether no more files are read again."""
-        return self._bytes > MOST_BYTES and not self._is_unlimited
+        return self.bytes_read > MOST_BYTES and not self.is_unlimited
 
     def _files_around(self, finding: Finding) -> Sequence[str]:
         """The files of its cluster, of those that share one with it, and so on.
@@ -214,6 +216,7 @@ class EditProver:
         self._solver = solver
         self._paths = paths
         self._reads = 0
+        self._in_vain = 0
         self._proven: list[Plan] = [{}]
 
     def prove(self, findings: Sequence[Finding]) -> None:
@@ -301,15 +304,18 @@ class EditProver:
             return False  # two values for one key
         if plan in self._proven:
             return True
-        if self._reads >= MOST_READS or self._solver.is_spent:
+        is_futile = self._in_vain > MOST_IN_VAIN and not self._solver.is_unlimited
+        if self._reads >= MOST_READS or self._solver.is_spent or is_futile:
             return False
         contents = edited(parts(plan.values()), self._solver.source)
         if contents is None:
             return False
         self._reads += bool(contents)
+        begun = self._solver.bytes_read
         after = proof.facts(self._solver.read(self._paths, contents)) if contents else self._before
         is_proven = proof.proves(plan, self._places, self._before, after)
         self._proven += [plan] if is_proven else []
+        self._in_vain += 0 if is_proven else self._solver.bytes_read - begun
         return is_proven
 
     def were_proven_at_once(self, plan: Plan) -> bool:

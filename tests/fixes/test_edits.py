@@ -6,6 +6,7 @@ import json
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -587,6 +588,19 @@ def test_large_report_names_the_command_that_shows_the_edits(
     assert report.findings[0].solution.lines() == [
         "by hand: `kafkalint fix compose.yml` shows the lines to change"
     ]
+
+
+@pytest.mark.parametrize("writes", [False, True])
+def test_only_fix_goes_on_where_readings_prove_nothing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, writes: bool
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(solver, "MOST_IN_VAIN", 1)
+    monkeypatch.setattr("kafkalint.fixes.proof.proves", proves := mock.Mock(return_value=False))
+    (tmp_path / "compose.yml").write_text(TWO_BROKERS)
+    options = audit.Options(select=("auto-create-topics-enabled",), writes=writes)
+    assert not audit.audit_paths(["."], options).findings[0].solution.edits
+    assert (proves.call_count > 1) is writes
 
 
 def test_full_report_has_the_edits_of_all_brokers_as_one_set(
