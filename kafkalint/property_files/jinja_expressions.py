@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 MAX_EXPRESSION = 2_000
@@ -60,21 +60,28 @@ def render(expression: str, lookup: Callable[[str], Any]) -> str:
         raise UnresolvedError(expression)
     from jinja2 import TemplateError
 
-    environment = _environment()
     odd = (TypeError, ValueError, AttributeError, NameError, SyntaxError)  # of a filter
     try:
-        tree = environment.parse(expression)
+        names, template = _compiled(expression)
         variables: dict[str, Any] = {}
-        for name in _names(tree):
-            if name not in environment.globals:
-                with suppress(KeyError):
-                    variables[name] = _short(lookup(name))
-        text: str = environment.from_string(tree).render(variables)
+        for name in names:
+            with suppress(KeyError):
+                variables[name] = _short(lookup(name))
+        text: str = template.render(variables)
     except (TemplateError, ArithmeticError, LookupError, RecursionError, *odd) as error:
         raise UnresolvedError(expression) from error
     if len(text) > MAX_RESULT:
         raise UnresolvedError("too long")
     return text
+
+
+@lru_cache(maxsize=512)
+def _compiled(expression: str) -> tuple[list[str], Any]:
+    """Its variables and Jinja's template; each proof of an edit asks for them again."""
+    environment = _environment()
+    tree = environment.parse(expression)
+    names = [name for name in _names(tree) if name not in environment.globals]
+    return names, environment.from_string(tree)
 
 
 @cache

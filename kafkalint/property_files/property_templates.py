@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from enum import Enum
+from functools import cached_property
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -124,8 +125,10 @@ class _Template:
                 position = match.end()
         self._pieces.append(_Piece(len(self.written), position, state))
 
-    def entries(self) -> Iterator[tuple[Property, _State, bool]]:
+    @cached_property
+    def entries(self) -> list[tuple[Property, _State, bool]]:
         """Each entry in its place, its state, and whether statements decide what it says."""
+        entries = []
         for entry in properties.read(Text(self._lines.text.path, self.written)):
             (start, end), (value, _) = map(self._stretch, (entry.origin, entry.value_origin))
             inside = [each for each in self._statements if start < each[0] <= end]
@@ -137,14 +140,15 @@ class _Template:
             places = (self._lines.origin(self._source(at), source) for at in (start, value))
             origin, value_origin = places
             placed = entry._replace(origin=origin, value_origin=value_origin)
-            yield placed, self._piece(start).state, is_made
+            entries.append((placed, self._piece(start).state, is_made))
+        return entries
 
     def agrees_with(self, plain: _Template) -> bool:
         """Whether it has all of Kafka's settings in `plain`, and no others for certain."""
-        own = [each for each in self.entries() if exists_in_any_version(each[0].key)]
+        own = [each for each in self.entries if exists_in_any_version(each[0].key)]
         literal = {
             (entry.line, entry.key, entry.value)
-            for entry, _, _ in plain.entries()
+            for entry, _, _ in plain.entries
             if exists_in_any_version(entry.key)
         }
         certain = {
@@ -212,7 +216,7 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
         file.partial = f"line {template.adds_lines} of the template includes other content"
         file.is_open = True
     entries = []
-    for entry, state, is_made in template.entries():
+    for entry, state, is_made in template.entries:
         entries.append(entry)
         if has_placeholder_in_key(entry):
             file.admit_more(entry.line, entry.key)
