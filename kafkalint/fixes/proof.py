@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from kafkalint.facts.nodes.node_roles import is_broker
@@ -112,13 +112,21 @@ class Places:
         return sorted(places, key=lambda place: place.cluster != change.cluster)
 
 
-def proves(changes: Iterable[Change], places: Places, before: Facts, after: Facts) -> bool:
+class Verdict(NamedTuple):
+    """Whether edits are proven, and else the changes that did not come, or came with others."""
+
+    is_proven: bool
+    suspects: frozenset[Change]
+
+
+def verdict(changes: Collection[Change], places: Places, before: Facts, after: Facts) -> Verdict:
     """Whether `after` has all `changes`, and else only what follows from them.
 
     An image may also stop refusing to start.
     """
     differing = {path for path, _ in before.items() ^ after.items()}
     allowed: set[Path] = set()
+    missing: set[Change] = set()
     new_values: dict[Path, set[str]] = {}  # at and below each path
     for path in differing:
         for length in range(len(path) + 1):
@@ -126,23 +134,25 @@ def proves(changes: Iterable[Change], places: Places, before: Facts, after: Fact
     for change in changes:
         if change.target == "alert":  # which all clusters around the file get
             if not _has_alert(after, change.new):
-                return False
+                missing.add(change)
             allowed.update(path[:3] for path in differing if path[2] == "alerts")
             continue
         affected = places.of(change)
         for path, entity, cluster in affected:
             exact, following = _effects(change, path, entity)
-            if cluster == affected[0].cluster:
-                if exact is not None and after.get(exact) != change.new:
-                    return False
-                if exact is None and not _has_come(new_values, following):
-                    return False
-                if change.key == "volumes" and not _are_mounted(change, path, before, after):
-                    return False
             allowed.update(following if exact is None else [exact, *following])
-    if not _refusals(after) <= _refusals(before):
-        return False
-    return all(_is_below(path, allowed) or "refusals" in path for path in differing)
+            if cluster != affected[0].cluster:
+                continue
+            has_come = after.get(exact) == change.new if exact else _has_come(new_values, following)
+            if not has_come or (
+                change.key == "volumes" and not _are_mounted(change, path, before, after)
+            ):
+                missing.add(change)
+    stray = {path for path in differing if not _is_below(path, allowed) and "refusals" not in path}
+    stray.update(path for path, _ in _refusals(after) - _refusals(before))
+    around = {path[:length] for path in stray for length in range(len(path) + 1)}
+    suspects = missing or {x for x in changes if any(at.path in around for at in places.of(x))}
+    return Verdict(not missing and not stray, frozenset(suspects))
 
 
 def _has_alert(known_facts: Facts, expression: str | None) -> bool:

@@ -218,6 +218,7 @@ class EditProver:
         self._reads = 0
         self._in_vain = 0
         self._proven: list[Plan] = [{}]
+        self._suspects: frozenset[Change] = frozenset()  # at the last reading
 
     def prove(self, findings: Sequence[Finding]) -> None:
         """Find the `ways` for all changes that the fixes of `findings` ask for."""
@@ -278,8 +279,7 @@ class EditProver:
         if len(arguments) < 2 and self.proves(plan):
             self.ways |= plan
         elif len(tasks) > 1:
-            first = self._fitting(tasks)
-            first = first if 0 < len(first) < len(tasks) else tasks[: len(tasks) // 2]
+            first = self._first_part(tasks)
             taken = {*map(id, first)}
             self._try(first)
             self._try([task for task in tasks if id(task) not in taken])
@@ -288,6 +288,13 @@ class EditProver:
         elif len(tasks[0].wanted) > 1:
             for change in tasks[0].wanted:
                 self._try([self._task([change])])
+
+    def _first_part(self, tasks: Sequence[_Task]) -> Sequence[_Task]:
+        """Of tasks that fail together: those that did as planned, that fit, or else half."""
+        part: Sequence[_Task] = [task for task in tasks if self._suspects.isdisjoint(task.wanted)]
+        if not 0 < len(part) < len(tasks):
+            part = self._fitting(tasks)
+        return part if 0 < len(part) < len(tasks) else tasks[: len(tasks) // 2]
 
     def _fitting(self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()) -> Sequence[_Task]:
         """The tasks whose edits are in the way of no earlier ones, which takes no reading."""
@@ -313,7 +320,7 @@ class EditProver:
         self._reads += bool(contents)
         begun = self._solver.bytes_read
         after = proof.facts(self._solver.read(self._paths, contents)) if contents else self._before
-        is_proven = proof.proves(plan, self._places, self._before, after)
+        is_proven, self._suspects = proof.verdict(plan, self._places, self._before, after)
         self._proven += [plan] if is_proven else []
         self._in_vain += 0 if is_proven else self._solver.bytes_read - begun
         return is_proven

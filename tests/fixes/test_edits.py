@@ -11,7 +11,7 @@ from unittest import mock
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.fixes import rounds, solver
+from kafkalint.fixes import proof, rounds, solver
 from kafkalint.pipeline import audit
 
 Fix = Callable[..., dict[str, str]]
@@ -596,11 +596,30 @@ def test_only_fix_goes_on_where_readings_prove_nothing(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(solver, "MOST_IN_VAIN", 1)
-    monkeypatch.setattr("kafkalint.fixes.proof.proves", proves := mock.Mock(return_value=False))
+    proves = mock.Mock(return_value=(False, frozenset()))
+    monkeypatch.setattr("kafkalint.fixes.proof.verdict", proves)
     (tmp_path / "compose.yml").write_text(TWO_BROKERS)
     options = audit.Options(select=("auto-create-topics-enabled",), writes=writes)
     assert not audit.audit_paths(["."], options).findings[0].solution.edits
     assert (proves.call_count > 1) is writes
+
+
+def test_one_edit_that_fails_among_many_is_found_without_halving(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(proof, "verdict", verdict := mock.Mock(wraps=proof.verdict))
+    broker = "broker.id=1\nzookeeper.connect=zk:2181\nadvertised.listeners=PLAINTEXT://a:9092\n"
+    broker += "{% if old %}\nadvertised.host.name={{ host }}\n{% endif %}\n{{ key }}={{ value }}\n"
+    appender = "log4j.appender.a{0}=org.apache.log4j.DailyRollingFileAppender\n"
+    appender += "log4j.appender.a{0}.File=/var/log/kafka/{0}.log\n"
+    (tmp_path / "server.properties").write_text(broker)
+    root = "log4j.rootLogger=INFO" + "".join(f", a{number}" for number in range(8)) + "\n"
+    (tmp_path / "log4j.properties").write_text(root + "".join(map(appender.format, range(8))))
+    findings = audit.audit_paths(["."], audit.Options()).findings
+    edited = {edit.path for finding in findings for edit in finding.solution.edits}
+    assert "log4j.properties" in edited
+    assert 1 < verdict.call_count <= 4
 
 
 def test_full_report_has_the_edits_of_all_brokers_as_one_set(
