@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from fake_cluster import GARBAGE, HANG, FakeCluster, Handler, response
+from fake_cluster import GARBAGE, HANG, FakeCluster, response, settings
 from jsonschema import Draft202012Validator
 from multitool import Multitool
 
@@ -26,39 +26,6 @@ def cluster() -> Iterator[FakeCluster]:
 @pytest.fixture(autouse=True)
 def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
-
-
-def settings(value: str, *names: str) -> Handler:
-    """A broker that has these settings for whatever it is asked about."""
-
-    def answer(request: object) -> object:
-        kind = response("DescribeConfigs")
-        result = kind.DescribeConfigsResult
-        entry = result.DescribeConfigsResourceResult
-        return kind(
-            results=[
-                result(
-                    error_code=0,
-                    error_message=None,
-                    resource_type=each.resource_type,
-                    resource_name=each.resource_name,
-                    configs=[
-                        entry(
-                            name=name,
-                            value=value,
-                            read_only=False,
-                            config_source=4,
-                            is_sensitive=False,
-                            synonyms=[],
-                        )
-                        for name in names
-                    ],
-                )
-                for each in request.resources  # type: ignore[attr-defined]
-            ]
-        )
-
-    return answer
 
 
 class Told:

@@ -43,6 +43,39 @@ def response(name: str) -> Any:
     raise KeyError(name)
 
 
+def settings(value: str, *names: str) -> Handler:
+    """The answer of a broker that has these settings for whatever it is asked about."""
+
+    def answer(request: Any) -> Any:
+        kind = response("DescribeConfigs")
+        result = kind.DescribeConfigsResult
+        entry = result.DescribeConfigsResourceResult
+        return kind(
+            results=[
+                result(
+                    error_code=0,
+                    error_message=None,
+                    resource_type=each.resource_type,
+                    resource_name=each.resource_name,
+                    configs=[
+                        entry(
+                            name=name,
+                            value=value,
+                            read_only=False,
+                            config_source=4,
+                            is_sensitive=False,
+                            synonyms=[],
+                        )
+                        for name in names
+                    ],
+                )
+                for each in request.resources
+            ]
+        )
+
+    return answer
+
+
 def partition(number: int, isr: tuple[int, ...] = (1,), leader: int = 1) -> Any:
     kind = response("DescribeTopicPartitions").DescribeTopicPartitionsResponseTopic
     return kind.DescribeTopicPartitionsResponsePartition(
@@ -155,30 +188,7 @@ class FakeCluster:
         return page(topic("orders", partition(0)))
 
     def _describe_configs(self, request: Any) -> Any:
-        kind = response("DescribeConfigs")
-        result = kind.DescribeConfigsResult
-        entry = result.DescribeConfigsResourceResult
-        return kind(
-            results=[
-                result(
-                    error_code=0,
-                    error_message=None,
-                    resource_type=each.resource_type,
-                    resource_name=each.resource_name,
-                    configs=[
-                        entry(
-                            name="log.retention.ms",
-                            value="1000",
-                            read_only=False,
-                            config_source=4,
-                            is_sensitive=False,
-                            synonyms=[],
-                        )
-                    ],
-                )
-                for each in request.resources
-            ]
-        )
+        return settings("1000", "log.retention.ms")(request)
 
     def _sasl_handshake(self, request: Any) -> Any:
         return response("SaslHandshake")(error_code=34, mechanisms=[])
