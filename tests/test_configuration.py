@@ -309,3 +309,16 @@ class TestRevision:
             assert [each["new"] for each in report(*at_base)["findings"]] == [True]
         file.write_text(rule.replace("require: broker", "require: true || broker"))
         assert severities(report(*options)) == {}
+
+    def test_own_rules_may_be_a_submodule(
+        self, base: Path, report: Callable[..., Any], checkout: Path
+    ) -> None:
+        """The base has an empty folder in its place."""
+        document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
+        file = base / "kafka-rules/topics-appear-by-accident.yaml"
+        file.parent.mkdir()
+        file.write_text(document.partition("```yaml\n")[2].partition("```")[0])
+        commit(file.parent)
+        commit()
+        options = ["--no-config", "--rules", "kafka-rules", "--select", file.stem]
+        assert file.stem in severities(report(*options, "--suppressions-from", "HEAD"))
