@@ -867,17 +867,18 @@ def test_the_first_alerts_are_no_fault(tree: Tree) -> None:
     assert run([*command, "--since", "HEAD"]) == 0
 
 
+@pytest.mark.parametrize("new", ["server-3.properties", "server3.properties"])
 @pytest.mark.parametrize(("others", "expected"), [(opened, 0), (encrypted, 1)])
 def test_a_new_broker_may_be_like_all_others(
-    tree: Tree, others: Callable[[str], str], expected: int
+    tree: Tree, others: Callable[[str], str], expected: int, new: str
 ) -> None:
     def numbered(number: int, text: str) -> str:
         return text.replace("node.id=1", f"node.id={number}").replace("-1.ex", f"-{number}.ex")
 
     first, second = numbered(1, opened(BROKER)), numbered(2, others(BROKER))
-    folder = tree({"1/server.properties": first, "2/server.properties": second})
+    folder = tree({"server.properties": first, "server2.properties": second})
     commit()
-    write(folder, {"3/server.properties": numbered(3, opened(BROKER))})
+    write(folder, {new: numbered(3, opened(BROKER))})
     assert status("--select", "data-left-behind") == expected
 
 

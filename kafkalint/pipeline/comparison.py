@@ -128,9 +128,13 @@ class Comparison(Record):
         return None if self.is_taken_in(cluster) and not is_known else earlier
 
     def is_taken_in(self, cluster: Cluster) -> bool:
-        """Whether it is an earlier one that another file now includes or calls."""
+        """Whether it is an earlier one that another file now includes or calls.
+
+        A broker's property file includes no other, whichever of them comes first.
+        """
         own, entries = {*self._own(cluster)}, map(_from_here, cluster.entry_files)
-        return bool(own) and own.isdisjoint(entries) and not self._is_moved(cluster)
+        is_included = bool(own) and own.isdisjoint(entries) and cluster.platform != "vm"
+        return is_included and not self._is_moved(cluster)
 
     def _own(self, cluster: Cluster) -> list[str]:
         """The files that it is still described by."""
@@ -214,9 +218,8 @@ class Comparison(Record):
             for cluster, mark in product(finding.clusters, _marks(finding)):
                 left[cluster, finding.rule.id, mark].append(finding)
                 if node := _node(cluster, mark):
-                    left[cluster, finding.rule.id, (node, _part(finding, node, mark))].append(
-                        finding
-                    )
+                    of_node = (node, _part(finding, node, mark))
+                    left[cluster, finding.rule.id, of_node].append(finding)
 
         def is_known(finding: Finding) -> bool:
             clusters = [*map(self._same, finding.clusters)]
