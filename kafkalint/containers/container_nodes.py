@@ -205,15 +205,19 @@ def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfigu
         return manual_starts.apply(described, environment, version)
     family = family or _nameless(described)
     tag = described.image.tag if described.image else absent()
+    mounted = _mounted(described.files, family)
     applied = images.apply(
         family,
         environment,
         version=version,
         anchor=described.anchor,
-        mounted=_mounted(described.files, family),
+        mounted={path: entries or [] for path, entries in mounted.items()},
         hostname=described.hostname,
         tag=tag.or_else("") or "",
     )
+    if unread := [path for path, entries in mounted.items() if entries is None]:
+        applied.partial = f"the file that is mounted at {unread[0]} cannot be read"
+        applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
     if start.runs == "unknown" and not applied.partial:
         applied.partial = (
             f"the start script {start.script} is not in these files and may change settings"
@@ -221,14 +225,14 @@ def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfigu
     return applied
 
 
-def _mounted(files: ContainerFiles, family: Family) -> dict[str, list[Property]]:
-    """The files that the image reads; for an unknown image, those named like them."""
+def _mounted(files: ContainerFiles, family: Family) -> dict[str, list[Property] | None]:
+    """The files that the image reads, or those named like them; None for one that is broken."""
     paths: Iterable[str] = family.config_files
     if not family.is_known:
         paths = files.named(_CONFIG[family.role])
         paths = paths or files.in_folders(_IN_FOLDERS[family.role], _RIVALS)
-    files_read = {path: files.properties(path) for path in paths}
-    return {path: entries for path, entries in files_read.items() if entries is not None}
+    read = {path: files.properties(path) for path in paths}
+    return {path: each for path, each in read.items() if each is not None or files.text(path)}
 
 
 def _exported(start: Start) -> dict[str, Value[str]]:
