@@ -276,6 +276,25 @@ def test_unusual_properties_hide_no_broker(tree: Tree, text: str) -> None:
     assert is_reported("new/server.properties")
 
 
+@pytest.mark.parametrize("name", ["server.properties", "templates/server.properties.j2", "mounted"])
+@pytest.mark.parametrize(
+    ("first", "encoding"), [("", "utf-8-sig"), ("# goes on \\\n", "utf-8-sig"), ("#\n", "utf-16")]
+)
+def test_byte_order_mark_does_not_silently_cost_a_setting(
+    tree: Tree, capsys: pytest.CaptureFixture[str], name: str, first: str, encoding: str
+) -> None:
+    text = f"{first}ssl.client.auth=required\n{encrypted(BROKER)}num.io.threads={{{{ threads }}}}\n"
+    mount = "    volumes: [./mounted:/mnt/shared/config/server.properties]\n"
+    folder = tree({name: text if name.endswith(".j2") else text.replace("{{ threads }}", "8")})
+    if name == "mounted":
+        write(folder, {"compose.yml": COMPOSE.partition("    environment")[0] + mount})
+    commit()
+    (folder / name).write_text((folder / name).read_text(), encoding=encoding)
+
+    assert status(*BASE) == 3
+    assert "without a byte order mark" in " ".join(capsys.readouterr().out.split())
+
+
 @pytest.mark.parametrize("name", ["orders", "orders/server.properties"])
 def test_link_from_production_is_judged_for_production(tree: Tree, name: str) -> None:
     environments = "environments: {production: [/prod/], development: [/dev/]}\n"

@@ -59,9 +59,13 @@ _TOO_MUCH = "too many large files to read them all: name fewer, or leave some ou
 
 
 class ClaimedFile(NamedTuple):
-    """A file that sources claim. `named` where the user asked for it or for a folder around it."""
+    """A file that sources claim. `named` where the user asked for it or for a folder around it.
+
+    `content` is to search in: UTF-8 where a byte order mark begins what is `written`.
+    """
 
     path: str
+    written: bytes
     content: bytes
     sources: tuple[str, ...]
     named: bool
@@ -178,7 +182,7 @@ class _Search:
             if len(content) > (limit := disk.largest(content)):
                 self._notify("unreadable", path, disk.too_large(len(content), limit))
                 continue
-            self.take(path, as_utf8(content))
+            self.take(path, content)
             self.named_files.setdefault(path)
 
     def look(self, path: str) -> None:
@@ -205,17 +209,18 @@ class _Search:
             self._read(shown, is_named=True)
             self.named_files.setdefault(visible(shown))
 
-    def take(self, path: str, content: bytes, named: bool = True) -> bool:
+    def take(self, path: str, written: bytes, named: bool = True) -> bool:
         """Keep the file where a source claims it.
 
         One whose name is shown otherwise than it is could stand for another file.
         """
+        content = as_utf8(written)
         sources = self.claims(path, content)
         if sources and visible(path) != path:
             self._notify("unreadable", path, _RENAME)
             return False
         if sources:
-            self.claimed[path] = ClaimedFile(path, content, sources, named)
+            self.claimed[path] = ClaimedFile(path, written, content, sources, named)
         return bool(sources)
 
     def look_beside(self) -> None:
@@ -242,13 +247,13 @@ class _Search:
         if self.excluded.ignores(path) or path in self.named_files:
             return
         try:
-            content = as_utf8(self.boundary.content(path))
+            content = as_utf8(written := self.boundary.content(path))
         except (InputError, OSError):
             return
         if is_binary(content):
             return
         if sources is None or sources.intersection(self.claims(path, content)):
-            self.take(path, content, named=False)
+            self.take(path, written, named=False)
 
     def look_around(self, paths: Iterable[str]) -> None:
         """Take in, as context, what is claimed at `paths`."""
@@ -328,7 +333,7 @@ class _Search:
                 looks_like_kafka(path) or path.endswith(_MANIFESTS)
             ):
                 self._notify("unreadable" if looks_like_kafka(path) else "skipped", path, _POINTED)
-            is_taken = self.take(path, as_utf8(content))
+            is_taken = self.take(path, content)
             self.size += min(len(content), MAX_BYTES) if is_taken else 0  # a plan may be larger
             return is_taken
         except InputError as problem:

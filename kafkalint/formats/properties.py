@@ -19,6 +19,8 @@ MAX_COPIED = 20_000_000
 _CONTINUED = regex(r"\\(?:\r\n|\n|\r)")
 _BREAK = regex(r"[\r\n]")
 _KEY = regex(r"(?:[^\\=: \t\f\r\n]|\\(?:\r\n[ \t\f]*|[\r\n][ \t\f]*|.))*")
+_NO_SETTING = regex(r"[ \t\f]*+(?:[#!](?:[^\\\r\n]|\\[^u\r\n])*+)?(?:[\r\n]|\Z)")
+"""A first line that does no harm where Java takes it for an entry."""
 _GAP = regex(r"(?:[ \t\f]|\\(?:\r\n|\r|\n))*")
 
 
@@ -50,10 +52,11 @@ def read(text: Text) -> list[Property]:
     """The entries in order, duplicates kept (Java takes the last one).
 
     Raises SyntaxProblem where a unicode escape is not one, for which Java refuses the whole
-    file, and LimitExceeded where there is more than anything honest.
+    file, or as `check_mark` does, and LimitExceeded where there is more than anything honest.
     """
     from javaproperties import InvalidUEscapeError, KeyValue, parse  # imports urllib: only here
 
+    check_mark(text)
     _check(text)
     content = text.content
     lines = Lines(text)
@@ -68,6 +71,21 @@ def read(text: Text) -> list[Property]:
     except InvalidUEscapeError as error:
         raise _bad_escape(text, lines, content, error.escape, offset) from None
     return entries
+
+
+def check_mark(text: Text) -> None:
+    """Raises SyntaxProblem where a byte order mark costs settings.
+
+    `Properties.load` takes each byte for a character (Kafka 4.1, `Utils.loadProps`).
+    """
+    if text.mark == "utf-8" and not _NO_SETTING.match(text.content):
+        problem = "Java takes a byte order mark for a part of the first key, and loses that setting"
+    elif text.mark not in ("", "utf-8"):
+        problem = f"Java finds no setting in a file that is saved as {text.mark.upper()}"
+    else:
+        return
+    message = f"{problem}: save the file as UTF-8 without a byte order mark (BOM)"
+    raise SyntaxProblem(message, path=text.path, line=1)
 
 
 def check_entries(text: Text, number: int) -> None:

@@ -38,6 +38,7 @@ class Text(NamedTuple):
     `within` is given for all of them. `masked` is one in which tags of a template are
     disguised (see `formats.disguise`). One that a template has made has `places` in place of
     a file: lines and columns are those of what it made, until `origin` looks them up.
+    `mark` is the encoding that a byte order mark before the content announces.
     """
 
     path: str
@@ -48,6 +49,7 @@ class Text(NamedTuple):
     within: Span | None = None
     masked: bool = False
     places: Places | None = None
+    mark: str = ""
 
     @property
     def is_whole(self) -> bool:
@@ -124,7 +126,7 @@ def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
                     remedy="Save the file as UTF-8.",
                 )
             try:
-                return Text(path, data[len(mark) :].decode(encoding))
+                return Text(path, data[len(mark) :].decode(encoding), mark=encoding)
             except UnicodeDecodeError as error:
                 raise UnreadableError(
                     f"not valid {encoding.upper()}, although it starts with its byte order mark: "

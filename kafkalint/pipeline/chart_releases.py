@@ -40,7 +40,7 @@ def deployed(
             continue
         is_for_development = telling_word(file.path).lower() in DEVELOPMENT
         with bugs.contained(notices, "reading what it installs", file.path), suppress(InputError):
-            resources = objects.read(files.take(file.path, file.content)).objects
+            resources = objects.read(files.take(file.path, file.written)).objects
             for each in (each for each in resources if each.kind in deployed_charts.KINDS):
                 for chart in deployed_charts.read(each, files):
                     if chart.path and chart.written.entries:

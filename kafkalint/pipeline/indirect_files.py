@@ -73,7 +73,7 @@ def listed(
 
         with bugs.contained(notices, "reading what it lists", file.path):
             try:
-                for path in kustomize.resources(files.take(file.path, file.content)):
+                for path in kustomize.resources(files.take(file.path, file.written)):
                     is_walked = not any(skips_folder(part, ()) for part in path.split("/")[:-1])
                     if (is_named_manifest(path) and is_walked) or excluded.ignores(path):
                         continue

@@ -83,7 +83,7 @@ def read_clusters(
             continue
         with bugs.contained(notices, "decoding it", file.path):
             try:
-                text = files.take(file.path, file.content)
+                text = files.take(file.path, file.written)
             except InputError as problem:
                 notices.append(
                     _unread_notice(file, problem, known, file.path in discovered.named_files)

@@ -35,6 +35,7 @@ def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
     Raises SyntaxProblem where Java refuses the file, LimitExceeded where it is no longer
     a plausible hand-written file, UnreadableError for templates whose conditions are not read.
     """
+    properties.check_mark(text)  # which a template passes on
     if len(text.content) > MAX_LENGTH and len(_COMMENTS.sub("", text.content)) > MAX_LENGTH:
         message = f"longer than {MAX_LENGTH:,} characters"
         raise LimitExceeded(message, path=text.path)

@@ -304,7 +304,7 @@ def test_false_is_quoted_among_the_variables_of_compose(fix: Fix) -> None:
 @pytest.mark.parametrize(
     "text",
     [
-        b"\xef\xbb\xbfbroker.id=1\r\nzookeeper.connect=zk:2181\r\n",
+        b"\xef\xbb\xbf# A broker\r\nbroker.id=1\r\nzookeeper.connect=zk:2181\r\n",
         b"# caf\xe9\nbroker.id=1\nzookeeper.connect=zk:2181",
     ],
 )

@@ -24,7 +24,7 @@ from kafkalint.formats.text import MAX_BYTES, Lines, Text, decode
 def test_a_byte_order_mark_says_the_encoding_and_is_no_text(mark: bytes, encoding: str) -> None:
     data = mark + "größe: 1 😀\n".encode(encoding)
 
-    assert decode("a.yml", data) == Text("a.yml", "größe: 1 😀\n")
+    assert decode("a.yml", data) == Text("a.yml", "größe: 1 😀\n", mark=encoding if mark else "")
 
 
 def test_what_is_not_utf_8_is_read_as_latin_1() -> None:

@@ -204,9 +204,9 @@ def test_a_brokers_settings_in_another_programs_file_are_left_out_aloud(
         "\\u006eode.id=1\n\\u0070rocess.roles=broker\n",
         "no\\\n   de.id=1\nprocess.ro\\\r\n\tles=broker\n",
         "node.id=1\rprocess.roles=broker\r",
-        "\ufeffnode.id=1\nprocess.roles=broker\n",
+        "\ufeff# C:\\kafka\nnode.id=1\nprocess.roles=broker\n",
     ],
-    ids=["escaped", "as unicode", "continued", "old line ends", "byte order mark"],
+    ids=["escaped", "as unicode", "continued", "old line ends", "mark before a comment"],
 )
 def test_however_a_key_is_spelled_java_reads_it(read, content):
     (cluster,) = read({"server.properties": content}).clusters
