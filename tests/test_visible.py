@@ -24,7 +24,7 @@ from kafkalint.values import Origin
 
 Tree = Callable[[Mapping[str, str]], Path]
 
-HOSTILE = "\x1b[2J\u202e\u200b\x9b\u2066\ufeff\u2028\U000e0041"
+HOSTILE = "\x1b[2J\uffff\u202e\u200b\x9b\u2066\ufeff\u2028\U000e0041"
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ _UNSEEN = regex(
     r"\u200b\u200c\u200e\u200f\u2028-\u202e\u2060-\u206f\u061c\ufeff\ufff9-\ufffb"  # direction
     r"\xad\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2800\u3164\uffa0\ufe00-\ufe0d"  # no width
     r"\U0001bca0-\U0001bca3\U0001d173-\U0001d17a"  # formats of shorthand and music
-    r"\ud800-\udfff\ue000-\uf8ff\U000e0000-\U0010ffff]"  # no characters, private ones, tags
+    r"\ud800-\udfff\ue000-\uf8ff\ufffe\uffff\U000e0000-\U0010ffff]"  # none, private ones, tags
     rf"|(?<![{_EMOJI}])\u200d|\u200d(?![{_EMOJI}])"  # it joins emoji, and hides elsewhere
     r"|(?<![^\x00-\"$-)+-/:-\x7f])[\ufe0e\ufe0f]"  # they choose a look for emoji, and keys (#*0-9)
     # Commands to the machines that run CI jobs: "##[error]" anywhere, "::error::" at the beginning
