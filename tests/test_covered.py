@@ -2573,6 +2573,55 @@ def test_values_for_another_environment_hide_no_default(
     assert status(*BASE) == 3
 
 
+AUTHORIZER = "KAFKA_AUTHORIZER_CLASS_NAME"
+STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+AUTHORIZED = f"{encrypted(COMPOSE)}      {AUTHORIZER}: {STANDARD}\n"
+FROM_FILE = encrypted(COMPOSE).replace("    environment", "    env_file: k.env\n    environment")
+EXTENDED = OVERRIDE.replace("    env", "    extends: {file: a/base.yml, service: kafka}\n    env")
+
+
+@pytest.mark.parametrize("value", ["", f" ${{{AUTHORIZER}}}"])
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"compose.override.yml": OVERRIDE, "compose.yml": AUTHORIZED},
+        {"compose.yml": EXTENDED, "a/base.yml": AUTHORIZED},
+        {"compose.yml": FROM_FILE, "k.env": f"{AUTHORIZER}={STANDARD}\n"},
+    ],
+    ids=["override", "extends", "env_file"],
+)
+def test_variable_of_the_shell_replaces_what_secures_a_broker(
+    tree: Tree, files: dict[str, str], value: str
+) -> None:
+    folder = tree(files)
+    commit()
+    path, text = next(iter(files.items()))
+    write(folder, {path: f"{text}      {AUTHORIZER}:{value}\n"})
+    assert status(*BASE, "--env", "production", "--select", "authorizer-missing") == 3
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        r"KAFKA_\\ALLOW_EVERYONE_IF_NO_ACL_FOUND",
+        r"KAFKA_ ALLOW_EVERYONE_IF_NO_ACL_FOUND",
+        r"KAFKA_A\nALLOW_EVERYONE_IF_NO_ACL_FOUND",
+        r"KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND true\nA",
+    ],
+)
+def test_name_of_a_variable_is_read_as_java_reads_the_key(tree: Tree, name: str) -> None:
+    folder = tree({"compose.yml": AUTHORIZED})
+    commit()
+    write(folder, {"compose.yml": f'{AUTHORIZED}      "{name}": "true"\n'})
+    assert status(*BASE, "--env", "production", "--select", "allow-everyone-if-no-acl") == 1
+
+
+def test_service_named_like_a_key_is_merged_as_any_other(tree: Tree) -> None:
+    files = {"compose.yml": opened(COMPOSE), "compose.override.yml": OVERRIDE.replace(SAFE, "")}
+    tree({path: text.replace("  kafka:", "  test:") for path, text in files.items()})
+    assert is_reported("compose.yml")
+
+
 def test_file_that_moves_to_another_cluster_is_gone(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -2,32 +2,31 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from kafkalint.kafka.secrets import is_secret
+from kafkalint.regex import regex
 from kafkalint.values import Value
+
+_UNUSUAL = regex(r"[\\\r\n]|\A[^= \t\f]*+[ \t\f]")
 
 
 def lines(key: str, value: Value[str]) -> list[tuple[str, Value[str]]]:
     """The entries that Java reads where an image printed `key=value` without any escaping.
 
-    One, trimmed, as a rule. A backslash is an escape, though, and a line break ends the value
-    and begins another entry.
+    One, trimmed, as a rule. A backslash is an escape, though, and a line break ends an entry and
+    begins another, in the key as well.
     """
-    if not value.is_known:
-        return [(key, value)]
-    text = value.data.strip()
-    if "\\" not in text and "\n" not in text and "\r" not in text:
-        return [(key, value.with_data(text))]
-    from kafkalint.errors import SyntaxProblem
-    from kafkalint.formats import properties
-    from kafkalint.formats.text import Text
+    text = value.data.strip() if value.is_known else ""
+    entries = [(key, text)]
+    if _UNUSUAL.search(line := f"{key}={text}"):
+        from kafkalint.errors import SyntaxProblem
+        from kafkalint.formats import properties
+        from kafkalint.formats.text import Text
 
-    try:
-        entries = properties.read(Text("", f"value={text}"))
-    except SyntaxProblem:
-        return [(key, value.with_data(text))]
-    first, *others = entries
-    settings = [(key, value.with_data(first.value.strip()))]
-    return settings + [(item.key, value.with_data(item.value.strip())) for item in others]
+        with suppress(SyntaxProblem):
+            entries = [(each.key, each.value.strip()) for each in properties.read(Text("", line))]
+    return [(name, value.with_data(data) if value.is_known else value) for name, data in entries]
 
 
 def listen_everywhere(advertised: str) -> str:

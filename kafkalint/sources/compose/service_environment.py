@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import posixpath
+
 from kafkalint.errors import InputError
 from kafkalint.findings import Notice
 from kafkalint.formats.placeholders import placeholder
@@ -31,9 +33,19 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
         logical = f"services.{service.key.text}.environment."
         for item in project.first(pairs(entry.value), "variables", entry.value):
             name = item.key.text
-            variables.pop(name, None)
-            variables[name] = _value(project, item, logical + name, via)
+            value = _value(project, item, logical + name, via)
+            variables[name] = _over_env_file(name, value, variables.pop(name, None))
     return variables, missing
+
+
+def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Value[str]:
+    """Unknown where it asks for the line of an `env_file` that it replaces: Compose has none."""
+    if below is None or not below.is_known or posixpath.basename(below.origins[0].path) == ".env":
+        return value
+    if below.origins[0][:2] not in (origin[:2] for origin in value.origins):
+        return value
+    reason = f"{name} comes from the shell or --env-file, not from the service's env_file"
+    return unknown(reason, *value.origins)
 
 
 def _value(project: Project, item: Entry, logical: str, via: tuple[Origin, ...]) -> Value[str]:

@@ -1,8 +1,9 @@
 """How Compose lays one service, or one file, over another (the Compose specification's merge).
 
-Mappings merge key by key; `environment` and its kin do so in both their spellings; lists
-are appended, except commands and health checks, which are replaced. `!reset` takes a value
-away and `!override` replaces it whole. Every entry keeps the place where it was written.
+Mappings merge key by key; `environment` and its kin do so in both their spellings, and
+there a null replaces a value; lists are appended, except commands and health checks, which are
+replaced. `!reset` takes a value away and `!override` replaces it whole. Every entry keeps the place
+where it was written.
 """
 
 from __future__ import annotations
@@ -20,8 +21,8 @@ _NAMES = frozenset({"networks", "depends_on"})
 _ONE_OR_MORE = frozenset({"env_file", "tmpfs", "dns"})
 
 
-def merge(base: Mapping, over: Mapping) -> Mapping:
-    """`over` laid over `base`; neither is changed."""
+def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
+    """`over` laid over `base`, both values of the key `within`; neither is changed."""
     merged = Mapping(over.path, over.span, over.tag)
     merged.entries.update(base.entries)
     for entry in over:
@@ -29,7 +30,10 @@ def merge(base: Mapping, over: Mapping) -> Mapping:
         below = merged.entries.pop(name, None)
         if entry.value.tag == "!reset":
             continue
-        merged.entries[name] = _lay(name, below, entry) if below is not None else entry
+        if below is None or (within in _PAIRS and isinstance(entry.value, Scalar)):
+            merged.entries[name] = entry
+        else:
+            merged.entries[name] = _lay("" if within == "services" else name, below, entry)
     return merged
 
 
@@ -41,7 +45,7 @@ def _lay(name: str, below: Entry, entry: Entry) -> Entry:
         return below
     base, over = _alike(name, below.value), _alike(name, value)
     if isinstance(base, Mapping) and isinstance(over, Mapping):
-        return Entry(below.key, merge(_marked(base, below.via), _marked(over, entry.via)))
+        return Entry(below.key, merge(_marked(base, below.via), _marked(over, entry.via), name))
     if isinstance(base, Sequence) and isinstance(over, Sequence):
         joined = Sequence(over.path, over.span, over.tag)
         joined.items = [*base.items, *over.items]
