@@ -2,7 +2,7 @@
 
 Follows compose-go's own reader, which is more than a shell's: `KEY: value` is one, too, and
 a quoted value may go on over lines. `docker run --env-file` reads the same files more
-simply; it is not meant here.
+simply, and so does Compose with `format: raw`.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ _STATEMENT = regex(
     r"(?:\s|#[^\n]*+)*+(?P<begin>)(?:export\s+)?(?P<name>[^=:\n]*)(?P<sign>[=:][^\S\n]*)?"
 )
 """Blanks and comments, and what stands before a value."""
+_RAW = regex(r"(?m)^[^\S\n]*+(?P<name>[^\s#=][^=\r\n]*+)(?P<sign>=?)(?P<value>[^\r\n]*+)")
 _BAD_CHARACTER = regex(r"[^\w.\-\[\] \t\v\f\r\x85\xa0]")
 _QUOTED = {
     quote: regex(rf"{quote}([^\\{quote}]*(?:\\.[^\\{quote}]*)*){quote}", re.DOTALL)
@@ -55,6 +56,18 @@ def read(text: Text) -> list[Property]:
             value, first, last, position, quote = _value(lines, match.end())
             whole = lines.origin(start, max(position if quote else last, behind + 1))
             variables.append(Property(name, value, whole, lines.origin(first, last), quote))
+        check_entries(text, len(variables))
+    return variables
+
+
+def read_raw(text: Text) -> list[Property]:
+    """The same of a file with `format: raw`: each line is one, and as if in single quotes."""
+    check_size(text, MAX_CHARACTERS)
+    lines = Lines(text)
+    variables: list[Property] = []
+    for line in _RAW.finditer(text.content):
+        places = lines.origin(line.start("name"), line.end()), lines.origin(*line.span("value"))
+        variables.append(Property(line["name"], line["value"], *places, "'", bool(line["sign"])))
         check_entries(text, len(variables))
     return variables
 

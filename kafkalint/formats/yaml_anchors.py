@@ -91,13 +91,17 @@ class Anchors:
         own = {name: index for index, name in enumerate(into.entries)}
         for merge in reversed(merges):
             value = merge.value
+            if value.tag in ("!reset", "!override"):
+                into.tag = "!override"  # to Compose, the tag is that of the mapping itself
+            if value.tag == "!reset":
+                continue
             if isinstance(value, Mapping):
                 self._merge(into, value, merge.via, merge, own)
             elif isinstance(value, Sequence) and all(isinstance(v, Mapping) for v in value):
                 for index, item in enumerate(value.items):
                     via = value.via.get(index)
                     path = (*merge.via, via) if via else merge.via
-                    if isinstance(item, Mapping):
+                    if isinstance(item, Mapping) and item.tag != "!reset":
                         self._merge(into, item, path, merge, own)
             else:  # nothing that can be merged: a key like any other
                 into.entries.setdefault("<<", Entry(merge.key, value, merge.via))

@@ -1,4 +1,4 @@
-"""Compose's own loader, which says whether Compose takes a project.
+"""Compose's own loader, which says whether Compose takes a project, and with which variables.
 
 `main.go` is built once with what the Go proxy gives, and kept in the user's cache.
 """
@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import fcntl
 import hashlib
+import json
 import os
 import shutil
 import subprocess
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import NoReturn
+from typing import Any, NoReturn
 
 import pytest
 
@@ -27,6 +28,17 @@ Project = Sequence[Path]
 
 def refusals(projects: Iterable[Project]) -> list[str]:
     """What Compose has against each of these projects, "" for nothing."""
+    return [answer["refusal"] for answer in _answers(projects)]
+
+
+def environment(project: Project, service: str) -> dict[str, str | None]:
+    """The variables of a service; None for one that only the shell could give."""
+    (answer,) = _answers([project])
+    assert not answer["refusal"], answer["refusal"]
+    return dict(answer["environments"][service] or {})
+
+
+def _answers(projects: Iterable[Project]) -> list[Any]:
     orders = "".join("\t".join(map(str, files)) + "\n" for files in projects)
     done = subprocess.run(
         [str(_program())],
@@ -38,7 +50,7 @@ def refusals(projects: Iterable[Project]) -> list[str]:
         check=False,
     )
     assert done.returncode == 0, done.stderr[-2000:]
-    return done.stdout.splitlines()
+    return [json.loads(line) for line in done.stdout.splitlines()]
 
 
 def _program() -> Path:

@@ -123,7 +123,7 @@ class TestMerge:
     def test_reset_takes_away(self, read):
         node = self.over(read, "ports: !reset []\nenvironment:\n  KAFKA_BROKER_ID: !reset null")
         assert node.container.ports == ()
-        assert "broker.id" not in node.settings
+        assert not node.settings["broker.id"].is_known  # Compose takes none from a list
 
     def test_override_replaces_whole(self, read):
         node = self.over(read, 'ports: !override ["9099:9099"]')

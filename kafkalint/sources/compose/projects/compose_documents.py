@@ -100,6 +100,11 @@ class Documents:
             return self._parse_template(text, problem)
         roots = [document.root for document in documents]
         joined = _joined(roots)
+        for root in filter(None, roots[1:] if joined is not None else ()):
+            parts = (each.value.entry("extends") for each in root.mapping("services") or ())
+            for part in filter(None, (root.entry("include"), *parts)):
+                message = f"{part.key.text} is only followed in the first document of a file"
+                self.notices.append(Notice("unreadable", text.path, part.span.line, message))
         if joined is None and (joined := ansible_containers.services(roots)) is not None:
             self.playbooks.add(text.path)
         if joined is None and WORKFLOWS in text.path:

@@ -17,26 +17,30 @@ from kafkalint.values import Value
 _ENV_FILE = regex(r"(?:^|/)(?:[\w-]+\.env|\.env(?:\.[\w-]+)?)\Z")
 
 
-def read(project: Project, text: Text, around: Variables) -> dict[str, VariableValue | None]:
+def read(
+    project: Project, text: Text, around: Variables, below: Variables, is_raw: bool = False
+) -> dict[str, VariableValue | None]:
     """What an env file gives, in order; None for a name without a value.
 
-    Later lines see earlier ones and what is `around`; single-quoted values are taken as they
-    are. Raises InputError where it is no env file.
+    A line sees what is `around`, else earlier lines, else what is `below`; single-quoted values are
+    taken as they are. Raises InputError where it is no env file.
     """
     variables: dict[str, VariableValue | None] = {}
-    if not project.affords(len(around) + text.content.count("\n"), text.origin(1, 1, 1, 1)):
+    steps = len(around) + len(below) + text.content.count("\n")
+    if not project.affords(steps, text.origin(1, 1, 1, 1)):
         return variables
-    known: dict[str, VariableValue] = dict(around)
-    for entry in dotenv.read(text):
-        if not entry.is_set:
-            variables[entry.key] = None
+    certain = {name: value for name, value in around.items() if not value.is_doubtful}
+    known = {**around, **below, **certain}
+    for entry in dotenv.read_raw(text) if is_raw else dotenv.read(text):
+        if not entry.is_set:  # an earlier line stays unless there is another value around
+            variables[entry.key] = None if entry.key in certain else variables.get(entry.key)
             continue
         variable = VariableValue(entry.value)
         if entry.quote != "'":
             variable = project.interpolate(entry.value, known, entry.origin)
         value = VariableValue(variable.text, (entry.origin, *variable.origins))
         variables[entry.key] = value
-        known[entry.key] = value
+        known[entry.key] = certain.get(entry.key, value)
     return variables
 
 
@@ -45,7 +49,7 @@ def project_variables(project: Project, text: Text | None, around: Variables) ->
     if text is None:
         return around
     try:
-        variables = read(project, text, around)
+        variables = read(project, text, around, {})
     except InputError as problem:
         project.documents.workspace.leave_out(text.path, problem)
         return around

@@ -3,40 +3,54 @@
 from __future__ import annotations
 
 import posixpath
+from functools import reduce
 
 from kafkalint.findings import Notice
 from kafkalint.formats.tree_node import Entry, Mapping, Node, Sequence
-from kafkalint.sources.compose.projects.merge import merge
+from kafkalint.sources.compose.projects.merge import merge, unless_reset
 from kafkalint.sources.compose.projects.project import MAX_LAYERS, Project, Scope
 
 
-class Extension:
+def extended(project: Project, root: Mapping, earlier: Mapping) -> Mapping:
+    """What the services of a file extend, as a file that lies between the `earlier` ones and it.
+
+    Compose follows `extends` in each file before it merges the files.
+    """
+    written = root.mapping("services") or Mapping(root.path, root.span)
+    services = Mapping(written.path, written.span)
+    for entry in written:
+        if below := _Extension(project, entry, earlier).resolve(written):
+            services.entries[entry.key.text] = Entry(entry.key, below, entry.via)
+    layer = Mapping(root.path, root.span)
+    if services.entries:
+        layer.entries["services"] = Entry(root.entries["services"].key, services)
+    return layer
+
+
+class _Extension:
     """A service and the services that it extends, in this file and in others."""
 
-    def __init__(self, project: Project, entry: Entry) -> None:
+    def __init__(self, project: Project, entry: Entry, earlier: Mapping) -> None:
         self.project = project
         self.entry = entry
+        self.earlier = earlier
 
-    def resolve(self) -> Entry:
-        """The service with all that it extends laid under it."""
+    def resolve(self, services: Mapping) -> Mapping | None:
+        """All that it extends, as one service; `services` are those of its file."""
         entry = self.entry
         if not isinstance(entry.value, Mapping) or "extends" not in entry.value:
-            return entry
+            return None
         layers: list[Mapping] = [entry.value]
-        services = self.project.section("services")
         seen = {(services.path, entry.key.text)}
-        while (extends := layers[-1].entries.get("extends")) is not None:
+        while (extends := unless_reset(layers[-1], "extends")) is not None:
             step = self._step(extends, services, seen)
             if step is None:
                 break
             services, layer = step
             layers.append(layer)
-        if not self.project.affords(sum(map(_size, layers)), entry.value):
-            return entry
-        merged = layers[-1]
-        for layer in reversed(layers[:-1]):
-            merged = merge(merged, layer)
-        return Entry(entry.key, merged, entry.via)
+        if len(layers) == 1 or not self.project.affords(sum(map(_size, layers)), entry.value):
+            return None
+        return reduce(merge, reversed(layers[1:]), Mapping(services.path, services.span))
 
     def _step(
         self, extends: Entry, services: Mapping, seen: set[tuple[str, str]]
@@ -52,7 +66,7 @@ class Extension:
             if root is None:
                 self._say(node, f"{project.plain(file)}, named in extends, does not exist")
                 return None
-            self._open(where, root)
+            self._open(where, root, file)
             services = root.mapping("services") or services
         if (where, name) in seen or len(seen) > MAX_LAYERS:
             self._say(node, f"service {name} extends itself")
@@ -61,15 +75,17 @@ class Extension:
         if file is None:
             project.extended.add(name)
         service = services.mapping(name)
+        if service is None and file is None:
+            service = self.earlier.mapping("services", name)
         if service is None:
             self._say(node, f"service {name}, named in extends, does not exist")
             return None
         return services, service
 
-    def _open(self, path: str, root: Mapping) -> None:
+    def _open(self, path: str, root: Mapping, named: Node) -> None:
         project = self.project
         if path not in project.scopes:
-            variables = project.scopes[project.files[0]].variables
+            variables = project.scopes[named.path].variables
             project.take(path, root, Scope(posixpath.dirname(path), variables))
 
     def _say(self, node: Node, message: str) -> None:

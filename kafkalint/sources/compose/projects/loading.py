@@ -3,17 +3,18 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from kafkalint.containers.container_files import join
 from kafkalint.findings import Notice
 from kafkalint.formats.placeholders import placeholder
-from kafkalint.formats.tree_node import Mapping, Node, Scalar
+from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
 from kafkalint.sources.compose.projects.compose_documents import Documents
 from kafkalint.sources.compose.projects.env_files import project_variables, supplied_variables
-from kafkalint.sources.compose.projects.extends import Extension
+from kafkalint.sources.compose.projects.extends import extended
 from kafkalint.sources.compose.projects.interpolation import Variables, VariableValue
-from kafkalint.sources.compose.projects.merge import merge, scalars
+from kafkalint.sources.compose.projects.merge import merge, scalars, unless_reset
 from kafkalint.sources.compose.projects.project import MAX_LAYERS, SECTIONS, Project, Scope
 
 
@@ -38,9 +39,7 @@ def load(
     ]
     project.root = _Builder(documents, project).build(files)
     project.name = _name(project, scopes[base].variables, base)
-    project.services = {
-        entry.key.text: Extension(project, entry).resolve() for entry in project.section("services")
-    }
+    project.services = dict(project.section("services").entries)
     return project
 
 
@@ -68,31 +67,26 @@ class _Builder:
         self.project = project
 
     def build(self, layers: list[tuple[str, Mapping, Scope]]) -> Mapping:
-        merged: Mapping | None = None
-        pending: list[_Including] = []
         for path, root, scope in layers:
             self.project.take(path, root, scope)
-            merged = merge(merged, root) if merged is not None else root
-            pending.append(_Including(root, scope, frozenset({path})))
-        assert merged is not None
-        included = self._included(pending)
-        for root in included:
-            merged = _under(root, merged)
+        roots = [
+            each
+            for path, root, scope in layers
+            for each in (*self._included(_Including(root, scope, frozenset({path}))), root)
+        ]
+        merged = Mapping(roots[0].path, roots[0].span)
+        for root in roots:
+            merged = merge(merge(merged, extended(self.project, root, merged)), root)
         return merged
 
-    def _included(self, pending: list[_Including]) -> list[Mapping]:
-        """The roots that files include, and those that these include, in order."""
-        included: list[Mapping] = []
-        for including in pending:  # grows while it is walked
-            for item in including.root.sequence("include") or ():
-                merged = self._include(item, including, pending)
-                if merged is not None:
-                    included.append(merged)
-        return included
+    def _included(self, including: _Including) -> list[Mapping]:
+        """What a file includes, and what that does; each lies over those before it."""
+        entry = unless_reset(including.root, "include")
+        listed = entry.value if entry and isinstance(entry.value, Sequence) else ()
+        items = [[*self._include(item, including)] for item in listed]
+        return [root for roots in reversed(items) for root in roots]
 
-    def _include(
-        self, item: Node, including: _Including, pending: list[_Including]
-    ) -> Mapping | None:
+    def _include(self, item: Node, including: _Including) -> Iterator[Mapping]:
         scope = including.scope
         paths = [item] if isinstance(item, Scalar) else []
         folder = env_files = None
@@ -105,17 +99,15 @@ class _Builder:
             for path in paths
         ]
         if not names:
-            return None
+            return
         home = join(scope.folder, folder.text) if folder else posixpath.dirname(names[0])
         inner = Scope(home, self._variables(home, env_files, scope))
-        merged: Mapping | None = None
         for name, path in zip(names, paths, strict=True):
             root = self._open(name, path, including)
             if root is not None:
                 self.project.take(name, root, inner)
-                merged = merge(merged, root) if merged is not None else root
-                pending.append(_Including(root, inner, including.chain | {name}))
-        return merged
+                yield from self._included(_Including(root, inner, including.chain | {name}))
+                yield _sections(root)
 
     def _open(self, name: str, path: Scalar, including: _Including) -> Mapping | None:
         """The root of an included file; None where it is taken in already or cannot be."""
@@ -143,11 +135,8 @@ class _Builder:
         self.documents.notices.append(Notice("unresolved", node.path, node.span.line, message))
 
 
-def _under(included: Mapping, including: Mapping) -> Mapping:
-    """The sections of an included file below those of the file that includes it."""
+def _sections(included: Mapping) -> Mapping:
+    """What counts of an included file."""
     sections = Mapping(included.path, included.span)
-    for name in SECTIONS:
-        entry = included.entries.get(name)
-        if entry is not None:
-            sections.entries[name] = entry
-    return merge(sections, including)
+    sections.entries = {name: included.entries[name] for name in SECTIONS if name in included}
+    return sections

@@ -14,35 +14,69 @@ from kafkalint.formats.tree_node import Entry, Mapping, Node, Scalar, Sequence
 from kafkalint.values import Origin, Span
 
 NOWHERE = Span(0, 0, 0, 0)
+PERHAPS_RESET = "!perhaps-reset"
+"""The tag of a variable that `!reset` should take from a list, which compose-go 2.16 does not."""
 
+_RESET = "!reset"
 _REPLACED = frozenset({"command", "entrypoint", "test"})
 _PAIRS = frozenset({"environment", "labels", "args", "sysctls", "extra_hosts", "driver_opts"})
 _NAMES = frozenset({"networks", "depends_on"})
 _ONE_OR_MORE = frozenset({"env_file", "tmpfs", "dns"})
 
 
+class _Merged(Mapping):
+    """Made of others, or of a list: Compose keeps such variables as a list."""
+
+    __slots__ = ()
+
+
 def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
     """`over` laid over `base`, both values of the key `within`; neither is changed."""
-    merged = Mapping(over.path, over.span, over.tag)
-    merged.entries.update(base.entries)
-    for entry in over:
-        name = entry.key.text
+    merged = _Merged(over.path, over.span, over.tag)
+    if (every := over.get("*")) is None or every.tag not in (_RESET, "!override"):
+        merged.entries.update(base.entries)  # to these tags, * stands for every key
+    for name, entry in over.entries.items():
         below = merged.entries.pop(name, None)
-        if entry.value.tag == "!reset":
-            continue
-        if below is None or (within in _PAIRS and isinstance(entry.value, Scalar)):
-            merged.entries[name] = entry
+        if entry.value.tag == _RESET:
+            if below is not None and within in _PAIRS and isinstance(base, _Merged):
+                doubtful = Scalar(entry.value.path, entry.value.span, "", tag=PERHAPS_RESET)
+                merged.entries[name] = Entry(entry.key, doubtful, entry.via)
+        elif below is None or (within in _PAIRS and isinstance(entry.value, Scalar)):
+            merged.entries[name] = _own(entry)
         else:
             merged.entries[name] = _lay("" if within == "services" else name, below, entry)
     return merged
 
 
+def _own(entry: Entry) -> Entry:
+    """An entry with nothing below it, without its parts that are marked `!reset`."""
+    node = entry.value
+    if isinstance(node, Scalar) or all(each.tag != _RESET for each in node.all()):
+        return entry
+    if isinstance(node, Mapping):
+        kept = Mapping(node.path, node.span, node.tag)
+        kept.entries = merge(kept, node).entries
+        return Entry(entry.key, kept, entry.via)
+    items = Sequence(node.path, node.span, node.tag)
+    items.items = (
+        [item for item in node.items if item.tag != _RESET] if isinstance(node, Sequence) else []
+    )
+    return Entry(entry.key, items, entry.via)
+
+
+def unless_reset(node: Mapping, key: str) -> Entry | None:
+    """The entry of a key, unless it is marked `!reset`."""
+    entry = node.entries.get(key)
+    return _own(entry) if entry is not None and entry.value.tag != _RESET else None
+
+
 def _lay(name: str, below: Entry, entry: Entry) -> Entry:
     value = entry.value
     if value.tag == "!override" or name in _REPLACED:
-        return entry
+        return _own(entry)
     if isinstance(value, Scalar) and value.is_null:
         return below
+    value = _own(entry).value if isinstance(value, Sequence) else value
     base, over = _alike(name, below.value), _alike(name, value)
     if isinstance(base, Mapping) and isinstance(over, Mapping):
         return Entry(below.key, merge(_marked(base, below.via), _marked(over, entry.via), name))
@@ -50,7 +84,7 @@ def _lay(name: str, below: Entry, entry: Entry) -> Entry:
         joined = Sequence(over.path, over.span, over.tag)
         joined.items = [*base.items, *over.items]
         return Entry(entry.key, joined, entry.via)
-    return entry
+    return _own(entry)
 
 
 def _alike(name: str, node: Node) -> Node:
@@ -74,7 +108,7 @@ def _marked(node: Mapping, via: tuple[Origin, ...]) -> Mapping:
     """The same entries, each remembering that it came in through `via`."""
     if not via:
         return node
-    marked = Mapping(node.path, node.span, node.tag)
+    marked = type(node)(node.path, node.span, node.tag)
     for entry in node:
         marked.entries[entry.key.text] = Entry(entry.key, entry.value, (*via, *entry.via))
     return marked
@@ -86,7 +120,7 @@ def pairs(node: Node | None) -> Mapping:
         return node
     if not isinstance(node, Sequence):
         return _empty(node)
-    mapping = Mapping(node.path, node.span, node.tag)
+    mapping = _Merged(node.path, node.span, node.tag)
     for item in node:
         if isinstance(item, Mapping):  # "- K: V", which Compose refuses: the colon shows why
             for entry in item:
@@ -94,8 +128,7 @@ def pairs(node: Node | None) -> Mapping:
                 mapping.entries[wrong.text] = Entry(wrong, Scalar(item.path, wrong.span, ""))
         elif isinstance(item, Scalar):
             name, equals, text = item.text.partition("=")
-            blank = " " if equals and name.endswith(" ") else ""  # it belongs to the name
-            key = Scalar(item.path, item.span, f"{name.strip()}{blank}", item.style)
+            key = Scalar(item.path, item.span, name, item.style)  # blanks belong to the name
             value = Scalar(item.path, item.span, text, "'" if equals else "")
             mapping.entries[key.text] = Entry(key, value)
     return mapping

@@ -72,7 +72,7 @@ class Project:
         self._awaited: dict[tuple[str, str], Value[str]] | None = None
         self._followers: dict[str, list[str]] | None = None
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
-        self.env_files: dict[str, dict[str, VariableValue | None]] = {}
+        self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
         self._outlines: list[tuple[str, Value[str]]] = []
 
     def take(self, path: str, root: Mapping, scope: Scope) -> None:
