@@ -742,6 +742,52 @@ def test_all_that_may_open_a_cluster_is_named(
     assert re.search(rf"no rule judges: {path}.*, .* and \d+ more\n", capsys.readouterr().out)
 
 
+GUARDED = encrypted(MSK).replace(
+    "  encryption_info",
+    """\
+  broker_node_group_info { security_groups = [aws_security_group.kafka.id] }
+  client_authentication {
+    sasl { iam = true }
+  }
+  encryption_info""",
+)
+GROUP = """\
+resource "aws_security_group" "kafka" {
+  ingress {
+    from_port = 9098
+    to_port   = 9098
+    protocol  = "tcp"
+    %s
+  }
+}
+"""
+NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
+    f"\n    {line}" for line in ("- name: a", "  port: 9094", "  type: nodeport", "  tls: false")
+)
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "old", "new"),
+    [
+        ("main.tf", GUARDED + GROUP % 'cidr_blocks = ["10.0.0.0/8"]', "9098", "9092"),
+        ("main.tf", GUARDED + GROUP % "self = true", "9098", "9092"),
+        ("main.tf", GUARDED, "iam = true", "iam = false"),
+        ("kafka.yaml", NODE_PORT, "nodeport", "loadbalancer"),
+        ("kafka.yaml", NODE_PORT, "9094", "9095"),
+    ],
+    ids=["port for a range", "port for a group", "login", "type", "port of a listener"],
+)
+def test_change_of_who_gets_in_is_named_with_its_line(
+    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, text: str, old: str, new: str
+) -> None:
+    folder = tree({path: text})
+    commit()
+    write(folder, {path: text.replace(old, new, 1)})
+    status(*BASE, "--format", "markdown")
+    line = text.partition(old)[0].count("\n") + 1
+    assert f"no rule judges: {path}:{line}\n" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize("path", ["infra/stack.ts", "inventory/brokers.png", "notes.txt"])
 def test_every_changed_file_is_named_whatever_it_is_called(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str

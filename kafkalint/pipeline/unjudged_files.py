@@ -9,10 +9,7 @@ from __future__ import annotations
 import os
 import posixpath
 import re
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from difflib import SequenceMatcher
-from typing import NamedTuple
 
 from kafkalint.errors import InputError
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
@@ -22,16 +19,14 @@ from kafkalint.files import disk, git
 from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import DEVELOPMENT, telling_word
 from kafkalint.findings import Notice, Report
-from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
-from kafkalint.model import Cluster, Image, Listener
+from kafkalint.model import Cluster, Listener
 from kafkalint.pipeline import own_services
 from kafkalint.pipeline.comparison import Comparison
-from kafkalint.record import Record
+from kafkalint.pipeline.judged_lines import JudgedLines, new_images, new_lines
 from kafkalint.regex import regex
 from kafkalint.safety import bugs
 from kafkalint.safety.visible import visible
-from kafkalint.values import Origin, Value
 
 _PROSE_OR_PROGRAM = regex(
     r"(?i)\.(?:mdx?|rst|adoc|png|jpe?g|gif|svg|ico|webp|pdf|drawio|woff2?|s?css|html?|csv|ipynb"
@@ -88,46 +83,10 @@ _SET = "this may set a variable that a judged cluster uses, and is not evaluated
 _FORWARDED = "this may open a listener without TLS or authentication to others"
 _ALTERED = "this command changes running brokers, whatever their files say"
 _CONFIGURED = "this has settings of brokers, and it is not known of which"
-_EMPTY = regex(
-    r"#|//|\W*+\Z|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
-)
-"""Lines that do nothing by themselves, without the blanks around them."""
-_FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
-"""A mapping on one line, of which only a part may be judged."""
-_TRUSTED = regex(
-    r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
-    r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.|jaas\.config\Z"
-    r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
-)
-"""Settings that control which principal a client gets, or which has full access."""
-_AGENT = regex(r"-(?:agent|javaagent|Xrun)")
-_BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
-_MOST_PAIRS = 250_000  # of lines, that are compared in their order
 _ROOM = 800  # characters, which every reporter shows
 _KEPT = 40  # characters at each end of a long path
 _OWN, _FIRST, _MENTIONS, _OTHER, _LAST = range(5)
 """The order of names: files of production, those that mention Kafka, others; prose after each."""
-
-
-class _Lines(NamedTuple):
-    """The lines that clusters come from, and those that grant privileges: a file and a number."""
-
-    described: set[tuple[str, int]]
-    privileges: set[tuple[str, int]]
-
-    @classmethod
-    def of(cls, clusters: Sequence[Cluster], others: Iterable[object] = ()) -> _Lines:
-        return cls(_places(clusters), _places([*_privileges(clusters), *others], whole=True))
-
-    def unjudged(self, path: str, lines: Mapping[int, str]) -> list[int]:
-        """The numbers of those `lines` of a file that may do more than rules judge."""
-        return [
-            number
-            for number, line in lines.items()
-            if (path, number) in self.privileges
-            or _FLOW_MAPPING.search(line)
-            or not (_EMPTY.match(line.strip()) or (path, number) in self.described)
-        ]
 
 
 def notices(comparison: Comparison, commit: str) -> list[Notice]:
@@ -137,8 +96,8 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
     judged, boundary = _judged(report), Boundary(base=comparison.revision)
     effects, openings = _effects(judged, boundary), _openings(report)
     unsecured = [each.name for each in report.clusters if _is_open_strimzi(each)]
-    added = _Lines.of(report.clusters, _new_images(comparison))
-    removed = _Lines.of(comparison.earlier.clusters)
+    added = JudgedLines.of(report.clusters, new_images(comparison))
+    removed = JudgedLines.of(comparison.earlier.clusters)
     is_related = _mentions(clusters)
     own = {file for each in comparison.production.values() for file in each.used_files}
     collected, others = list[Notice](), list[tuple[int, str]]()
@@ -159,7 +118,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             committed = (git.committed(commit, earlier) if earlier else None) or b""
             known = committed.decode("utf-8", "replace")
             was_inert = earlier != path and _only_quotes(earlier, known)
-            lines = _new_lines(content, "" if was_inert else known)
+            lines = new_lines(content, "" if was_inert else known)
             text = "\n".join(lines.values())
             is_for_others = telling_word(path).lower() in DEVELOPMENT and not _RUNS.search(path)
             patterns = openings if path in judged or is_for_others else effects | openings
@@ -173,7 +132,7 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
                 others.append((rank, _short(path)))
             elif rest := added.unjudged(path, lines):
                 others.append((rank, f"{_short(path)}:{rest[0]}"))
-            elif removed.unjudged(earlier, _new_lines(known, content)):
+            elif removed.unjudged(earlier, new_lines(known, content)):
                 others.append((_FIRST, f"{_short(path)} (removed lines)"))
     for path in {*git.deleted(commit)} - comparison.followed() if clusters else ():
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
@@ -233,21 +192,6 @@ def _short(path: str) -> str:
     return shown if len(shown) <= 2 * _KEPT else f"{shown[:_KEPT]}…{shown[-_KEPT:]}"
 
 
-def _new_lines(text: str, earlier: str) -> dict[int, str]:
-    """Those that `earlier` does not have, or not there, by number; in long files, not as often."""
-    old, now = split_lines(earlier), split_lines(text)
-    if len(old) * len(now) < _MOST_PAIRS:
-        steps = SequenceMatcher(None, old, now, autojunk=False).get_opcodes()
-        ranges = (range(*step[3:]) for step in steps if step[0] != "equal")
-        return {index + 1: now[index] for each in ranges for index in each}
-    left, new = Counter(old), dict[int, str]()
-    for number, line in enumerate(now, 1):
-        left[line] -= 1
-        if left[line] < 0:
-            new[number] = line
-    return new
-
-
 def _dangers(
     path: str, lines: Mapping[int, str], text: str, patterns: Mapping[str, str]
 ) -> Iterator[Notice]:
@@ -270,57 +214,6 @@ def _mentions(clusters: Iterable[Cluster]) -> Callable[[str], object]:
             words |= {str(each.port.or_else("")), each.advertised_host.or_else("") or ""}
     either = "|".join(map(re.escape, sorted(words - {"", "0"})))
     return regex(rf"(?i)(?<![^\W_])(?:{either})").search
-
-
-def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
-    """What may do more than any rule judges.
-
-    Super users and what assigns principals, controllers, folders of the host, agents in the
-    broker's process, health checks, published ports, and what lets others in without their login.
-    """
-    for cluster in clusters:
-        yield [each.range for each in cluster.ingress]
-        grants = cluster.managed.grants if cluster.managed else ()
-        yield [each.anchor for each in grants if not each.principals.is_absent]
-        for service in cluster.related_services:
-            yield [service.anchor, vars(service)] if service.role == "rest-proxy" else []
-    for node in [node for cluster in clusters for node in cluster.nodes]:
-        yield [value for key, value in node.settings.items() if _TRUSTED.search(key)]
-        yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
-        if container := node.container:
-            yield container.healthcheck, container.ports
-            yield [each for each in container.mounts if each.kind == "bind"]
-
-
-def _new_images(comparison: Comparison) -> Iterator[Image]:
-    """Those from where a cluster had none."""
-    for now, earlier in comparison.before.items():
-        images = [[x.container.image for x in each.nodes if x.container] for each in (now, earlier)]
-        new, old = ({_source(image): image for image in each if image} for each in images)
-        yield from (image for source, image in new.items() if source not in old)
-
-
-def _source(image: Image) -> str:
-    return (image.reference.or_else("") or "").partition("@")[0].removesuffix(f":{image.tag.data}")
-
-
-def _places(parts: Iterable[object], whole: bool = False) -> set[tuple[str, int]]:
-    """The lines at which these parts of clusters begin, or all of theirs: a file and a number."""
-    places, known, left = set[tuple[str, int]](), set[int](), [*parts]
-    while left:
-        part = left.pop()
-        if isinstance(part, Origin):
-            last = part.span.end_line if whole and part.span else part.line
-            places.update((part.path, line) for line in range(part.line, last + 1))
-        elif id(part) not in known:
-            known.add(id(part))
-            if isinstance(part, Value):
-                left += (part.data, *part.origins)
-            elif isinstance(part, Record):
-                left += (each for name, each in vars(part).items() if name not in _BESIDE)
-            elif isinstance(part, (Mapping, tuple, list)):
-                left += part.values() if isinstance(part, Mapping) else part
-    return places
 
 
 def _judged(report: Report) -> set[str]:

@@ -1,0 +1,121 @@
+"""Which changed lines of judged files may do more than rules judge."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from kafkalint.formats.text import split_lines
+from kafkalint.model import Cluster, Image
+from kafkalint.pipeline.comparison import Comparison
+from kafkalint.record import Record
+from kafkalint.regex import regex
+from kafkalint.values import Origin, Value
+
+_EMPTY = regex(
+    r"#|//|\W*+\Z|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
+)
+"""Lines that do nothing by themselves, without the blanks around them."""
+_FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
+"""A mapping on one line, of which only a part may be judged."""
+_TRUSTED = regex(
+    r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
+    r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.|jaas\.config\Z"
+    r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
+)
+"""Settings that control which principal a client gets, or which has full access."""
+_AGENT = regex(r"-(?:agent|javaagent|Xrun)")
+_BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
+_MOST_PAIRS = 250_000  # of lines, that are compared in their order
+
+
+class JudgedLines(NamedTuple):
+    """The lines that clusters come from, and those that grant privileges: a file and a number."""
+
+    described: set[tuple[str, int]]
+    privileges: set[tuple[str, int]]
+
+    @classmethod
+    def of(cls, clusters: Sequence[Cluster], others: Iterable[object] = ()) -> JudgedLines:
+        return cls(_places(clusters), _places([*_privileges(clusters), *others], whole=True))
+
+    def unjudged(self, path: str, lines: Mapping[int, str]) -> list[int]:
+        """The numbers of those `lines` of a file that may do more than rules judge."""
+        return [
+            number
+            for number, line in lines.items()
+            if (path, number) in self.privileges
+            or _FLOW_MAPPING.search(line)
+            or not (_EMPTY.match(line.strip()) or (path, number) in self.described)
+        ]
+
+
+def new_lines(text: str, earlier: str) -> dict[int, str]:
+    """Those that `earlier` does not have, or not there, by number; in long files, not as often."""
+    old, now = split_lines(earlier), split_lines(text)
+    if len(old) * len(now) < _MOST_PAIRS:
+        steps = SequenceMatcher(None, old, now, autojunk=False).get_opcodes()
+        ranges = (range(*step[3:]) for step in steps if step[0] != "equal")
+        return {index + 1: now[index] for each in ranges for index in each}
+    left, new = Counter(old), dict[int, str]()
+    for number, line in enumerate(now, 1):
+        left[line] -= 1
+        if left[line] < 0:
+            new[number] = line
+    return new
+
+
+def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
+    """What may do more than any rule judges.
+
+    Super users and what assigns principals, controllers, folders of the host, agents in the
+    broker's process, health checks, ports and who can reach them, a cloud's ways to log in, and
+    what lets others in without their login.
+    """
+    for cluster in clusters:
+        yield [(each.range, each.from_port, each.to_port) for each in cluster.ingress]
+        if managed := cluster.managed:
+            yield managed.open_ports, managed.authentication, managed.public
+            yield [each.anchor for each in managed.grants if not each.principals.is_absent]
+        for service in cluster.related_services:
+            yield [service.anchor, vars(service)] if service.role == "rest-proxy" else []
+    for node in [node for cluster in clusters for node in cluster.nodes]:
+        yield [value for key, value in node.settings.items() if _TRUSTED.search(key)]
+        yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
+        yield [(each.port, each.is_external) for each in node.explicit_listeners or ()]
+        if container := node.container:
+            yield container.healthcheck, container.ports
+            yield [each for each in container.mounts if each.kind == "bind"]
+
+
+def new_images(comparison: Comparison) -> Iterator[Image]:
+    """Those from where a cluster had none."""
+    for now, earlier in comparison.before.items():
+        images = [[x.container.image for x in each.nodes if x.container] for each in (now, earlier)]
+        new, old = ({_source(image): image for image in each if image} for each in images)
+        yield from (image for source, image in new.items() if source not in old)
+
+
+def _source(image: Image) -> str:
+    return (image.reference.or_else("") or "").partition("@")[0].removesuffix(f":{image.tag.data}")
+
+
+def _places(parts: Iterable[object], whole: bool = False) -> set[tuple[str, int]]:
+    """The lines at which these parts of clusters begin, or all of theirs: a file and a number."""
+    places, known, left = set[tuple[str, int]](), set[int](), [*parts]
+    while left:
+        part = left.pop()
+        if isinstance(part, Origin):
+            last = part.span.end_line if whole and part.span else part.line
+            places.update((part.path, line) for line in range(part.line, last + 1))
+        elif id(part) not in known:
+            known.add(id(part))
+            if isinstance(part, Value):
+                left += (part.data, *part.origins)
+            elif isinstance(part, Record):
+                left += (each for name, each in vars(part).items() if name not in _BESIDE)
+            elif isinstance(part, (Mapping, tuple, list)):
+                left += part.values() if isinstance(part, Mapping) else part
+    return places
