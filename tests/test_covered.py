@@ -761,6 +761,17 @@ resource "aws_security_group" "kafka" {
   }
 }
 """
+ACL = """\
+resource "kafka_acl" "orders" {
+  resource_type       = "Topic"
+  resource_name       = "orders"
+  acl_principal       = "User:app"
+  acl_host            = "*"
+  acl_operation       = "Read"
+  acl_permission_type = "Allow"
+}
+"""
+PEERS = "\n      networkPolicyPeers:\n      - podSelector:\n          matchLabels: app\n"
 NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
     f"\n    {line}" for line in ("- name: a", "  port: 9094", "  type: nodeport", "  tls: false")
 )
@@ -774,8 +785,11 @@ NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
         ("main.tf", GUARDED, "iam = true", "iam = false"),
         ("kafka.yaml", NODE_PORT, "nodeport", "loadbalancer"),
         ("kafka.yaml", NODE_PORT, "9094", "9095"),
+        ("kafka.yaml", NODE_PORT + PEERS, "matchLabels: app", "{}"),
+        ("main.tf", GUARDED + ACL, "User:app", "User:ANONYMOUS"),
+        ("main.tf", GUARDED + ACL, "Allow", "Deny"),
     ],
-    ids=["port for a range", "port for a group", "login", "type", "port of a listener"],
+    ids=["range", "group", "login", "type", "port", "peers", "principal", "permission"],
 )
 def test_change_of_who_gets_in_is_named_with_its_line(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str, text: str, old: str, new: str

@@ -15,9 +15,10 @@ from kafkalint.regex import regex
 from kafkalint.values import Origin, Value
 
 _EMPTY = regex(
-    r"#|//|\W*+\Z|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
+    r"#|//|(?!.*(?:\{}|\[]|\*))\W*+\Z"
+    r"|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
 )
-"""Lines that do nothing by themselves, without the blanks around them."""
+"""Lines that do nothing by themselves, without the blanks around them; `{}` may select all."""
 _FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
 """A mapping on one line, of which only a part may be judged."""
 _TRUSTED = regex(
@@ -26,7 +27,7 @@ _TRUSTED = regex(
     r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
 )
 """Settings that control which principal a client gets, or which has full access."""
-_AGENT = regex(r"-(?:agent|javaagent|Xrun)")
+_AGENT = regex(r"-(?:agent|javaagent|Xrun|Xbootclasspath)")
 _BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
 _MOST_PAIRS = 250_000  # of lines, that are compared in their order
 
@@ -70,12 +71,13 @@ def new_lines(text: str, earlier: str) -> dict[int, str]:
 def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     """What may do more than any rule judges.
 
-    Super users and what assigns principals, controllers, folders of the host, agents in the
+    Super users, ACLs and what assigns principals, controllers, folders of the host, agents in the
     broker's process, health checks, ports and who can reach them, a cloud's ways to log in, and
     what lets others in without their login.
     """
     for cluster in clusters:
         yield [(each.range, each.from_port, each.to_port) for each in cluster.ingress]
+        yield [each for acl in cluster.acls for each in vars(acl).values() if type(each) is Value]
         if managed := cluster.managed:
             yield managed.open_ports, managed.authentication, managed.public
             yield [each.anchor for each in managed.grants if not each.principals.is_absent]
