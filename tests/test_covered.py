@@ -772,6 +772,22 @@ resource "kafka_acl" "orders" {
 }
 """
 PEERS = "\n      networkPolicyPeers:\n      - podSelector:\n          matchLabels: app\n"
+LOGIN = "\n      authentication:\n        type: scram-sha-512\n"
+FENCE = """
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: brokers
+  namespace: kafka
+spec:
+  ingress:
+  - from:
+    - namespaceSelector:
+        matchLabels: {team: shop}
+      podSelector:
+        matchLabels: {app: orders}
+"""
 NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
     f"\n    {line}" for line in ("- name: a", "  port: 9094", "  type: nodeport", "  tls: false")
 )
@@ -786,10 +802,14 @@ NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
         ("kafka.yaml", NODE_PORT, "nodeport", "loadbalancer"),
         ("kafka.yaml", NODE_PORT, "9094", "9095"),
         ("kafka.yaml", NODE_PORT + PEERS, "matchLabels: app", "{}"),
+        ("kafka.yaml", NODE_PORT + PEERS, "networkPolicyPeers:", "networkPolicyPeer:"),
+        ("kafka.yaml", NODE_PORT + FENCE, "  podSelector:", "- podSelector:"),
+        ("kafka.yaml", NODE_PORT + FENCE, "namespace: kafka", "namespace: other"),
+        ("kafka.yaml", NODE_PORT + LOGIN, "type: scram-sha-512", "type: oauth"),
         ("main.tf", GUARDED + ACL, "User:app", "User:ANONYMOUS"),
         ("main.tf", GUARDED + ACL, "Allow", "Deny"),
     ],
-    ids=["range", "group", "login", "type", "port", "peers", "principal", "permission"],
+    ids=lambda value: value if len(value) < 25 else "",
 )
 def test_change_of_who_gets_in_is_named_with_its_line(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str, text: str, old: str, new: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
+from itertools import accumulate
 from typing import NamedTuple
 
 from kafkalint.formats.text import split_lines
@@ -14,20 +15,22 @@ from kafkalint.record import Record
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Value
 
-_EMPTY = regex(
-    r"#|//|(?!.*(?:\{}|\[]|\*))\W*+\Z"
-    r"|(?:- )?(?:[\"']?[\w./-]+[\"']?:|(?:apiVersion|kind|namespace): [\w./-]+)\Z"
-)
+_EMPTY = regex(r"#|//|(?!.*(?:\{}|\[]|\*))\W*+\Z")
 """Lines that do nothing by themselves, without the blanks around them; `{}` may select all."""
+_KEY = regex(r"( *+(?:- )?)[\"']?[\w./-]+[\"']?:\s*\Z")
+"""A key of YAML whose value is below it."""
+_OF_RESOURCE = regex(r"\s*+(?:apiVersion|kind|namespace): [\w./-]+\s*\Z")
 _FLOW_MAPPING = regex(r"(?<![${])\{[^{}:]*+:.*,")
 """A mapping on one line, of which only a part may be judged."""
 _TRUSTED = regex(
     r"super\.users\Z|(?:validator|factory|login|handler)\.class\Z|security\.providers\Z"
     r"|\.(?:jwks\.endpoint\.url|expected\.\w+|claim\.name)\Z|truststore\.|jaas\.config\Z"
     r"|principal\.[\w.]*(?:rules|class)\Z|quorum\.(?:voters|bootstrap\.servers)\Z"
+    r"|zookeeper\.connect\Z|metadata\.log\.dir\Z"
 )
-"""Settings that control which principal a client gets, or which has full access."""
-_AGENT = regex(r"-(?:agent|javaagent|Xrun|Xbootclasspath)")
+"""Settings that control which principal a client gets, which has full access, and where the
+metadata is."""
+_AGENT = regex(r"-(?:agent|javaagent|Xrun|Xbootclasspath)|\.trustStore=")
 _BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
 _MOST_PAIRS = 250_000  # of lines, that are compared in their order
 
@@ -42,15 +45,34 @@ class JudgedLines(NamedTuple):
     def of(cls, clusters: Sequence[Cluster], others: Iterable[object] = ()) -> JudgedLines:
         return cls(_places(clusters), _places([*_privileges(clusters), *others], whole=True))
 
-    def unjudged(self, path: str, lines: Mapping[int, str]) -> list[int]:
-        """The numbers of those `lines` of a file that may do more than rules judge."""
-        return [
-            number
-            for number, line in lines.items()
-            if (path, number) in self.privileges
-            or _FLOW_MAPPING.search(line)
-            or not (_EMPTY.match(line.strip()) or (path, number) in self.described)
-        ]
+    def first_unjudged(self, path: str, text: str, numbers: Iterable[int]) -> int:
+        """The first of these lines of a file that may do more than rules judge, or else 0."""
+        lines = ["", *split_lines(text)]
+        documents = [*accumulate(line.startswith("---") for line in lines)]
+        judged = {each for number, each in enumerate(documents) if (path, number) in self.described}
+
+        def is_judged(number: int) -> bool:
+            line = lines[number]
+            if (path, number) in self.privileges or _FLOW_MAPPING.search(line):
+                return False
+            if _EMPTY.match(line.strip()) or (path, number) in self.described:
+                return True
+            if key := _KEY.match(line):  # it gives their meaning to the lines below
+                values = [n for n in _below(lines, number, key.end(1)) if not _KEY.match(lines[n])]
+                return bool(values) and all(map(is_judged, values))
+            return documents[number] in judged and _OF_RESOURCE.match(line) is not None
+
+        return next((number for number in numbers if not is_judged(number)), 0)
+
+
+def _below(lines: Sequence[str], number: int, column: int) -> Iterator[int]:
+    """The lines with the value of a key in that column: deeper ones, and items of a list."""
+    for later in range(number + 1, len(lines)):
+        line = lines[later]
+        if not _EMPTY.match(line.strip()):
+            if line[:column].strip() or not line[column:].startswith((" ", "- ")):
+                return
+            yield later
 
 
 def new_lines(text: str, earlier: str) -> dict[int, str]:
@@ -86,7 +108,9 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
     for node in [node for cluster in clusters for node in cluster.nodes]:
         yield [value for key, value in node.settings.items() if _TRUSTED.search(key)]
         yield [option for option in node.jvm_options if _AGENT.search(option.or_else("") or "")]
-        yield [(each.port, each.is_external) for each in node.explicit_listeners or ()]
+        yield [
+            (each.port, each.protocol, each.is_external) for each in node.explicit_listeners or ()
+        ]
         if container := node.container:
             yield container.healthcheck, container.ports
             yield [each for each in container.mounts if each.kind == "bind"]

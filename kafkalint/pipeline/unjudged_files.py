@@ -130,9 +130,9 @@ def notices(comparison: Comparison, commit: str) -> list[Notice]:
             rank = _OWN if path in own else rank
             if path not in judged:
                 others.append((rank, _short(path)))
-            elif rest := added.unjudged(path, lines):
-                others.append((rank, f"{_short(path)}:{rest[0]}"))
-            elif removed.unjudged(earlier, new_lines(known, content)):
+            elif line := added.first_unjudged(path, content, lines):
+                others.append((rank, f"{_short(path)}:{line}"))
+            elif removed.first_unjudged(earlier, known, new_lines(known, content)):
                 others.append((_FIRST, f"{_short(path)} (removed lines)"))
     for path in {*git.deleted(commit)} - comparison.followed() if clusters else ():
         rank = _LAST if _PROSE_OR_PROGRAM.search(path) else _FIRST if is_related(path) else _OTHER
