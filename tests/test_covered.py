@@ -822,6 +822,24 @@ def test_change_of_who_gets_in_is_named_with_its_line(
     assert f"no rule judges: {path}:{line}\n" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize("count", [3, 300])
+def test_exchanged_lines_are_named_in_a_file_of_any_length(
+    tree: Tree, capsys: pytest.CaptureFixture[str], count: int
+) -> None:
+    def acls(*users: int) -> str:
+        named = (ACL.replace('" "orders', f'" "a{number}') for number in range(count))
+        return GUARDED + "".join(
+            x.replace(":app", f":{y}") for x, y in zip(named, users, strict=True)
+        )
+
+    folder = tree({"main.tf": acls(*range(count))})
+    commit()
+    write(folder, {"main.tf": acls(count - 1, *range(1, count - 1), 0)})
+    status(*BASE, "--format", "markdown")
+    line = acls(*range(count)).partition("User:0")[0].count("\n") + 1
+    assert f"no rule judges: main.tf:{line}\n" in capsys.readouterr().out
+
+
 @pytest.mark.parametrize("path", ["infra/stack.ts", "inventory/brokers.png", "notes.txt"])
 def test_every_changed_file_is_named_whatever_it_is_called(
     tree: Tree, capsys: pytest.CaptureFixture[str], path: str

@@ -292,6 +292,18 @@ def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
     return differences
 
 
+def patch(earlier: str, text: str) -> bytes | None:
+    """How two texts differ, as a unified diff without context; None where Git fails."""
+    from tempfile import TemporaryDirectory
+
+    with TemporaryDirectory(prefix="kafkalint-") as folder:
+        for name, content in (("a", earlier), ("b", text)):
+            with open(os.path.join(folder, name), "wb") as file:
+                file.write(content.encode(errors="replace"))
+        options = "--no-index --text --no-ext-diff --no-textconv --no-color --inter-hunk-context=0"
+        return _run(folder, "diff", *options.split(), "-U0", "a", "b", success=(0, 1))
+
+
 def commit(revision: str) -> str:
     """The commit `revision` of the repository around the working directory; "" for none."""
     commit_id = _run(
@@ -359,7 +371,9 @@ def _root() -> str:
     return disk.repository(".") or "."
 
 
-def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
+def _run(
+    folder: str, *arguments: str, stdin: bytes = b"", success: tuple[int, ...] = (0,)
+) -> bytes | None:
     """What Git prints, None where it fails or is not installed."""
     import shutil  # this and subprocess take as long to load as a small check
     import subprocess
@@ -382,4 +396,4 @@ def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
             )
     except (OSError, ValueError, subprocess.TimeoutExpired):
         return None
-    return process.stdout if process.returncode == 0 else None
+    return process.stdout if process.returncode in success else None

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from itertools import accumulate
 from typing import NamedTuple
 
+from kafkalint.files import git
 from kafkalint.formats.text import split_lines
 from kafkalint.model import Cluster, Image
 from kafkalint.pipeline.comparison import Comparison
@@ -32,7 +32,8 @@ _TRUSTED = regex(
 metadata is."""
 _AGENT = regex(r"-(?:agent|javaagent|Xrun|Xbootclasspath)|\.trustStore=")
 _BESIDE = ("memo", "related_services")  # what has no place in the files of brokers
-_MOST_PAIRS = 250_000  # of lines, that are compared in their order
+_MOST_PAIRS = 250_000  # of lines; beyond that, starting Git is faster than difflib
+_HUNK = regex(rb"(?m)^@@ -[\d,]++ \+(\d++),?(\d*+) @@")
 
 
 class JudgedLines(NamedTuple):
@@ -76,18 +77,17 @@ def _below(lines: Sequence[str], number: int, column: int) -> Iterator[int]:
 
 
 def new_lines(text: str, earlier: str) -> dict[int, str]:
-    """Those that `earlier` does not have, or not there, by number; in long files, not as often."""
+    """Those that `earlier` does not have, or not there, by number; all where Git cannot tell."""
     old, now = split_lines(earlier), split_lines(text)
     if len(old) * len(now) < _MOST_PAIRS:
         steps = SequenceMatcher(None, old, now, autojunk=False).get_opcodes()
-        ranges = (range(*step[3:]) for step in steps if step[0] != "equal")
-        return {index + 1: now[index] for each in ranges for index in each}
-    left, new = Counter(old), dict[int, str]()
-    for number, line in enumerate(now, 1):
-        left[line] -= 1
-        if left[line] < 0:
-            new[number] = line
-    return new
+        ranges = [range(*step[3:]) for step in steps if step[0] != "equal"]
+    elif (patch := git.patch("\n".join([*old, ""]), "\n".join([*now, ""]))) is None:
+        ranges = [range(len(now))]
+    else:
+        hunks = ((int(start) - 1, int(size or 1)) for start, size in _HUNK.findall(patch))
+        ranges = [range(start, start + size) for start, size in hunks]
+    return {index + 1: now[index] for each in ranges for index in each}
 
 
 def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
@@ -112,7 +112,7 @@ def _privileges(clusters: Sequence[Cluster]) -> Iterator[object]:
             (each.port, each.protocol, each.is_external) for each in node.explicit_listeners or ()
         ]
         if container := node.container:
-            yield container.healthcheck, container.ports
+            yield container.healthcheck, container.ports, container.network_mode
             yield [each for each in container.mounts if each.kind == "bind"]
 
 
