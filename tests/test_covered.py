@@ -2720,6 +2720,20 @@ def test_service_named_like_a_key_is_merged_as_any_other(tree: Tree) -> None:
     assert is_reported("compose.yml")
 
 
+@pytest.mark.parametrize("number", ["0", "-1"])
+def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -> None:
+    """`ignore_changes` or `-var` may keep the real one."""
+    tree({"main.tf": opened(MSK).replace("nodes = 3", f"nodes = {number}")})
+    assert is_reported("main.tf")
+
+
+def test_cluster_that_loses_all_brokers_is_not_passed(tree: Tree) -> None:
+    folder = tree({"prod/server.properties": encrypted(BROKER)})
+    commit()
+    write(folder, {"prod/server.properties": opened(BROKER).replace("broker,", "")})
+    assert status(*BASE) == 3
+
+
 def test_file_that_moves_to_another_cluster_is_gone(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:

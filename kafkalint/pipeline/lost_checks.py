@@ -12,6 +12,7 @@ from typing import Any
 from kafkalint.expression.expression import Expression, allow_work
 from kafkalint.expression.expression_tree import Environment
 from kafkalint.facts.listeners.published_ports import is_in_network_of_another
+from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.findings import Notice, Report, Severity, Undecided
 from kafkalint.formats.text import split_lines
 from kafkalint.kafka.secrets import is_sensitive
@@ -43,7 +44,7 @@ _PATH = regex(r"(?<!\S)\S*/\S*")  # which may have changed
 
 def newly_unknown(comparison: Comparison, least: Severity) -> list[Notice]:
     """What is no longer known of clusters for production, with one notice for each line."""
-    notices = [*_undecided(comparison, least), *_unknown_values(comparison)]
+    notices = [*_undecided(comparison, least), *_unknown_values(comparison), *_emptied(comparison)]
     first: dict[tuple[str, int], Notice] = {}
     for each in sorted(notices, key=lambda each: each.kind != "unreadable"):
         first.setdefault((each.path, each.line), each)
@@ -83,6 +84,14 @@ def _undecided(comparison: Comparison, least: Severity) -> Iterator[Notice]:
         which = f"that {comparison.revision} decides are now" if fails else "of this change are"
         message = f"{checks[0].reason}, so checks {which} undecided ({', '.join(rules)}): {_REMEDY}"
         yield Notice("unreadable" if fails else "compared", place.path, place.line, message)
+
+
+def _emptied(comparison: Comparison) -> Iterator[Notice]:
+    """Clusters whose brokers are gone: no rule on brokers is even undecided then."""
+    for now, earlier in comparison.production.items():
+        if brokers(earlier) and not brokers(now):
+            message = f"{now.name} has no broker to check, although it has in {comparison.revision}"
+            yield Notice("unreadable", now.anchor.path, now.anchor.line, message)
 
 
 def _check(undecided: Undecided, cluster: Cluster) -> tuple[Cluster, str, str]:

@@ -160,8 +160,10 @@ def _copies(brokers: Value[int], number: int, zones: int) -> list[Value[int]]:
     """The number of brokers that each node represents."""
     if not brokers.is_known:
         return [unknown(_why(brokers), *brokers.origins)] * max(zones, 1)
+    if number < 1:
+        return [unknown("MSK runs no cluster without brokers", *brokers.origins)] * max(zones, 1)
     if number <= _MOST_NODES or not zones:
-        return [known(1, *brokers.origins)] * min(max(number, 0), _MOST_NODES)
+        return [known(1, *brokers.origins)] * min(number, _MOST_NODES)
     spread = [number // zones + (index < number % zones) for index in range(zones)]
     return [known(part, *brokers.origins) for part in spread]
 
