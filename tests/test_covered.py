@@ -2727,6 +2727,20 @@ def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -
     assert is_reported("main.tf")
 
 
+@pytest.mark.parametrize("name", ["com.example.AllowAll", STANDARD.replace("dAuthorizer", "dAuth")])
+def test_brokers_with_a_folder_each_are_protected_as_others(tree: Tree, name: str) -> None:
+    def brokers(authorizer: str) -> dict[str, str]:
+        text = f"{encrypted(BROKER)}authorizer.class.name={authorizer}\n"
+        numbered = {n: text.replace("id=1", f"id={n}").replace("-1.ex", f"-{n}.ex") for n in "123"}
+        return {f"prod/kafka{n}/server.properties": each for n, each in numbered.items()}
+
+    folder = tree(brokers(STANDARD))
+    commit()
+    assert status(*BASE) == 0
+    write(folder, brokers(name))
+    assert status(*BASE) == 3
+
+
 def test_cluster_that_loses_all_brokers_is_not_passed(tree: Tree) -> None:
     folder = tree({"prod/server.properties": encrypted(BROKER)})
     commit()

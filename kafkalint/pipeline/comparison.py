@@ -104,6 +104,7 @@ class Comparison(Record):
             if earlier in self._earlier_production
             and (
                 not (own := self._own(now))
+                or now.platform == "vm"  # whose brokers may each have a folder
                 or now.path in {*own, *map(posixpath.dirname, own)}
                 or (now.path in now.files and files_of(now)[0] in own)  # which includes the others
                 or self._is_moved(now)

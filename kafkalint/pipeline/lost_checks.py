@@ -32,7 +32,7 @@ _KNOWN_CODE = (
     "io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder",
     "kafka.security.auth",
     "org.apache.kafka.common.security.",
-    "org.apache.kafka.metadata.authorizer.",
+    "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
 )
 _split = lru_cache(maxsize=8)(split_lines)  # a file may have thousands of findings
 _OPENS_PORTS = ("network_mode", "ports")
