@@ -4,4 +4,4 @@
   entry: kafkalint check --allow-incomplete
   language: python
   files: (?i)(\.(ya?ml|json|tf|tfvars|hcl|properties|cfg|conf|env|j2|template)|/?dockerfile[^/]*)$
-  require_serial: true
+  pass_filenames: false  # a cluster spans files, so the whole repository is checked

@@ -285,7 +285,7 @@ runs:
         LD_AUDIT: ""
         LD_PRELOAD: ""
         ACTION_PATH: ${{ github.action_path }}
-        FINDINGS: ${{ steps.summary.outputs.findings }}
+        FINDINGS: ${{ steps.summary.outputs.problems }}
         INTERPRETER: ${{ steps.install.outputs.python }}
         MARKDOWN_FILE: ${{ steps.check.outputs.markdown-file }}
         PULL_REQUEST: ${{ github.event.pull_request.number }}

@@ -1,5 +1,5 @@
 site_name: kafkalint
-site_description: Finds what is wrong with a Kafka deployment
+site_description: Checks whether a Kafka cluster is ready for production
 theme:
   name: material
   features: [navigation.sections, content.code.copy]
@@ -11,12 +11,24 @@ hooks: [maintenance/rule_pages.py]
 markdown_extensions: [admonition, toc, pymdownx.superfences, pymdownx.highlight]
 nav:
   - Five minutes: index.md
+  - Requirements: requirements.md
+  - Commands: commands.md
+  - Platforms:
+      - platforms/property-files.md
+      - platforms/compose.md
+      - platforms/kubernetes.md
+      - platforms/strimzi.md
+      - platforms/helm.md
+      - platforms/msk.md
+      - platforms/confluent-cloud.md
+      - platforms/live.md
   - Configuration: configuration.md
   - CI and pre-commit: ci.md
   - Editor and shell: editors.md
   - Rules: rules/index.md
-  - Own rules: writing-a-rule.md
+  - Custom rules: writing-a-rule.md
   - Other tools: peers.md
+  - Development: development.md
   - Architecture: architecture.md
   - Kafka's settings: kafka-settings.md
 validation:

@@ -45,6 +45,7 @@ def outputs(report: Any) -> str:
     active = [f for f in report["findings"] if f["suppressed"] is None and f["new"]]
     counts = Counter(finding["severity"] for finding in active)
     told = {"findings": len(active), **{name: counts[name] for name in SEVERITIES}}
+    told["problems"] = len(active) - counts["low"]
     told["undecided"] = len(report["undecided"])
     return "".join(f"{name}={count}\n" for name, count in told.items())
 

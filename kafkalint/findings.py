@@ -6,8 +6,10 @@ import shlex
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from enum import IntEnum
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
+from kafkalint.checklist import Checklist, Status, Verdict
 from kafkalint.record import Record, field, replace
 from kafkalint.safety import shell_words
 from kafkalint.values import HIDDEN, Origin
@@ -71,14 +73,17 @@ class Solution(NamedTuple):
         return not any(HIDDEN in line for edit in self.edits for line in (*edit.old, *edit.new))
 
     def lines(self) -> list[str]:
-        """All of it for people: `- old` and `+ new` below `path:line`, then `$ command`."""
-        lines: list[str] = []
+        """Return `- old` and `+ new` below `path:line`, then `$ command` and manual changes.
+
+        An edit that is the same in several locations is shown once, below all of them.
+        """
+        locations: dict[tuple[str, ...], list[str]] = {}
         for edit in self.edits:
-            lines.append(f"{edit.path}:{edit.line}")
-            lines += [f"- {line}" for line in edit.old]
-            lines += [f"+ {line}" for line in edit.new]
+            diff = (*(f"- {line}" for line in edit.old), *(f"+ {line}" for line in edit.new))
+            locations.setdefault(diff, []).append(f"{edit.path}:{edit.line}")
+        lines = [line for diff, paths in locations.items() for line in (*paths, *diff)]
         lines += [f"$ {command}" for command in _with_loop(self.commands)]
-        return [*lines, *(f"by hand: {change}" for change in self.manual)]
+        return [*lines, *(f"manual: {change}" for change in self.manual)]
 
 
 def _with_loop(commands: Sequence[str]) -> Sequence[str]:
@@ -229,6 +234,7 @@ class Report(Record):
     rules: tuple[str, ...] = ()  # the ids of all that were judged
     texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
     environments: Mapping[int, Environment] = field(default_factory=dict)
+    checklists: Mapping[int, Checklist] = field(default_factory=dict)  # by `id(cluster)`
     is_emptied: bool = False  # an earlier revision had clusters: to have none now is no mistake
     known_from: str = ""  # why findings are not new: "accepted in baseline.json"
     hide: Callable[[str], str] = str  # for what is worked out only when the report is written
@@ -238,6 +244,23 @@ class Report(Record):
     def environment_of(self, cluster: Cluster) -> Environment:
         """What a cluster of the report was judged for."""
         return self.environments.get(id(cluster)) or Environment(self.environment, self.chosen_by)
+
+    def checklist_of(self, cluster: Cluster) -> Checklist:
+        """Return the status of each readiness requirement for a cluster of the report."""
+        return self.checklists.get(id(cluster), {})
+
+    def verdict_of(self, cluster: Cluster) -> Verdict:
+        """Return whether a cluster of the report is fit for its environment."""
+        is_required = self.environment_of(cluster).is_production
+        statuses = {each.status for each in self.checklist_of(cluster).values() if is_required}
+        if Status.NOT_MET in statuses or id(cluster) in self._with_serious_findings:
+            return Verdict.NOT_READY
+        return Verdict.UNCONFIRMED if Status.UNKNOWN in statuses else Verdict.READY
+
+    @cached_property
+    def _with_serious_findings(self) -> set[int]:
+        serious = (finding for finding in self.active if finding.alarm >= Severity.HIGH)
+        return {id(cluster) for finding in serious for cluster in finding.clusters}
 
     @property
     def active(self) -> tuple[Finding, ...]:

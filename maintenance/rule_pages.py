@@ -1,4 +1,4 @@
-"""A hook of mkdocs: pages that are made from rules and from the README."""
+"""A hook of mkdocs: pages that are made from rules and requirements."""
 
 from __future__ import annotations
 
@@ -8,13 +8,14 @@ from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 
 from kafkalint.findings import ENVIRONMENTS
 from kafkalint.reporters._prose import markdown
-from kafkalint.rules import catalogue
+from kafkalint.rules import catalogue, requirements
 from kafkalint.rules.rule import Rule
 
-BESIDE = ("schemas/config.schema.json", "SECURITY.md", "action.yml")
+BESIDE = ("schemas/report.schema.json", "schemas/config.schema.json", "SECURITY.md", "action.yml")
 """Files of the repository that pages link to."""
 _SYNTAX = {"yml": "yaml", "tf": "hcl"}
 
@@ -26,20 +27,31 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
         page = "\n\n".join(_page(rule))
         files.append(File.generated(config, f"rules/{rule.id}.md", content=page))
     files.append(File.generated(config, "rules/index.md", content="\n".join(_list(rules))))
-    readme = Path(config.config_file_path).with_name("README.md").read_text(encoding="utf-8")
-    peers = readme.partition("\n## Other tools\n")[2].partition("\n## ")[0]
-    files.append(File.generated(config, "peers.md", content=f"# Other tools\n{peers}"))
     for name in BESIDE:
         path = str(Path(config.config_file_path).parent / name)
         files.append(File.generated(config, name, abs_src_path=path))
     return files
 
 
-def on_page_markdown(markdown: str, **_: object) -> str:
-    """Links to files beside docs/ start from this site instead of the repository."""
+def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
+    """Point links to files beside docs/ at this site, and append the requirements to their page."""
     for name in BESIDE:
         markdown = markdown.replace(f"](../{name})", f"]({name})")
+    if page.file.src_uri == "requirements.md":
+        return "\n\n".join([markdown, *_requirements()])
     return markdown
+
+
+def _requirements() -> Iterator[str]:
+    yield "## The nine requirements"
+    for requirement in requirements.load().values():
+        sections = ", ".join(f"§{section}" for section in requirement.guide)
+        rules = ", ".join(f"[{rule}](rules/{rule}.md)" for rule in requirement.rules)
+        yield f"### {requirement.title}"
+        yield f"`{requirement.id}` · guide {sections}"
+        yield requirement.why
+        yield f"- **Met:** {requirement.met}\n- **Not met:** {requirement.not_met}"
+        yield f"Rules: {rules}"
 
 
 def _list(rules: list[Rule]) -> Iterator[str]:

@@ -11,7 +11,7 @@ single-broker:
   impact: outage
   once: true
   chosen: "true"
-  title: "single broker: every restart stops the cluster, and a lost disk loses every record"
+  title: The cluster has a single broker
   fix: Run three brokers on three machines, with replication factor 3 and min.insync.replicas=2.
   rules:
     - broker-count-below-three
@@ -36,7 +36,7 @@ one-machine:
   impact: outage
   once: true
   chosen: "true"
-  title: "all brokers run on one machine: when it stops, the cluster stops"
+  title: All brokers run on one machine
   fix: Run each broker on a machine of its own, in different zones.
   rules:
     - single-host-deployment
@@ -68,18 +68,19 @@ no-persistent-storage:
     - log-dirs-in-tmp
 
 nothing-is-secured:
-  when: cluster.is_authorizing == false && cluster.authenticates_clients == false && !cluster.is_operated
+  when: cluster.is_authorizing == false && cluster.authenticates_clients == false
   impact: exposure
   once: true
   chosen: cluster.is_private
-  title: "no access control: every client that reaches a broker can read, change and delete all topics"
-  fix: Use SASL_SSL listeners and an authorizer, and publish only ports that clients need.
-  rules: &unsecured
+  title: Any client can read and delete every topic
+  fix: Use TLS and authentication on all listeners, and enable an authorizer.
+  rules:
     - no-client-authentication
     - authorizer-missing
     - client-listener-plaintext
     - inter-broker-plaintext
     - controller-listener-plaintext
+    - controller-connection-plaintext
     - broker-port-exposed
     - control-port-exposed
     - operator-port-open
@@ -93,15 +94,6 @@ nothing-is-secured:
     - jmx-remote-open
     - debug-port-open
     - swarm-ingress-port
-
-nothing-is-secured-by-the-operator:
-  when: cluster.is_authorizing == false && cluster.authenticates_clients == false && cluster.is_operated
-  impact: exposure
-  once: true
-  chosen: cluster.is_private
-  title: "no access control: every client that reaches a broker can read, change and delete all topics"
-  fix: Use listeners with TLS and authentication, and set spec.kafka.authorization.
-  rules: *unsecured
 
 open-access:
   impact: exposure
@@ -126,6 +118,7 @@ open-access:
     - client-listener-plaintext
     - inter-broker-plaintext
     - controller-listener-plaintext
+    - controller-connection-plaintext
     - zk-client-plaintext
 
 exposed-credentials:

@@ -1,6 +1,6 @@
 # What kafkalint says in Korean: for `--lang ko`, and where the user's locale is Korean.
 #
-# What is missing here is said in English. `rules` and `causes` stand by their ids; of the causes
+# What is missing here is said in English. `readiness` has the keys of requirements.yaml. `rules` and `causes` stand by their ids; of the causes
 # only those that have a title. `fix` is the summary of the rule's fix: one short line, without
 # commas. `phrases` are all other texts of reports by their English, in which "{}" stands for any
 # text, a number for any number, and a plural for the singular too.
@@ -9,87 +9,75 @@
 phrases:
   # The verdict
   1 Kafka clusters: Kafka 클러스터 {}개
-  1 ZooKeeper ensembles: ZooKeeper 앙상블 {}개
-  No problems.: 문제가 없습니다.
-  No problems found, but the check is incomplete.: 발견된 문제는 없지만 검사가 완전하지 않습니다.
-  No new problems.: 새로운 문제가 없습니다.
-  No problems found, 1 checks undecided.: 발견된 문제가 없습니다(판단 보류 {}건).
-  No new problems found, 1 checks undecided.: 새로 발견된 문제가 없습니다(판단 보류 {}건).
-  Something is broken: 지금 정상적으로 동작하지 않는 부분이 있습니다
-  Nothing serious: 심각한 문제는 없습니다
-  At risk: 장애나 데이터 유실 위험이 있습니다
-  Not ready for {} or {}: 아직 {}과 {}에 쓸 수 없습니다
-  Not ready for {}: 아직 {}에 쓸 수 없습니다
+  1 clusters: 클러스터 {}개
+  ready: 준비됨
+  not ready: 준비 안 됨
+  unconfirmed: 미확인
+  1 ready: 준비됨 {}개
+  1 not ready: 준비 안 됨 {}개
+  1 unconfirmed: 미확인 {}개
+  not fit for {}: "{}에 부적합"
+  fit for {}: "{}에 적합"
+  none for production: 프로덕션 클러스터 없음
+  met: 충족
+  not met: 미충족
+  unknown: 알 수 없음
+  1 of 1 requirements met: 요구 사항 {1}개 중 {0}개 충족
+  1 not met: 미충족 {}개
+  1 unknown: 알 수 없음 {}개
+  "{}, but there are serious problems": "{}. 다만 심각한 문제가 있습니다"
+  For production, 1 of 1 requirements are met (--env production): 프로덕션 요구 사항 {1}개 중 {0}개를 충족합니다 (--env production)
+  1 with serious problems: 심각한 문제가 있는 클러스터 {}개
+  no serious problems: 심각한 문제 없음
+  "to decide: {}": "확인 방법: {}"
+  "✓ met  ✗ not met  ? unknown": "✓ 충족  ✗ 미충족  ? 알 수 없음"
+  "✓ met  ✗ not met  ? unknown · evidence: --full, or check one path": "✓ 충족  ✗ 미충족  ? 알 수 없음 · 근거: --full 또는 경로 하나만 검사"
+  1 others: 그 외 {}개
+  All: 전체
+  new topics: 새 토픽
+  under-replicated partitions: 복제 부족 파티션
+  offline partitions: 오프라인 파티션
+  consumer lag: 컨슈머 지연
   production: 프로덕션
   large-scale: 대규모 환경
   test: 테스트 환경
   development: 개발 환경
   No Kafka cluster was found.: Kafka 클러스터를 찾지 못했습니다.
   No Kafka cluster could be checked.: 검사할 수 있는 Kafka 클러스터가 없습니다.
-  "Nothing to check: no file here describes a Kafka cluster.": 검사할 대상이 없습니다. Kafka 클러스터를 정의한 파일을 찾지 못했습니다.
-  "{} suppressed by comments; --show suppressed lists them.": "주석으로 제외: {} (목록은 --show suppressed)"
-  "{} accepted in {}; --show accepted lists them.": "{1}에서 허용: {0} (목록은 --show accepted)"
-  "{} of new rules, which fail no check in this version.": 새 규칙의 {}은 이번 버전에서 검사를 실패시키지 않습니다.
 
-  # What findings do, how many there are and where
-  BROKEN: 장애
-  DATA LOSS: 유실 위험
-  OPEN: 보안
-  OUTAGE: 중단 위험
-  UPKEEP: 유지보수
+  # Counts
+  No problems found: 발견된 문제가 없습니다
+  No problems found, but the check is incomplete: 발견된 문제는 없지만 검사가 완전하지 않습니다
+  No new problems: 새로운 문제가 없습니다
   1 critical: critical {}건
   1 high: high {}건
   1 medium: medium {}건
   1 low: low {}건
-  1 others: 그 외 {}건
-  1 findings: 문제 {}건
-  1 more findings: "{}건"
-  1 minor findings: 사소한 문제 {}건
-  1 suppressed findings: 제외한 문제 {}건
-  1 undecided checks: 판단 보류 {}건
-  1 other files: 다른 파일 {}개
-  ", also in {}": ", {} 포함"
+  1 problems: 문제 {}건
+  1 suggestions: 제안 {}건
+  1 findings: 발견 항목 {}건
+  1 checks: 검사 {}건
+  1 rules: 규칙 {}개
+  1 more findings: 발견 항목 {}건
+  1 more notices: 알림 {}건
+  details: 자세히
   "{} and 1 more": "{} 외 {}개"
   "and 1 more": 외 {}건
   "and {}": 그 외 {}
-  1 more with findings: 문제가 있는 클러스터 {}개
-  1 without findings: 문제가 없는 클러스터 {}개
-  lines {}: "{}번째 줄"
-  also {}: 관련 위치 {}
-  "{} in detail: --full": "{} (자세히: --full)"
-  "{}: --show undecided": "{} (목록: --show undecided)"
+  "{} suppressed": "{} 제외"
+  "{} accepted in {}": "{1}에서 {0} 허용"
 
-  # What a finding is about, behind its title
-  about setting {} of {}: "{}"
-  about variable {} of {}: "{}"
-  about secret {} of {}: "{}"
-  about listener {} of {}: "{1}의 {0}"
-  about port 1 of {}: "{1}의 {0}번 포트"
-  about directory {} of {}: "{}"
-  about topic {}: 토픽 {}
-  about group {}: 그룹 {}
-  about alert {}: 알림 {}
-
-  # What a cluster is, and for which environment it was judged
+  # What a cluster is, and for which environment it is checked
   broker and controller: 브로커 겸 컨트롤러
   1 brokers: 브로커 {}대
   1 controllers: 컨트롤러 {}대
-  1 brokers and controllers: 브로커 겸 컨트롤러 {}대
+  1 combined nodes: 브로커 겸 컨트롤러 {}대
   1 ZooKeeper servers: ZooKeeper 서버 {}대
+  1 zones: 가용 영역 {}곳
   1 of {} up: "{1} 중 {0}대 실행 중"
-  own machines: 자체 서버
-  live cluster: 실행 중인 클러스터
+  self-managed: 직접 운영
   a cluster described elsewhere: 다른 곳에서 정의한 클러스터
-  "Judged for {}: 1 of 1 clusters ({}). {}": "{0} 기준 검사: 클러스터 {2}개 중 {1}개 ({3}). {4}"
-  "Judged for {}: 1 of 1 clusters ({}).": "{0} 기준 검사: 클러스터 {2}개 중 {1}개 ({3})."
-  "Judged for {}: {} (line 1). {}": "{} 기준 검사: {} ({}번째 줄). {}"
-  "Judged for {}: {} (line 1).": "{} 기준 검사: {} ({}번째 줄)."
-  "Judged for {}: {}. {}": "{} 기준 검사: {}. {}"
-  "Judged for {}: {}.": "{} 기준 검사: {}."
-  Judged for {} ({}).: "{} 기준 검사({})."
-  --env production adds {}.: --env production 사용 시 {}이 추가됩니다.
-  --env {} leaves 1 of 1.: --env {0} 사용 시 {2}건 중 {1}건이 남습니다.
-  ", and the like": " 등"
+  "Checked for {}: {}.": "{} 기준 검사: {}."
   its path contains '{}': 경로에 '{}' 포함
   no sign of development: 개발 환경이라는 단서 없음
   it has several brokers: 브로커가 여러 대임
@@ -101,7 +89,11 @@ phrases:
 
   the cluster was not read completely: 클러스터의 일부를 읽지 못했습니다
 
-  # Each finding in full
+  # Each finding
+  see --full: --full 참고
+  see also {}: 관련 위치 {}
+  same for {}: 같은 문제 {}
+  new rule, fails no check yet: 새 규칙이라 아직 검사를 실패시키지 않음
   why: 이유
   fix: 조치
   suppressed: 제외됨
@@ -119,21 +111,24 @@ phrases:
   "This needs several stages: `kafkalint check --full` shows them for your cluster.": "여러 단계로 나누어 진행하며 단계별 내용은 `kafkalint check --full`에 표시됩니다."
 
   # What a cluster survives
-  What happens when: 장애가 나면
-  a broker is lost: 브로커 한 대를 잃을 때
-  a server of the quorum is lost: 쿼럼의 서버 한 대를 잃을 때
-  the machine is lost: 이 서버를 잃을 때
-  a zone is lost: 가용 영역 한 곳을 잃을 때
+  Losing a broker: 브로커 한 대를 잃으면
+  Losing a server of the quorum: 쿼럼의 서버 한 대를 잃으면
+  Losing the machine: 이 서버를 잃으면
+  Losing a zone: 가용 영역 한 곳을 잃으면
+  the cluster stops: 클러스터가 멈춥니다
+  the quorum is lost: 쿼럼이 깨집니다
+  1 of 1 partitions offline: 파티션 {1}개 중 {0}개 오프라인
+  1 of 1 partitions rejecting acks=all writes: 파티션 {1}개 중 {0}개가 acks=all 쓰기 거부
   the cluster: 클러스터
   the controller quorum: 컨트롤러 쿼럼
   the ZooKeeper ensemble: ZooKeeper 앙상블
   topics using broker defaults: 브로커 기본값을 쓰는 토픽
   topics {}: 토픽 {}
   a majority is left: 과반수가 남습니다
-  reads and acks=all writes go on, and nothing acknowledged is lost: 읽기와 acks=all 쓰기가 계속되고 데이터도 유실되지 않습니다
-  reads and writes stop: 읽기와 쓰기가 멈춥니다
+  reads and writes continue: 읽기와 쓰기가 계속됩니다
+  partitions go offline: 파티션이 오프라인이 됩니다
   acks=all writes stop: acks=all 쓰기가 멈춥니다
-  acknowledged records may be lost: 성공으로 응답한 메시지가 유실될 수 있습니다
+  acknowledged writes can be lost: 성공으로 응답한 메시지가 유실될 수 있습니다
   replication factor 1 takes partitions offline, and a lost disk loses their records: 복제 계수가 {}이라 파티션이 오프라인이 되고 디스크를 잃으면 메시지도 사라집니다
   replication factor 1 with min.insync.replicas 1 stops acks=all writes: 복제 계수 {}, min.insync.replicas {}이므로 acks=all 쓰기가 멈춥니다
   replication factor 1 with min.insync.replicas 1 can lose records that only one disk has: 복제 계수 {}, min.insync.replicas {}이므로 디스크 하나에만 있던 메시지가 유실될 수 있습니다
@@ -142,19 +137,18 @@ phrases:
   "the only voter is lost: there is no quorum": 하나뿐인 voter를 잃어 쿼럼이 깨집니다
   "fewer than 1 of 1 voters are left: no quorum": voter {1}대 중 과반수인 {0}대가 남지 않아 쿼럼이 깨집니다
   all brokers run on this machine: 모든 브로커가 이 서버에서 실행됩니다
-  "not known: {}": "알 수 없음: {}"
-  ZooKeeper has no racks: ZooKeeper에는 rack이 없습니다
+  "unknown: {}": "알 수 없음: {}"
+  the zone of {} is not known: "{}의 가용 영역을 알 수 없습니다"
   not every voter is described here: 일부 voter가 파일에 없습니다
   broker.rack is not set on {}: "{}에 broker.rack이 없습니다"
   not set: 설정되지 않음
 
   # The same of a running cluster
   lost: 상실
-  refuse acks=all: acks=all 거부
+  reject acks=all: acks=all 거부
   offline: 오프라인
   quorum: 쿼럼
   kept: 유지
-  not known: 알 수 없음
   nothing more: 현재 상태
   any broker: 아무 브로커 한 대
   any other broker: 다른 브로커 한 대
@@ -166,7 +160,7 @@ phrases:
   1 more machines, at worst: 서버 {}대 더 (최악의 경우)
   1 more racks, at worst: rack {}개 더 (최악의 경우)
   1 of 1: "{1}개 중 {0}개"
-  0, 1 not known: 0, 알 수 없음 {1}개
+  0, 1 unknown: 0, 알 수 없음 {1}개
   "hit worst by {}: {}": "{} 장애 시 영향이 가장 큰 토픽: {}"
   1 replicas: 복제본 {}개
   "{} to copy": "{} 복사 필요"
@@ -191,31 +185,16 @@ phrases:
   machine: 서버
   what would help, the cheapest first: 도움이 되는 조치 (비용이 적은 순)
 
-  # The summary
-  no findings: 문제가 없습니다
-  1 checks: 검사 {}건
-  "{} passed": "{} 통과"
-  1 undecided: 판단 보류 {}건
-  "{} suppressed": "{} 제외"
-  1 clusters, 1 of them without findings: 클러스터 {}개 중 {}개는 문제 없음
-  1 rules: 규칙 {}개
-  judged by {}: "{} 적용"
-  Undecided: 판단 보류
-  undecided: 판단 보류
-  ": these files do not say": " (파일만으로는 알 수 없는 항목)"
-  ": the cluster does not say": " (클러스터에서 확인할 수 없는 항목)"
-  "      {}; --show undecided lists every one": "      {} (전체 목록은 --show undecided)"
-  1 further reasons: 그 밖의 이유 {}개
+  # Unknown checks and notices
+  passed: 통과
   "{} has no value in these files": "이 파일들에는 {} 값이 없습니다"
   the Kafka version is not known: Kafka 버전을 알 수 없습니다
-  Next: 다음
   bug: 버그
-  not read: 못 읽음
-  refused: 거부됨
+  not checked: 검사하지 못함
+  denied: 거부됨
   compared: 비교
-  ignored: 무시됨
-  open: 미확정
-  left out: 제외
+  no effect: 효과 없음
+  skipped: 건너뜀
 
   # Pages on rules, errors and the list of rules
   Why: 이유
@@ -230,38 +209,36 @@ phrases:
   Also in this text: 함께 발견된 오류
   "No known error is in this text. These are the closest, and only a guess:": 알려진 오류가 없는 텍스트입니다. 가장 비슷한 오류를 추측하면 다음과 같습니다.
   "No Kafka deployment was found to look for these causes: name its folder, or give --bootstrap for a running cluster.": 원인을 찾아볼 Kafka 구성이 없습니다. 폴더를 지정하거나 실행 중인 클러스터라면 --bootstrap을 지정하세요.
-  "{}, with severity for {}, section (§) of the guide, and the files it applies to": "{}. {} 기준 심각도, 가이드의 절(§), 적용되는 파일"
+  "{}, with their severity for {}": "{}, {} 기준 심각도"
+  readiness requirement, guide {}: 운영 준비 요구 사항, 가이드 {}
+  Met: 충족
+  Not met: 미충족
+  Unknown: 알 수 없음
+  Rules: 규칙
+  "Anything else. The report says how to decide it, and .kafkalint.yaml can declare it:": "그 밖의 경우입니다. 확인 방법은 보고서에 표시되며 .kafkalint.yaml에 선언할 수도 있습니다."
 
   # The HTML page
-  Show findings: 표시할 문제
-  all: 전체
-  "{} and above": "{} 이상"
-  Clusters: 클러스터
-  Readiness: 준비 상태
-  Availability: 가용성
-  Data: 데이터
-  Security: 보안
-  Monitoring: 모니터링
-  Operation: 운영
-  "{} kept": "{} 통과"
+  Cluster: 클러스터
+  Requirements: 요구 사항
+  Broken now: 지금 동작하지 않는 부분
+  What a failure does: 장애가 나면
   The cluster: 클러스터 구성
-  Zone not set: 가용 영역 미지정
+  Zone unknown: 가용 영역 미확인
   Zone {}: 가용 영역 {}
   brokers: 브로커
   controllers: 컨트롤러
-  role not known: 역할을 알 수 없음
+  role unknown: 역할을 알 수 없음
   ", down": ", 내려감"
   Beside the brokers: 그 밖의 서비스
-  Your own rules: 직접 만든 규칙
   used by {}: "사용: {}"
   connects to {}: "접속 대상: {}"
   client: 클라이언트
   exporter: 메트릭 익스포터
-  no encryption, no login: 암호화와 인증 없음
-  login, no encryption: 인증만 하고 암호화 없음
-  encrypted: 암호화
-  encrypted, with login: 암호화와 인증
-  protection not known: 보호 방식을 알 수 없음
+  no TLS, no authentication: TLS와 인증 없음
+  SASL, no TLS: SASL 인증, TLS 없음
+  TLS and SASL: TLS와 SASL 인증
+  mutual TLS: 상호 TLS
+  protocol unknown: 프로토콜을 알 수 없음
   published: 외부에 공개
   reachable in its network: 같은 네트워크에서 접속 가능
   reachable on this machine: 이 서버에서만 접속 가능
@@ -269,25 +246,155 @@ phrases:
   runs once: 한 번만 실행
   on the brokers' machines: 브로커 서버에서 실행
   "cannot connect: {}": "접속할 수 없음: {}"
-  Findings: 문제
-  No findings.: 문제가 없습니다.
-  Also: 참고
+  Problems: 문제
+  Suggestions: 제안
+  Notices: 참고
+  "{} unknown": "{} 결과를 알 수 없음"
+
+readiness:
+  requirements:
+    quorum:
+      title: 쿼럼
+      column: 쿼럼
+      why: 브로커가 세 대보다 적으면 장애 한 번에 데이터 사본이 하나만 남고, voter가 세 대보다 적으면 장애 한 번에 리더 선출이 멈춥니다.
+      met: 브로커가 3대 이상이고, 플랫폼이 운영하지 않는다면 컨트롤러나 ZooKeeper 서버도 3대 이상입니다.
+      not-met: 둘 중 하나라도 3대보다 적습니다.
+    zones:
+      title: 가용 영역
+      column: AZ
+      why: 가용 영역은 통째로 장애가 날 수 있습니다. 모든 브로커의 broker.rack에 가용 영역이 있어야 Kafka가 복제본을 영역별로 나누어 둡니다.
+      met: >-
+        브로커가 세 곳 이상의 가용 영역에 있고 복제본이 영역별로 배치되며, 한 영역에 voter나 복제본의 과반수가
+        있다는 근거가 없습니다. 두 곳이라면 어느 쪽을 잃어도 쿼럼, 복제본 두 개, min.insync.replicas가 남아야
+        합니다(복제 계수 4, 세 번째 영역의 voter).
+      not-met: 서버 한 대, 영역 한 곳, 위 조건이 확인되지 않는 두 곳, 과반수가 몰린 영역이 있거나 broker.rack이 없습니다.
+    replication:
+      title: 복제
+      column: RF
+      why: 복제본이 하나뿐인 파티션은 브로커가 멈추면 오프라인이 되고 디스크와 함께 사라집니다.
+      met: 브로커 기본값, 선언되었거나 존재하는 모든 토픽, __consumer_offsets의 복제 계수가 2 이상입니다. 트랜잭션과 share group 토픽은 사용 중일 때만 포함합니다.
+      not-met: 복제 계수가 1인 토픽이 있습니다.
+    min-isr:
+      title: 최소 ISR
+      column: ISR
+      why: >-
+        min.insync.replicas는 acks=all 쓰기가 성공하려면 레코드를 가져야 하는 복제본의 수입니다. 가이드는 설정만
+        요구하므로 이 요구 사항이 더 엄격합니다. 가이드 그대로 따르려면 .kafkalint.yaml에 `min-isr: 1`을 씁니다.
+      met: 모든 토픽에서 min.insync.replicas가 2 이상이고 복제 계수보다 작습니다.
+      not-met: 1이어서 성공한 쓰기가 디스크 하나에만 있을 수 있거나, 복제 계수와 같아서 재시작 한 번에 쓰기가 멈춥니다. 복제 계수 2에서는 항상 둘 중 하나에 해당합니다.
+    tls:
+      why: TLS가 없으면 네트워크 경로의 어느 서버든 레코드와 인증 정보를 읽고 변조할 수 있습니다.
+      met: 클라이언트, 브로커 간, 컨트롤러 리스너가 모두 암호화됩니다.
+      not-met: 암호화되지 않은 리스너가 있습니다. 루프백 리스너와 ZooKeeper 연결은 제외합니다.
+    authentication:
+      title: 인증
+      column: 인증
+      why: 인증이 없으면 모든 클라이언트가 User:ANONYMOUS가 되어 ACL로 구분할 수 없습니다.
+      met: 브로커 간 리스너를 포함한 모든 브로커 리스너가 SASL, 클라이언트 인증서 또는 IAM을 요구합니다. 루프백과 컨트롤러 리스너는 제외합니다.
+      not-met: 익명 클라이언트를 받는 리스너가 있습니다.
+    acls:
+      title: ACL
+      why: 인가가 없으면 접속한 모든 클라이언트가 모든 토픽을 읽고 쓰고 삭제할 수 있습니다.
+      met: authorizer가 켜져 있고 기본적으로 거부하거나, 플랫폼이 항상 인가합니다(IAM만 쓰는 MSK, MSK Serverless, Confluent Cloud).
+      not-met: authorizer가 없거나, allow.everyone.if.no.acl.found가 true(MSK 기본값)이거나, 모든 사용자에게 모든 권한을 주거나, 클라이언트 리스너에서 User:ANONYMOUS가 슈퍼 유저입니다.
+    storage:
+      title: 스토리지
+      column: 디스크
+      why: 다음 배포나 재부팅에서 모든 브로커가 사본을 잃는다면 복제도 레코드를 지키지 못합니다.
+      met: 모든 로그 디렉터리가 프로세스, 컨테이너, 파드보다 오래 남는 스토리지에 있습니다.
+      not-met: 컨테이너 레이어, 익명 볼륨, /tmp, emptyDir, ephemeral 스토리지에 있거나 볼륨이 다른 곳에 마운트되어 있습니다.
+    monitoring:
+      title: 모니터링
+      column: 알림
+      why: Kafka는 복제본을 잃어도 계속 동작하므로, 첫 번째 장애는 두 번째 장애로 서비스가 멈출 때까지 드러나지 않습니다.
+      met: 이 클러스터의 복제 부족(또는 최소 ISR 미달) 파티션, 오프라인 파티션, 컨슈머 지연에 동작하는 알림이 있습니다. 컨슈머 지연만 제공하는 플랫폼에서는 그것으로 충분합니다.
+      not-met: 브로커가 메트릭을 노출하지 않거나, 파일에 있는 알림 중 셋 가운데 하나가 없거나 동작하지 않습니다.
+  evidence:
+    provided: "{platform}에서 제공"
+    declared: "선언됨: {reason}"
+    unresolved: "{reason}"
+    no-brokers: 이 파일들에 브로커가 없음
+    crashed: kafkalint가 평가에 실패함
+    brokers: "{brokers:broker}"
+    controllers: "{voters:controller}"
+    zookeeper-servers: "{voters:ZooKeeper server}"
+    brokers-and-controllers: "{brokers:broker}, {voters:controller}"
+    brokers-and-zookeeper-servers: "{brokers:broker}, {voters:ZooKeeper server}"
+    brokers-of-platform: "{brokers:broker}, 쿼럼은 {platform}에서 운영"
+    no-quorum: 컨트롤러나 ZooKeeper 서버를 알 수 없음
+    one-broker: 브로커가 한 대뿐임
+    one-machine: 모든 브로커가 한 서버에서 실행됨
+    no-rack: broker.rack이 없어 Kafka가 가용 영역을 고려하지 않음
+    zone-count: "{count:zone}"
+    zone-names: "{count:zone} ({zones})"
+    two-safe-zones: 가용 영역 2곳, 어느 쪽을 잃어도 유지됨
+    voters-together: 한 영역이나 서버에 voter가 몰려 있음
+    replicas-together: "한 영역에 복제본의 과반수가 있음: {topics}"
+    spread-over-zones: rack 인식과 가용 영역 필수 분산
+    spread-not-required: 브로커를 서로 다른 영역에 두는 필수 조건이 없음
+    rack-may-differ: broker.rack이 각 파드의 가용 영역인지 알 수 없음
+    rack-is-no-zone: rack 기준 레이블({label})이 가용 영역이 아닐 수 있음
+    no-topics: 이 파일들에 토픽이나 브로커 기본값이 없음
+    lowest-replication: 복제 계수 {replicas}
+    lowest-replication-of-several: 복제 계수 {replicas} 이상
+    one-replica: "복제 계수 1: {topics}"
+    min-isr-with-spare: "{least} (복제 계수 {replicas})"
+    min-isr-low: "{least} ({topics})"
+    min-isr-low-few-replicas: "{least} ({topics}), 안전한 값 2에는 복제 계수 3이 필요함"
+    min-isr-reaches-replicas: "{least}, 복제 계수 {replicas} ({topics}): 재시작 한 번에 쓰기가 멈춤"
+    too-few-replicas: 복제 계수 {replicas} ({topics}), 안전한 값 2에는 복제 계수 3이 필요함
+    only-loopback: 모든 리스너가 루프백에 바인딩됨
+    encrypted: 모든 리스너가 암호화됨
+    unencrypted: "암호화 없음: {listeners}"
+    authenticated: 모든 리스너에서 필수 ({methods})
+    anonymous: "인증 없음: {listeners}"
+    authorizer: authorizer가 기본적으로 거부함
+    iam-only: IAM이 모든 클라이언트를 인가함
+    no-authorizer: authorizer 없음
+    allows-everyone: allow.everyone.if.no.acl.found=true
+    anonymous-super-user: User:ANONYMOUS가 슈퍼 유저임
+    everything-granted: ACL이 User:*에 모든 권한을 줌
+    persistent: "{paths}"
+    storage-container: "{paths}: 볼륨이 마운트되지 않음"
+    storage-anonymous: "{paths}: 익명 볼륨"
+    storage-ephemeral: "{paths}: 파드와 함께 사라짐"
+    storage-temporary: "{paths}: 임시 스토리지"
+    storage-lost-at-start: "{paths}: 다음 시작까지 남지 않음"
+    storage-hidden: 실행 중인 클러스터에서는 디스크의 영속성을 알 수 없음
+    alerts: "알림 있음: {signals}"
+    no-metrics: 브로커가 메트릭을 노출하지 않음
+    alerts-missing: "동작하는 알림 없음: {signals}"
+    no-alerts: 이 파일들에 이 클러스터의 알림이 없음
+    alerts-hidden: 실행 중인 클러스터에서는 알림을 알 수 없음
+  hints:
+    variables: 빠진 값을 --var-file로 전달하거나 `kafkalint live` 실행
+    templates: "`helm template`이나 `kustomize build`의 출력을 검사하거나 `kafkalint live` 실행"
+    files: 모든 노드의 파일을 함께 검사하거나 `kafkalint live` 실행
+    permissions: 모든 브로커가 실행 중일 때 DescribeConfigs 권한으로 `kafkalint live` 실행
+    spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
+    alerts: .kafkalint.yaml에 `alerts:`나 `declared:` 설정
+    against: --against PATH를 추가하거나 .kafkalint.yaml에 `declared:` 설정
+    declare: "`kafkalint live`를 실행하거나 .kafkalint.yaml에 `declared:` 설정"
+    bug: 버그 신고
 
 causes:
   single-broker:
-    title: 브로커가 한 대뿐이라 재시작할 때마다 멈추고 디스크를 잃으면 모든 메시지가 사라집니다
+    title: 브로커가 한 대뿐입니다
     fix: 서버 세 대에 브로커를 한 대씩 두고 복제 계수 3과 min.insync.replicas=2를 씁니다.
   one-machine:
-    title: 모든 브로커가 한 서버에서 실행되어 그 서버가 멈추면 클러스터도 멈춥니다
+    title: 모든 브로커가 한 서버에서 실행됩니다
     fix: 브로커를 서로 다른 가용 영역의 서버에서 한 대씩 실행합니다.
   nothing-is-secured:
-    title: 접근 제어가 없어 브로커에 접속하면 누구나 모든 토픽을 읽고 바꾸고 삭제할 수 있습니다
-    fix: SASL_SSL 리스너와 authorizer를 사용하고 클라이언트에 필요한 포트만 엽니다.
-  nothing-is-secured-by-the-operator:
-    title: 접근 제어가 없어 브로커에 접속하면 누구나 모든 토픽을 읽고 바꾸고 삭제할 수 있습니다
-    fix: TLS와 인증을 쓰는 리스너를 사용하고 spec.kafka.authorization을 설정합니다.
+    title: 누구나 모든 토픽을 읽고 삭제할 수 있습니다
+    fix: 모든 리스너에 TLS와 인증을 사용하고 authorizer를 켭니다.
 
 rules:
+  controller-connection-plaintext:
+    title: 브로커가 컨트롤러에 TLS 없이 접속합니다
+    why: >-
+      브로커는 ACL과 SCRAM 인증 정보를 포함한 모든 메타데이터를 컨트롤러에서 가져옵니다. 컨트롤러는 이 파일들에
+      없지만 브로커의 프로토콜 맵에서 접속 방식을 알 수 있습니다.
+    fix: 컨트롤러와 모든 브로커에서 컨트롤러 리스너에 SSL이나 SASL_SSL을 사용합니다.
   anonymous-client-served:
     title: 리스너가 인증 정보 없는 접속을 허용했습니다
     why: >-

@@ -12,9 +12,9 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any
 
-import pytest
+from tools import unavailable
 
 VERSION = "5.7.0"
 PACKAGES = ("@microsoft/sarif-multitool", "@microsoft/sarif-multitool-linux")
@@ -78,18 +78,12 @@ def install() -> Multitool:
 def _fetch(folder: Path) -> None:
     npm = shutil.which("npm")
     if npm is None:
-        _not_run("npm is not installed")
+        unavailable("npm is not installed")
     command = [npm, "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit"]
     command += ["--no-fund", *(f"{name}@{VERSION}" for name in PACKAGES)]
     done = subprocess.run(command, capture_output=True, text=True, timeout=600, check=False)
     if done.returncode:
-        _not_run(f"npm cannot install the SARIF multitool: {done.stderr[-300:]}")
+        unavailable(f"npm cannot install the SARIF multitool: {done.stderr[-300:]}")
     program = folder / "node_modules" / PACKAGES[1] / "Sarif.Multitool"
     program.chmod(0o755)
     (folder / "complete").touch()
-
-
-def _not_run(reason: str) -> NoReturn:
-    if os.environ.get("CI"):
-        pytest.fail(reason)
-    pytest.skip(reason)

@@ -10,10 +10,9 @@ import tempfile
 from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
-from typing import NoReturn
 
-import pytest
 import yaml
+from tools import unavailable
 
 from kafkalint.fixes.alert_edits import rule
 
@@ -72,7 +71,7 @@ def _program() -> Path:
             if (new := fetch(Path(scratch))) is not None:
                 new.rename(program)
                 break
-    return program if program.exists() else _not_run()
+    return _existing(program) or unavailable("neither Debian nor Go provides promtool")
 
 
 def _from_debian(folder: Path) -> Path | None:
@@ -106,10 +105,3 @@ def _run(command: Sequence[str], folder: Path, seconds: int, **variables: str) -
 
 def _existing(program: Path) -> Path | None:
     return program if program.exists() else None
-
-
-def _not_run() -> NoReturn:
-    reason = "promtool was not run, because neither Debian nor Go gives it"
-    if os.environ.get("CI"):
-        pytest.fail(reason, pytrace=False)
-    pytest.skip(reason)

@@ -19,6 +19,8 @@ import pytest
 from folders import commit
 from runner import Job, Runner, evaluate
 
+pytestmark = pytest.mark.conformance
+
 UPLOAD = "github/codeql-action/upload-sarif@v4"
 
 BROKER = """\

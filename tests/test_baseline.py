@@ -81,6 +81,7 @@ def new(report: Report) -> set[tuple[str, str]]:
 
 
 @given(clusters, clusters, paths, paths, st.randoms(use_true_random=False))
+@pytest.mark.conformance
 def test_new_findings_are_reported_and_no_others(
     before: Brokers, added: Brokers, path: str, moved: str, random: Any
 ) -> None:
@@ -110,6 +111,7 @@ def test_baseline_has_no_characters_that_a_terminal_obeys() -> None:
 
 
 @given(clusters, clusters)
+@pytest.mark.conformance
 def test_equal_findings_of_another_file_are_new(one: Brokers, other: Brokers) -> None:
     with empty_folder():
         write("a/compose.yml", compose(one, sorted(one)))
@@ -134,7 +136,10 @@ class TestCommand:
         assert run(["check", *options, "--write-baseline", FILE]) == 0
         assert "1 finding accepted in accepted.json" in capsys.readouterr().out
         assert run(["check", *options, "--baseline", FILE, "--show", "accepted"]) == 0
-        assert "log-dirs-in-tmp  accepted" in capsys.readouterr().out
+        assert (
+            "[log-dirs-in-tmp] Data is in a temporary directory (accepted)"
+            in capsys.readouterr().out
+        )
 
     def test_worse_finding_is_new(self, project: Path, capsys: pytest.CaptureFixture[str]) -> None:
         options = ["check", "--select", "log-dirs-in-tmp", "--fail-on", "low"]

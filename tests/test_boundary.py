@@ -16,6 +16,8 @@ from folders import commit, git, write
 
 from kafkalint.cli import run
 
+pytestmark = pytest.mark.conformance
+
 OBSERVED = """
 import os, sys
 log = os.open(sys.argv.pop(1), os.O_WRONLY | os.O_CREAT)

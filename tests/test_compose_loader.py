@@ -7,6 +7,8 @@ from pathlib import Path
 import compose_loader
 import pytest
 
+pytestmark = pytest.mark.conformance
+
 
 @pytest.mark.parametrize(("name", "outcome"), [("CI", pytest.fail), ("NOT_CI", pytest.skip)])
 def test_without_go_it_is_not_run_and_says_why(

@@ -20,6 +20,8 @@ from kafkalint.pipeline import unjudged_files
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.safety import processor_time
 
+pytestmark = pytest.mark.conformance
+
 Tree = Callable[[Mapping[str, str]], Path]
 
 RULE = "client-listener-plaintext"

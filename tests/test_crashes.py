@@ -362,43 +362,31 @@ def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
 
 
 @pytest.mark.parametrize(
-    "part", ["outcome_list.outcomes", "blocks.excerpt", "blocks.first_sentence", "section.listed"]
+    "part", ["_losses.outcomes", "text.diagnostics._split", "_entries.solution", "_readiness.tally"]
 )
 def test_a_part_of_the_text_that_crashes_leaves_the_others(
     part: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(f"kafkalint.reporters.text.{part}", crash)
+    monkeypatch.setattr(f"kafkalint.reporters.{part}", crash)
     outcome = Outcome(capsys)
 
     assert outcome.status == 1
     assert "this is a bug in kafkalint" in outcome.text
-    assert outcome.text.count("high client-listener-plaintext") == 2
-    assert "3 clusters" in outcome.text
+    assert outcome.text.count("high[client-listener-plaintext]") == 2
+    assert "3 Kafka clusters" in outcome.text
 
 
-@pytest.mark.parametrize("part", ["_brief", "_cells", "other_choice"])
-def test_a_part_of_the_screen_that_crashes_leaves_the_others(
+@pytest.mark.parametrize("part", ["overview.padded", "diagnostics._short_change"])
+def test_a_part_of_the_short_report_that_crashes_leaves_the_others(
     part: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(f"kafkalint.reporters.text.screen.{part}", crash)
+    monkeypatch.setattr(f"kafkalint.reporters.text.{part}", crash)
 
-    assert run(["check", "--env=auto", "--format=text"]) == 1
+    assert run(["check", "--env=production", "--format=text"]) == 1
     text = capsys.readouterr().out
-    assert text.startswith("3 Kafka clusters\n")
-    assert "this is a bug in kafkalint" in text
-    assert "in detail: --full" in text
-
-
-def test_a_fix_that_crashes_leaves_the_findings_on_the_screen(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
-    monkeypatch.setattr("kafkalint.reporters.text.screen.change", crash)
-
-    run(["check", "--env=production", "--format=text"])
-
-    text = capsys.readouterr().out
-    assert "while writing a finding" in text
-    assert {"DATA LOSS", "OPEN", "OUTAGE"} <= {line[2:13].strip() for line in text.splitlines()}
+    assert text.startswith("3 Kafka clusters")
+    assert "this is a bug in kafkalint" in " ".join(text.split())
+    assert text.count("  --> ") == 3
 
 
 @pytest.mark.parametrize("name", ["json", "sarif"])

@@ -7,7 +7,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from kafkalint.rules import catalogue
+
+pytestmark = pytest.mark.conformance
 
 
 def test_the_documentation_has_a_page_for_each_rule(checkout: Path, tmp_path: Path) -> None:

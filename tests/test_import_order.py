@@ -14,6 +14,7 @@ import kafkalint
 PACKAGE = Path(kafkalint.__file__).parent
 BASICS = {
     "__version__",
+    "checklist",
     "errors",
     "files.environment_files",
     "files.package_data",

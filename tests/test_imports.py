@@ -22,7 +22,7 @@ services:
 """
 BROKER = "broker.id=1\nlog.dirs=/data\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
 
-NEEDED_ANYWAY = {"click", "yaml", "_yaml", "cython_runtime"}
+NEEDED_ANYWAY = {"click", "yaml", "_yaml", "cython_runtime", "rich"}
 """The packages that every check uses."""
 
 HEAVY = {
@@ -38,8 +38,6 @@ HEAVY = {
     "importlib.resources",
     "logging",
     "multiprocessing",
-    "pickle",
-    "random",
     "socket",
     "sqlite3",
     "ssl",
@@ -97,7 +95,7 @@ def of_one_compose_file(tmp_path_factory: pytest.TempPathFactory) -> set[str]:
     return imported(folder, checkout, {"compose.yml": COMPOSE}, "compose.yml")
 
 
-def test_one_compose_file_needs_click_and_pyyaml_alone(of_one_compose_file: set[str]) -> None:
+def test_one_compose_file_needs_click_pyyaml_and_rich_alone(of_one_compose_file: set[str]) -> None:
     assert packages(of_one_compose_file) <= NEEDED_ANYWAY
 
 

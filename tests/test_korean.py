@@ -13,7 +13,7 @@ from kafkalint.cli import run
 from kafkalint.reporters import _language
 from kafkalint.reporters._prose import parts
 from kafkalint.reporters.text.paint import columns
-from kafkalint.rules import catalogue, causes
+from kafkalint.rules import catalogue, causes, requirements
 
 CHECKOUT = Path(__file__).parent.parent
 TABLE = yaml.safe_load((CHECKOUT / "schemas/ko.yaml").read_text(encoding="utf-8"))
@@ -32,6 +32,16 @@ def test_what_is_translated_exists() -> None:
     ids = {rule.id for rule in catalogue.load()}
     assert set(TABLE["rules"]) <= ids
     assert set(TABLE["causes"]) <= {cause.id for cause in causes.load() if cause.title}
+
+
+def test_checklist_is_translated_completely_and_keeps_its_values() -> None:
+    english, korean = requirements.wording(), TABLE["readiness"]
+    assert korean["requirements"].keys() == english["requirements"].keys()
+    for section in ("evidence", "hints"):
+        assert korean[section].keys() == english[section].keys()
+        for key, text in english[section].items():
+            values = re.compile(r"\{[^}]+\}")
+            assert set(values.findall(korean[section][key])) == set(values.findall(text)), key
 
 
 def test_every_phrase_is_still_written_somewhere() -> None:
@@ -71,7 +81,7 @@ def test_screen_fits_its_width(
     monkeypatch.setenv("COLUMNS", str(width))
     run(["check", "--lang", "ko", "--env", "production", "examples/webshop"])
     lines = capsys.readouterr().out.splitlines()
-    assert "프로덕션" in lines[1]
+    assert "프로덕션" in lines[0]
     assert [line for line in lines if columns(line) > width] == []
 
 

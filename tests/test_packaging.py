@@ -12,6 +12,8 @@ from typing import Any
 
 import pytest
 
+pytestmark = pytest.mark.conformance
+
 
 def run(*command: str | Path, cwd: Path) -> str:
     done = subprocess.run(

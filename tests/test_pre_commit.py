@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -10,23 +11,20 @@ from pathlib import Path
 import pytest
 from folders import commit
 
-COMPOSE = """\
-services:
-  kafka:
-    image: apache/kafka:4.1.0
-    environment:
-      KAFKA_LOG_DIRS: /tmp/kafka
-"""
+pytestmark = pytest.mark.conformance
 
 
-def test_hook_fails_for_findings(checkout: Path, tmp_path: Path) -> None:
-    pytest.importorskip("pre_commit")
+def test_hook_checks_all_files_of_a_cluster_when_one_changes(
+    checkout: Path, tmp_path: Path
+) -> None:
     project = tmp_path / "project"
-    project.mkdir()
-    (project / "compose.yml").write_text(COMPOSE)
+    shutil.copytree(checkout / "examples/vms", project)
+    changed = project / "kafka-3/server.properties"
+    changed.write_text(changed.read_text().replace("node.id=3", "node.id=2"))
     commit(project)
+    hook = [str(checkout), "kafkalint", "--files", str(changed)]
     done = subprocess.run(
-        [sys.executable, "-m", "pre_commit", "try-repo", str(checkout), "kafkalint", "-a"],
+        [sys.executable, "-m", "pre_commit", "try-repo", *hook],
         cwd=project,
         env={**os.environ, "PRE_COMMIT_HOME": str(tmp_path / "home")},
         capture_output=True,
@@ -34,4 +32,4 @@ def test_hook_fails_for_findings(checkout: Path, tmp_path: Path) -> None:
         check=False,
     )
     assert done.returncode == 1, done.stdout + done.stderr
-    assert "DATA LOSS" in done.stdout
+    assert "[node-id-duplicate]" in done.stdout

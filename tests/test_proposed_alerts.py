@@ -12,6 +12,8 @@ import yaml
 from kafkalint.kafka import signals
 from kafkalint.pipeline.audit import Options, audit_paths
 
+pytestmark = pytest.mark.conformance
+
 OFFLINE = "kafka_controller_kafkacontroller_offlinepartitionscount"
 CONTROLLER = "kafka_controller_kafkacontroller_activecontrollercount"
 STATE = "kafka_server_kafkaserver_brokerstate"

@@ -1,42 +1,87 @@
-"""README.md and its translation show what kafkalint really says."""
+"""The README shows the real report, and its examples are what it says they are."""
 
 from __future__ import annotations
 
+import io
+import json
 import re
 import shlex
 from pathlib import Path
 
 import pytest
+from rich.console import Console
+from rich.text import Text
 
 from kafkalint.cli import run
+from kafkalint.rules import requirements
 
 READMES = ("README.md", "README.ko.md")
-_OUTPUT = re.compile(
-    r"<!-- output of: (?P<command>kafkalint .*) -->\n```text\n(?P<text>.*?)```", re.S
-)
+PICTURED = "kafkalint check examples/webshop/compose.yml"
+SVG = """\
+<svg viewBox="0 0 {width} {height}" width="800" xmlns="http://www.w3.org/2000/svg">
+<style>
+.{unique_id}-matrix {{ font: {char_height}px Menlo, Consolas, "DejaVu Sans Mono", monospace; }}
+.{unique_id}-title {{ font: bold 18px sans-serif; }}
+{styles}
+</style>
+<defs>{lines}</defs>
+{chrome}
+<g transform="translate({terminal_x}, {terminal_y})" class="{unique_id}-matrix">{matrix}</g>
+</svg>
+"""
 
 
-@pytest.mark.parametrize("name", READMES)
-def test_the_output_shown_is_the_true_one(
-    name: str,
+def test_picture_shows_the_real_report(
     checkout: Path,
     update: bool,
     capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.chdir(checkout)
-    monkeypatch.setenv("COLUMNS", "100")
-    readme = checkout / name
-    content = readme.read_text(encoding="utf-8")
-    shown = _OUTPUT.search(content)
-    assert shown
-    run(shlex.split(shown["command"])[1:])
-    text = capsys.readouterr().out
+    monkeypatch.setenv("COLUMNS", "90")
+    run([*PICTURED.split()[1:], "--color", "always"])
+    console = Console(record=True, width=90, file=io.StringIO(), _environ={})
+    console.print(Text.from_ansi(capsys.readouterr().out.rstrip()))
+    svg = console.export_svg(title=PICTURED, code_format=SVG, unique_id="report")
+
+    picture = checkout / "docs/report.svg"
     if update:
-        start, end = shown.span("text")
-        readme.write_text(content[:start] + text + content[end:], encoding="utf-8")
-    else:
-        assert shown["text"] == text
+        picture.write_text(svg, encoding="utf-8")
+    assert picture.read_text(encoding="utf-8") == svg
+
+
+@pytest.mark.parametrize("example", ["vms", "msk", "strimzi"])
+def test_example_is_ready_and_has_no_problems(
+    example: str, checkout: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    path = str(checkout / "examples" / example)
+
+    assert run(["check", path, "--require-ready", "--fail-on", "medium", "--format", "json"]) == 0
+
+    (cluster,) = json.loads(capsys.readouterr().out)["clusters"]
+    assert (cluster["environment"], cluster["verdict"]) == ("production", "ready")
+
+
+@pytest.mark.parametrize("name", READMES)
+def test_first_command_audits_the_examples_and_succeeds(
+    name: str, checkout: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(checkout)
+    content = (checkout / name).read_text(encoding="utf-8")
+    arguments = content.partition(".venv/bin/kafkalint ")[2].partition("\n")[0]
+
+    assert run(shlex.split(arguments)) == 0
+    assert "✓ msk" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("name", READMES)
+def test_every_requirement_is_listed_with_its_sections(name: str, checkout: Path) -> None:
+    content = (checkout / name).read_text(encoding="utf-8")
+    listed = re.findall(r"^\| `([a-z-]+)` \|.*\| (§.*) \|$", content, re.M)
+    assert listed == [
+        (requirement.id, ", ".join(f"§{section}" for section in requirement.guide))
+        for requirement in requirements.load().values()
+    ]
 
 
 @pytest.mark.parametrize("name", READMES)

@@ -10,6 +10,8 @@ from typing import NamedTuple
 
 import pytest
 
+pytestmark = pytest.mark.conformance
+
 OFFLINE = """\
 #!/bin/sh
 echo '[ERROR] Could not transfer artifact org.apache.kafka:kafka_2.13: Unknown host'

@@ -25,6 +25,8 @@ from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style
 from kafkalint.safety.redaction import Redaction, shown_error, without_credentials
 
+pytestmark = pytest.mark.conformance
+
 Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = """\

@@ -17,6 +17,8 @@ import kafkalint
 from kafkalint.files.package_data import json_table
 from kafkalint.regex import regex
 
+pytestmark = pytest.mark.conformance
+
 MODULES = [
     module.name
     for module in pkgutil.walk_packages(kafkalint.__path__, "kafkalint.")

@@ -129,7 +129,7 @@ def test_missing_commit_hides_nothing(
     out = " ".join(capsys.readouterr().out.split())
     assert "all findings count as new, because commit 0123456789" in out
     check("--since", "0123456789" * 4, "--format", "markdown")
-    assert capsys.readouterr().out.splitlines()[4].startswith("**No base**")
+    assert "\n**No base**" in capsys.readouterr().out
 
 
 def test_module_that_two_clusters_share_is_not_new(tree: Tree) -> None:

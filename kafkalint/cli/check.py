@@ -29,6 +29,7 @@ TERRAFORM = (".tfvars", ".tfvars.json")
 @options.environment_option
 @options.format_option
 @options.fail_on_option
+@options.require_ready_option
 @options.select_options
 @options.kafka_version_option
 @options.rules_option

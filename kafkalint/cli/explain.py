@@ -11,13 +11,15 @@ from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.errors import UsageError, did_you_mean
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import catalogue
+from kafkalint.rules import catalogue, requirements
 from kafkalint.rules.rule import Rule
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
 @click.argument(
-    "name", metavar="RULE|KEY|KIND", shell_complete=options.completed_from(options.rule_names)
+    "name",
+    metavar="REQUIREMENT|RULE|KEY|KIND",
+    shell_complete=options.completed_from(lambda: [*requirements.load(), *options.rule_names()]),
 )
 @click.option(
     "--kafka-version",
@@ -30,8 +32,9 @@ from kafkalint.rules.rule import Rule
 @options.color_option
 @options.language_option
 def command(name: str, kafka_version: str | None, rules_dirs: tuple[str, ...], color: str) -> None:
-    """Explain a rule, a Kafka setting, an image's variable or a kind of subject.
+    """Explain a requirement, a rule, a Kafka setting, an image's variable or a kind of subject.
 
+    REQUIREMENT (zones): when it is met, and the section of the guide that asks for it.
     RULE (min-isr-too-low): what it checks, why, the fix, and examples. KEY
     (min.insync.replicas, or KAFKA_MIN_INSYNC_REPLICAS): meaning, default by version, defaults of
     images and platforms, and related rules. KIND (broker, listener, topic): the fields that your
@@ -54,8 +57,10 @@ def command(name: str, kafka_version: str | None, rules_dirs: tuple[str, ...], c
 
 def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) -> Iterable[str]:
     """What there is to say of a rule, a setting or a variable; nothing for any other name."""
-    from kafkalint.cli.pages import rule_page, setting_page, variable_page
+    from kafkalint.cli.pages import requirement_page, rule_page, setting_page, variable_page
 
+    if name in requirements.load():
+        return requirement_page.lines(name, rules, paint)
     if (rule := catalogue.find(name, rules)) is not None:
         return rule_page.lines(rule, paint)
     if setting_page.is_known(name):
@@ -77,7 +82,9 @@ def _nothing(name: str, rules: list[str]) -> UsageError:
         remedy = f"keys with this prefix belong to {whose}"
         return UsageError(f"Apache Kafka has no setting '{name}'", remedy=remedy)
     remedy = (
-        did_you_mean(name, [*rules, *setting_page.names(), *kind_page.kinds()])
+        did_you_mean(
+            name, [*rules, *requirements.load(), *setting_page.names(), *kind_page.kinds()]
+        )
         or "`kafkalint rules` lists all rules; settings have the names in Kafka's documentation"
     )
     return UsageError(f"no rule or setting is called '{name}'", remedy=remedy)

@@ -1,25 +1,26 @@
-"""`kafkalint fix`: edits that cure what `kafkalint check` finds, as a diff or written."""
+"""`kafkalint fix`: edits that fix the findings of `kafkalint check`, as a diff or written."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 import click
+from click.core import ParameterSource
 
 from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.reporters import Style
-from kafkalint.reporters._prose import first_sentence, parts
-from kafkalint.reporters.text.paint import MAX_PROSE, Paint, fitted, plural
+from kafkalint.reporters._language import plural
+from kafkalint.reporters._prose import parts
+from kafkalint.reporters.text.paint import MAX_PROSE, Paint
 from kafkalint.safety.visible import visible, visible_name
 
 if TYPE_CHECKING:
     from kafkalint.findings import Finding
+    from kafkalint.fixes.risk import Consent
     from kafkalint.fixes.rounds import Outcome
     from kafkalint.fixes.source_text import SourceText
-
-    Say = Callable[[Finding], str]
 
 _MANY_LINES = 1_000
 
@@ -28,7 +29,10 @@ _MANY_LINES = 1_000
 @options.paths_argument
 @click.option("--write", is_flag=True, help="Change the files instead of showing a diff.")
 @click.option(
-    "--unsafe", is_flag=True, help="Make changes that clients notice or that cost money, too."
+    "--unsafe",
+    is_flag=True,
+    help="Also make edits that can affect clients, data or cost. Edits that can delete data need "
+    "--select RULE as well.",
 )
 @options.environment_option
 @options.fail_on_option
@@ -40,15 +44,17 @@ _MANY_LINES = 1_000
 @options.allow_incomplete_option
 @click.pass_context
 def command(ctx: click.Context, /, **params: Any) -> int:
-    """Show edits that cure what `kafkalint check` finds, or write them.
+    """Show the edits that fix the findings of `kafkalint check`, or write them.
 
-    PATH is a file or a folder, here by default. The diff goes to standard output; what people
-    have to do themselves goes to standard error.
+    PATH is a file or directory (default: the current directory). Without --unsafe, only edits that
+    are harmless on a running cluster are made. The diff goes to standard output; warnings and
+    manual steps go to standard error.
 
     Exit status: that of `kafkalint check` for the files as this command leaves them.
     """
     from kafkalint.findings import Report
     from kafkalint.fixes import rounds
+    from kafkalint.fixes.risk import Consent
     from kafkalint.pipeline.audit import audit_paths
     from kafkalint.record import replace
 
@@ -58,13 +64,16 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     def check(contents: Mapping[str, bytes]) -> Report:
         return audit_paths(args.paths, replace(chosen, contents=contents))
 
-    fixed = rounds.fix(check, args.unsafe)
+    # A `select:` in the configuration file narrows every check; it is no consent to lose data.
+    is_typed = ctx.get_parameter_source("select") is not ParameterSource.DEFAULT_MAP
+    consent = Consent(args.unsafe, args.select if is_typed else ())
+    fixed = rounds.fix(check, consent)
     if args.write:
         _write(fixed, args.paths, chosen.configuration.alerts)
     else:
         for line in _diff(fixed):
             click.echo(line)
-    for line in _for_people(fixed, args.unsafe, args.select):
+    for line in _summary(fixed, consent):
         click.echo(line, err=True)
     left = fixed.left if args.write else fixed.first
     return outcome.status(left, args.fail_on, args.allow_incomplete)
@@ -121,75 +130,71 @@ def _range(start: int, end: int) -> str:
     return f"{start + 1}" if number == 1 else f"{start + bool(number)},{number}"
 
 
-def _for_people(fixed: Outcome, unsafe: bool, selected: Container[str]) -> Iterator[str]:
-    """What people have to do beside the edits, and what is left: a line for each rule.
+def _summary(fixed: Outcome, consent: Consent) -> Iterator[str]:
+    """Yield the warnings for the edits, and the findings that are left."""
+    from kafkalint.fixes.risk import Risk, risk
 
-    Rules that the user selected have all that there is to say.
-    """
-    paint = Paint(Style(width=MAX_PROSE))
-    left = {finding.identity for finding in fixed.left.active}
-    cured = [finding for finding in fixed.first.active if finding.identity not in left]
-    of_selected = [finding for finding in fixed.left.active if finding.rule.id in selected]
-    others = [finding for finding in fixed.left.active if finding.rule.id not in selected]
-    optional = [finding for finding in others if not unsafe and _needs_consent(finding)]
-    by_hand = [finding for finding in others if finding not in optional]
     if not fixed.first.active:
         yield "Nothing to fix." if fixed.first.clusters else "No Kafka cluster could be checked."
         return
-    yield f"\nEdits cure {len(cured)} of {plural(len(fixed.first.active), 'finding')}."
-    yield from paint.titled("Before you deploy these edits", _in_full(cured, _beside, paint))
-    yield from paint.titled("Only with --unsafe, as clients or data notice", _in_short(optional))
-    yield from paint.titled("By hand (all steps: --select RULE)", _in_short(by_hand))
-    yield from paint.titled(
-        "By hand", _in_full(of_selected, lambda each: _left(each, unsafe), paint)
-    )
+    paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
+    left = {finding.identity for finding in fixed.left.active}
+    resolved = sum(finding.identity not in left for finding in fixed.first.active)
+    withheld = [f for f in fixed.left.active if not consent.allows(f) and f.solution.edits]
+    manual = [finding for finding in fixed.left.active if finding not in withheld]
+    selected = [finding for finding in manual if finding.rule.id in consent.selected]
+    yield f"\nThe edits fix {resolved} of {plural(len(fixed.first.active), 'finding')}."
+    warnings = [(finding, _warning(finding)) for finding in fixed.edited]
+    yield from paint.titled("Before you deploy these edits", _with_locations(warnings, paint))
+    for level, title in (
+        (Risk.UNSAFE, "Needs --unsafe, because it can affect clients, data or cost"),
+        (Risk.DESTRUCTIVE, "Needs --unsafe --select RULE, because it can delete data"),
+    ):
+        yield from paint.titled(title, _rule_list([f for f in withheld if risk(f) is level], paint))
+    others = [finding for finding in manual if finding not in selected]
+    yield from paint.titled("Manual (--select RULE shows the steps)", _rule_list(others, paint))
+    steps = [(finding, finding.fix) for finding in selected]
+    yield from paint.titled("Manual", _with_locations(steps, paint))
 
 
-def _in_full(findings: Iterable[Finding], say: Say, paint: Paint) -> list[str]:
-    """What there is to say, each text once below the places that it is for."""
-    places: dict[str, list[str]] = {}
-    for finding in findings:
-        place = finding.locations[0]
-        where = f"{place.path}:{place.line}" if place.path else place.logical
-        places.setdefault(say(finding), []).append(f"{visible_name(where)}: {_named(finding)}")
+def _warning(finding: Finding) -> str:
+    from kafkalint.fixes.risk import Risk, restart_loses_data, risk
+
+    warnings = [lines[0] for is_code, lines in parts(finding.fix) if not is_code]
+    if restart_loses_data(finding):
+        warnings.append(
+            "Warning: deploying this recreates containers whose data may not be on a volume, "
+            "which deletes that data."
+        )
+    elif risk(finding) is Risk.DESTRUCTIVE:
+        warnings.append("Warning: on a running cluster, this edit can delete records.")
+    return "\n\n".join(warnings)
+
+
+def _with_locations(texts: Iterable[tuple[Finding, str]], paint: Paint) -> list[str]:
+    """Return each distinct text once, below the locations and rules that it applies to."""
+    headings: dict[str, list[str]] = {}
+    for finding, text in texts:
+        origin = finding.locations[0]
+        location = f"{origin.path}:{origin.line}" if origin.path else origin.logical
+        headings.setdefault(text, []).append(f"{visible_name(location)}: {_rule_name(finding)}")
     return [
         line
-        for text, heads in places.items()
+        for text, names in headings.items()
         if text
-        for line in (*paint.wrap(", ".join(dict.fromkeys(heads)), 2), *paint.prose(text, 4))
+        for line in (*paint.wrap(", ".join(dict.fromkeys(names)), 2), *paint.prose(text, 4))
     ]
 
 
-def _in_short(findings: Iterable[Finding]) -> list[str]:
-    """What to change, in a line for each rule."""
-    texts = {_named(each): first_sentence(each.fix) for each in reversed([*findings])}
-    width = max(map(len, texts), default=0)
-    rows = reversed(texts.items())
-    return [fitted(f"  {rule:{width}}  {visible(text)}".rstrip(), MAX_PROSE) for rule, text in rows]
+def _rule_list(findings: Iterable[Finding], paint: Paint) -> list[str]:
+    titles = {_rule_name(finding): finding.rule.title for finding in findings}
+    width = max(map(len, titles), default=0)
+    return [
+        line
+        for name, title in titles.items()
+        for line in paint.wrap(f"{name:{width}}  {title}", 2, width + 4)
+    ]
 
 
-def _named(finding: Finding) -> str:
+def _rule_name(finding: Finding) -> str:
     return finding.rule.written_in or finding.rule.id
-
-
-def _needs_consent(finding: Finding) -> bool:
-    """Whether edits would cure it that clients or data notice."""
-    template = finding.rule.fix_template
-    is_staged = template.is_staged(finding.subjects)
-    return template.is_unsafe and not is_staged and bool(finding.solution.edits)
-
-
-def _beside(finding: Finding) -> str:
-    """What to do before clients or data notice an edit; "" for any other."""
-    template = finding.rule.fix_template
-    if template.is_staged(finding.subjects) or not template.is_unsafe:
-        return ""
-    prose = [lines[0] for is_code, lines in parts(finding.fix) if not is_code]
-    return " ".join(prose[1:])
-
-
-def _left(finding: Finding, unsafe: bool) -> str:
-    """What a person has to do: the stages of a change, or one line."""
-    if not unsafe and _needs_consent(finding):
-        return f"only with --unsafe. {_beside(finding)}".rstrip(" ")
-    return finding.fix

@@ -13,7 +13,7 @@ from kafkalint.errors import UsageError
 from kafkalint.files import disk
 from kafkalint.findings import AUTO
 from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.reporters.text.paint import plural
+from kafkalint.reporters._language import plural
 
 ALERTS = "kafka-alerts.yml"
 

@@ -69,6 +69,7 @@ _STANDS_FOR_BROKERS = ("msk.invalid:9098",)
 @options.environment_option
 @options.format_option
 @options.fail_on_option
+@options.require_ready_option
 @options.select_options
 @options.rules_option
 @config_options

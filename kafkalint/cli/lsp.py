@@ -22,6 +22,7 @@ from kafkalint.cli.baselines import accepted
 from kafkalint.errors import KafkalintError, UsageError
 from kafkalint.files.workspace import report_path
 from kafkalint.findings import Edit, Finding, Report, Severity
+from kafkalint.fixes.risk import Risk, risk
 from kafkalint.reporters import Style, _language
 from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.paint import Paint
@@ -196,7 +197,7 @@ def _is_curable(finding: Finding) -> bool:
 
 def _title(finding: Finding) -> str:
     own = _language.of(finding.rule.id).get("fix") or first_sentence(finding.fix)
-    mark = "Unsafe: " if finding.rule.fix_template.is_unsafe else ""  # as for `fix --unsafe`
+    mark = "" if risk(finding) is Risk.HARMLESS else "Unsafe: "
     return f"{mark}{own.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
 
 

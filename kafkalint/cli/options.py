@@ -218,11 +218,17 @@ show_option = click.option(
 )
 
 full_option = click.option(
-    "--full", is_flag=True, help="Show every finding with its source, reason and fix."
+    "--full", is_flag=True, help="Show every finding and suggestion with its reason and fix."
 )
 
 allow_incomplete_option = click.option(
     "--allow-incomplete", is_flag=True, help="Exit 0 instead of 3 when the audit is incomplete."
+)
+
+require_ready_option = click.option(
+    "--require-ready",
+    is_flag=True,
+    help="Fail unless every cluster is ready: exit 1 if one is not, 3 if a requirement is unknown.",
 )
 
 display_options = together(full_option, show_option, color_option, language_option)

@@ -13,6 +13,7 @@ import click
 from click.core import ParameterSource
 
 from kafkalint import reporters
+from kafkalint.checklist import Verdict
 from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.options import NEVER, Output
@@ -53,7 +54,7 @@ def audit_options(ctx: click.Context, **others: Any) -> Options:
 def deliver(report: Report, args: Arguments) -> int:
     """Write the report in every format that was asked for; gives the exit status."""
     _write_each(report, args.outputs, args)
-    result = status(report, args.fail_on, args.allow_incomplete)
+    result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
     if result == 3 and TO_READ not in args.outputs:
         click.echo(f"kafkalint: incomplete: {visible(_why_incomplete(report))}", err=True)
     return result
@@ -91,8 +92,10 @@ def check_folders(outputs: Sequence[Output]) -> None:
 def style(output: Output, how: Arguments) -> Style:
     """How the report looks there: in a file of the width that most can read."""
     if output.file:
-        return Style(how.color == "always", 100, frozenset(how.show), how.full)
-    return stdout_style(how.color, how.show, how.full)
+        chosen = Style(how.color == "always", 100, frozenset(how.show), how.full)
+    else:
+        chosen = stdout_style(how.color, how.show, how.full)
+    return chosen._replace(fails_on_low=how.fail_on == Severity.LOW.word)
 
 
 def _write_each(report: Report, outputs: Sequence[Output], how: Arguments) -> None:
@@ -133,18 +136,26 @@ def _write(text: str, output: Output) -> None:
         raise UsageError(f"cannot be written: {problem.strerror}", path=output.file) from None
 
 
-def status(report: Report, fail_on: str, allow_incomplete: bool) -> int:
+def status(
+    report: Report, fail_on: str, allow_incomplete: bool, require_ready: bool = False
+) -> int:
     """The exit status; findings win over bugs, and these over what is incomplete."""
     if fail_on != NEVER:
         least = Severity[fail_on.upper()]
         if any(f.severity >= least and not f.rule.is_preview for f in report.active):
             return 1
+    verdicts = {report.verdict_of(cluster) for cluster in report.clusters if require_ready}
+    if Verdict.NOT_READY in verdicts:
+        return 1
     if report.crashes:
         return BUG
-    return 3 if report.incomplete and not allow_incomplete else 0
+    is_incomplete = report.incomplete or Verdict.UNCONFIRMED in verdicts
+    return 3 if is_incomplete and not allow_incomplete else 0
 
 
 def _why_incomplete(report: Report) -> str:
+    if not report.incomplete:
+        return "a readiness requirement is unknown (--require-ready)"
     for kinds in (("unreadable", "permission"), ("unresolved", "skipped")):
         for notice in report.notices:
             if notice.kind in kinds:

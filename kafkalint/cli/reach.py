@@ -84,6 +84,6 @@ def _prepare() -> None:
     """Import what judges and reports, while the brokers answer."""
     from kafkalint import facts
 
-    for name in ("kafkalint.live.model", "kafkalint.reporters.text"):
+    for name in ("kafkalint.live.model", "kafkalint.reporters.text.layout"):
         import_module(name)
     facts.load()

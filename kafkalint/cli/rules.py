@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import groupby
 from typing import Any
 
 import click
@@ -13,10 +14,11 @@ from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.terminal import prepare_stdout, show, stdout_style, write_stdout
 from kafkalint.findings import AUTO, ENVIRONMENTS
 from kafkalint.reporters import _language
-from kafkalint.reporters._language import say
-from kafkalint.reporters.text.paint import Paint, plural
+from kafkalint.reporters._language import plural, say
+from kafkalint.reporters.text.paint import Paint
 from kafkalint.rules import catalogue
 from kafkalint.rules.rule import Rule
+from kafkalint.safety.visible import visible
 
 _KINDS = {
     "stack.yml": "swarm",
@@ -52,10 +54,9 @@ _KINDS = {
 @options.language_option
 @click.pass_context
 def command(ctx: click.Context, /, **params: Any) -> None:
-    """List all rules.
+    """List all rules with their id, severity and title.
 
-    Shows each rule's severity, the files it applies to, its section of the guide, and the ids of
-    the same check in other tools.
+    `kafkalint explain RULE` describes one of them.
     """
     args = Arguments(**params)
     rules = catalogue.load(args.rules_dirs, args.select, args.ignore, configuration_of(ctx))
@@ -69,35 +70,19 @@ def command(ctx: click.Context, /, **params: Any) -> None:
 
 
 def lines(rules: Sequence[Rule], environment: str, paint: Paint) -> Iterator[str]:
-    """The rules by group, for people."""
+    """Yield one line for each rule, below the name of its group."""
     width = max((len(rule.id) for rule in rules), default=0)
-    group = ""
-    for rule in rules:
-        if rule.group != group:
-            if group:
-                yield ""
-            group = rule.group
-            yield paint(group, "bold")
-        severity = rule.severity[environment]
-        word = f"{severity.word if severity else 'off':<8}"
-        guide = f"§{rule.guide}" if rule.guide else ""
-        severity_text = paint(word, severity.word) if severity else paint(word, "dim")
-        reads = ", ".join(sources(rule))
-        yield f"  {severity_text}  {rule.id:<{width}}  {guide:<3}  {paint(reads, 'dim')}".rstrip()
-        if title := _language.of(rule.id).get("title"):
-            yield from paint.wrap(title, 12)
-        if rule.peers:
-            for line in paint.wrap(f"peers: {', '.join(rule.peers)}", 12, 19):
-                yield paint(line, "dim")
-    yield ""
-    count = plural(len(rules), "rule")
-    yield from paint.wrap(
-        say(
-            f"{count}, with severity for {say(environment)}, section (§) of the guide, "
-            "and the files it applies to"
-        ),
-        0,
-    )
+    for group, members in groupby(rules, lambda rule: rule.group):
+        yield paint(group, "bold")
+        for rule in members:
+            severity = rule.severity[environment]
+            word = paint(
+                f"{severity.word if severity else 'off':<8}", severity.word if severity else "dim"
+            )
+            title = _language.of(rule.id).get("title", rule.title)
+            yield f"  {rule.id:<{width}}  {word}  {visible(title)}"
+        yield ""
+    yield say(f"{plural(len(rules), 'rule')}, with their severity for {say(environment)}")
 
 
 def sources(rule: Rule) -> tuple[str, ...]:

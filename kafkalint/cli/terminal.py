@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import io
 import os
 import sys
@@ -9,6 +10,20 @@ from collections.abc import Callable, Collection, Iterable
 
 from kafkalint.errors import UsageError
 from kafkalint.reporters import Style
+
+_ASCII_SYMBOLS = "kafkalint-symbols"
+_SYMBOLS = {"✓": "+", "✗": "x", "·": "-", "─": "-", "–": "-", "→": ">", "…": "..."}
+_SYMBOLS |= {"‹": "<", "›": ">", "§": "section ", "×": "x"}
+
+
+def _replace_symbols(error: UnicodeError) -> tuple[str, int]:
+    """Write the symbols of reports in ASCII, and other unencodable characters as escapes."""
+    assert isinstance(error, UnicodeEncodeError)
+    characters = error.object[error.start : error.end]
+    return "".join(_SYMBOLS.get(each) or ascii(each)[1:-1] for each in characters), error.end
+
+
+codecs.register_error(_ASCII_SYMBOLS, _replace_symbols)
 
 
 def stdout_style(color: str, show: Collection[str] = (), full: bool = False) -> Style:
@@ -42,7 +57,7 @@ def prepare_stdout(for_program: bool) -> None:
     """
     if isinstance(sys.stdout, io.TextIOWrapper):
         encoding = "utf-8" if for_program else None
-        sys.stdout.reconfigure(encoding=encoding, errors="backslashreplace")
+        sys.stdout.reconfigure(encoding=encoding, errors=_ASCII_SYMBOLS)
 
 
 def write_stdout(write: Callable[[], object]) -> None:

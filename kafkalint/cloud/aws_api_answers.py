@@ -124,6 +124,10 @@ scalable_target = _picked(
     "MaxCapacity ResourceId ScalableDimension ServiceNamespace",
 )
 """One of `DescribeScalableTargets`."""
+scaling_policy = _picked(
+    "AWS::ApplicationAutoScaling::ScalingPolicy", "PolicyName", "ResourceId ScalableDimension"
+)
+"""One of `DescribeScalingPolicies`."""
 secret = _picked("AWS::SecretsManager::Secret", "Name", "Name KmsKeyId")
 """`DescribeSecret`: the secret's name and key, never its value."""
 subnet = _picked("AWS::EC2::Subnet", "SubnetId", "AvailabilityZone AvailabilityZoneId")

@@ -59,11 +59,6 @@ def assemble(
     return result
 
 
-def in_zones(clusters: Iterable[Cluster], zones: Mapping[str, str]) -> tuple[Cluster, ...]:
-    """The clusters with the zones of machines that the user names."""
-    return tuple(replace(cluster, zones=zones) if zones else cluster for cluster in clusters)
-
-
 def _join_listed(clusters: Sequence[Cluster], name: str, files: Files) -> list[Cluster]:
     """One cluster called `name` for all that `files` describe; there are no other nodes."""
     parts = [cluster for cluster in clusters if any(map(files.match, cluster.files))]

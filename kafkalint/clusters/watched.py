@@ -5,13 +5,20 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import islice
 
+from kafkalint.facts.monitoring.metrics_pipeline import exporter_of
 from kafkalint.kafka import signals
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.record import replace
+from kafkalint.regex import regex
+from kafkalint.values import absent
 
 _LEVELS = 4
 """How many folders around alerts may be those of their clusters, their own included."""
 _ELSEWHERE = "these files describe alerts, but not the cluster"
+
+_CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
+"""Labels that select something inside a cluster, which may have the name of another cluster."""
+_PLAIN_NAMES = regex(r"[\w|-]+")
 
 _MOST_CLUSTERS = 20
 """Folders with more are collections, where it is unknown which cluster an alert watches."""
@@ -38,15 +45,68 @@ def watched(
         if not below:
             below = [len(result)]
             result.append(_unseen(folder, group))
-        own = [replace(alert, is_shared=len(below) > 1) for alert in group]
-        for number in below:
-            cluster = result[number]
-            files = dict.fromkeys([*cluster.files, *(alert.anchor.path for alert in group)])
-            every = (*cluster.alerts, *own)
-            result[number] = replace(
-                cluster, alerts=every, files=tuple(files), unknown_alerts_reason=""
-            )
+        candidates = [result[number] for number in below]
+        by_alert = {alert: _watched_clusters(alert, candidates) for alert in group}
+        for number, cluster in zip(below, candidates, strict=True):
+            own = [
+                replace(
+                    alert,
+                    is_shared=len(targets) > 1,
+                    unknown_cluster_reason=_doubt(alert, cluster, targets),
+                )
+                for alert, targets in by_alert.items()
+                if cluster in targets
+            ]
+            if any(map(_is_about_kafka, own)):
+                files = dict.fromkeys([*cluster.files, *(alert.anchor.path for alert in own)])
+                every = (*cluster.alerts, *own)
+                result[number] = replace(
+                    cluster, alerts=every, files=tuple(files), unknown_alerts_reason=""
+                )
     return tuple(result)
+
+
+def _watched_clusters(alert: Alert, candidates: Sequence[Cluster]) -> Sequence[Cluster]:
+    """Return the candidates that the labels of the alert select, or all if they select none."""
+    words = {
+        word
+        for label, value in alert.dimensions.items()
+        if label not in _CONTENT_LABELS
+        for word in value.or_else("").split("|")
+    }
+    by_name = [
+        cluster
+        for cluster in candidates
+        if any(word == cluster.name or word.startswith(f"{cluster.name}-kafka") for word in words)
+    ]
+    named = by_name or candidates
+    return [cluster for cluster in named if _namespace(cluster) in words] or named
+
+
+def _namespace(cluster: Cluster) -> str | None:
+    namespace: str | None = cluster.metadata.get("namespace", absent()).or_else(None)
+    return namespace
+
+
+def _doubt(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> str:
+    """Return why the alert may not watch `cluster`, or "" if nothing suggests that."""
+    identity = {"namespace": _namespace(cluster), "kubernetes_namespace": _namespace(cluster)}
+    if cluster.platform == "strimzi":
+        identity["strimzi_io_cluster"] = cluster.name
+    for label, own in identity.items():
+        selected = alert.dimensions.get(label, absent()).or_else("")
+        if own and _PLAIN_NAMES.fullmatch(selected) and own not in selected.split("|"):
+            return f"its alerts select {label} {selected}, not {own}"
+    metric = alert.metric.or_else("") or ""
+    if not signals.is_of_kafka(metric):
+        return ""
+    exporter = signals.exporter_of(metric)
+    if exporter in ("jmx", "msk"):
+        is_closed = cluster.managed and cluster.managed.open_monitoring.or_else(True) is False
+        return "its alerts need open monitoring, which is off" if is_closed else ""
+    owners = [other for other in targets if exporter in map(exporter_of, other.related_services)]
+    is_foreign = owners and cluster not in owners
+    return f"the only {exporter} in these files belongs to another cluster" if is_foreign else ""
 
 
 def scraped(

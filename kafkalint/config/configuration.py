@@ -7,7 +7,7 @@ paths in it start from its folder; `schemas/config.schema.json` says what it may
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from kafkalint.errors import FileError, InputError, UsageError
@@ -123,6 +123,13 @@ class Configuration(Record):
         if Boundary([self.folder]).objection(path):
             raise self.error(where, f"'{written}' is outside the repository")
         return _shown(path)
+
+    def applied_to(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+        """Return the clusters with the zones of machines and the threshold that the file sets."""
+        if not self.zones and "min-isr" not in self.values:
+            return tuple(clusters)
+        threshold = int(self.values.get("min-isr", 2))
+        return tuple(replace(x, zones=self.zones, required_min_isr=threshold) for x in clusters)
 
     def unmatched(self, paths: Collection[str]) -> Iterator[Notice]:
         """Clusters that it lists, of which no file is among `paths`."""

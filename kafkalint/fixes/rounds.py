@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.findings import Finding, Report, Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
+from kafkalint.fixes.risk import Consent
 from kafkalint.fixes.solver import Solver, edited, parts
 
 Check = Callable[[Mapping[str, bytes]], Report]
@@ -19,15 +20,23 @@ _Place = tuple[str, ...]
 
 
 class Outcome(NamedTuple):
-    """`contents` are the files that changed; `left` is the report on what they leave."""
+    """The result of fixing.
+
+    Attributes:
+        contents: The new content of each changed file, by path.
+        first: The report before any edit.
+        left: The report after all edits.
+        edited: The findings for which an edit was made.
+    """
 
     contents: Mapping[str, bytes]
     first: Report
     left: Report
+    edited: tuple[Finding, ...]
 
 
-def fix(check: Check, unsafe: bool) -> Outcome:
-    """Make all changes that can be written, with `unsafe` also those that people have to agree to.
+def fix(check: Check, consent: Consent) -> Outcome:
+    """Make all edits that can be verified and that `consent` allows.
 
     Where findings of two rules change the same key, those of the more severe one are made first.
     Whether the others still stand shows in the next round, which undoes nothing for them.
@@ -35,35 +44,36 @@ def fix(check: Check, unsafe: bool) -> Outcome:
     contents: dict[str, bytes] = {}
     first = left = check(contents)
     written: dict[_Place, Severity] = {}
+    edited_findings: list[Finding] = []
     for _ in range(MOST_ROUNDS):
-        if not (edited := _round(left, unsafe, written)):
+        changed, findings = _round(left, consent, written)
+        if not changed:
             break
-        contents |= edited
+        contents |= changed
+        edited_findings += findings
         left = check(contents)
-    return Outcome(contents, first, left)
+    return Outcome(contents, first, left, tuple(edited_findings))
 
 
-def is_written(finding: Finding, unsafe: bool) -> bool:
-    """Whether the change of a finding may be written as it is."""
-    template = finding.rule.fix_template
-    return not template.is_staged(finding.subjects) and (unsafe or not template.is_unsafe)
-
-
-def _round(report: Report, unsafe: bool, written: dict[_Place, Severity]) -> dict[str, bytes]:
-    """The files as one round of edits leaves them.
+def _round(
+    report: Report, consent: Consent, written: dict[_Place, Severity]
+) -> tuple[dict[str, bytes], list[Finding]]:
+    """Return the files as one round of edits leaves them, and the findings that were edited.
 
     `written` has what was tried before, and how severe the finding was.
     """
     changed: dict[str, bytes] = {}
+    edited_findings: list[Finding] = []
     findings = [
         finding
         for finding in report.active
-        if is_written(finding, unsafe)
+        if changes(finding)
+        and consent.allows(finding)
         and all(written.get(_place(each), 0) < finding.severity for each in changes(finding))
     ]
     solver = findings[0].solver if findings else None
     if not isinstance(solver, Solver):
-        return changed
+        return changed, edited_findings
     for prover, group in solver.provers(findings):
         proven = {change for finding in group for change in prover.ways_for(finding)}
         chosen = _chosen(group)
@@ -76,7 +86,8 @@ def _round(report: Report, unsafe: bool, written: dict[_Place, Severity]) -> dic
         if not renamed:  # what cannot be written now needs no second try
             written |= {_place(each): Severity.CRITICAL for each in chosen if each not in proven}
         written |= {_place(change): chosen[change] for change in wanted}
-    return changed
+        edited_findings += [each for each in group if not {*wanted}.isdisjoint(changes(each))]
+    return changed, edited_findings
 
 
 def _place(change: Change) -> _Place:

@@ -20,6 +20,10 @@ ENCODED = "server_properties"
 """The key that stands for a whole configuration of MSK in Base64."""
 
 
+class UndocumentedDefault(str):
+    """The reason for a value that the platform chooses by itself without documenting it."""
+
+
 class Platform(NamedTuple):
     """One managed platform."""
 
@@ -40,6 +44,7 @@ class Platform(NamedTuple):
     brokers: Mapping[str, Mapping[str, Any]] = (
         _NOTHING  # instance type to "partitions", "burstable"
     )
+    provides: frozenset[str] = frozenset()  # the readiness requirements that it always meets
     alarms: Mapping[str, str] = _NOTHING  # signal to what an alarm is recommended on
     metrics: Mapping[str, tuple[str, ...]] = _NOTHING  # monitoring level to what it adds
     metrics_namespace: str = ""  # of CloudWatch's, in which they are
@@ -117,7 +122,7 @@ def _by_zones(
     if text is None:
         where = "zone" if zones.data == 1 else "zones"
         reason = f"{known.title} documents no default of {key} for {zones.data} {where}"
-        return unknown(reason, *origins)
+        return unknown(UndocumentedDefault(reason), *origins)
     reason = f"{known.title} defaults to {key}={text} over {zones.data} zones"
     places = tuple(dict.fromkeys((*origins, *zones.origins)))
     return Value(text, places, Provenance.PLATFORM, reason)

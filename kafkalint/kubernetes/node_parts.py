@@ -13,10 +13,11 @@ from kafkalint.formats.tree_node import Scalar
 from kafkalint.kafka import images
 from kafkalint.kafka.images.property_lines import conceal
 from kafkalint.kubernetes.fields import Field
-from kafkalint.model import Directory, Image, Listener, Node
-from kafkalint.model.hosts import file_server
+from kafkalint.kubernetes.pod_machines import allowed_zones
+from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
+from kafkalint.model.hosts import file_server, is_zone_label
 from kafkalint.record import set_field
-from kafkalint.values import Origin, Provenance, Value, absent, derive, known, unknown
+from kafkalint.values import Origin, Provenance, Value, absent, any_of, derive, known, unknown
 
 
 class ListenerSpec(NamedTuple):
@@ -196,7 +197,9 @@ def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[i
     return written.map(lambda _: number if written is most else max(0, total.data - number))
 
 
-_SEPARATE = ("kubernetes.io/hostname", "topology.kubernetes.io/zone")
+ZONE_LABEL = "topology.kubernetes.io/zone"
+_HOST_LABEL = "kubernetes.io/hostname"
+_NO_LABEL: Value[str] = absent()
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -221,6 +224,23 @@ def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
     return known("none", pod.place)
 
 
+def zone_placement(
+    pod: Field, labels: Mapping[str, str], rack_label: Value[str] = _NO_LABEL
+) -> ZonePlacement:
+    """Return the constraints of a pod's spec on the zones of pods with these `labels`."""
+    spreading = [
+        # With a larger skew, one zone can hold most of three pods.
+        constraint.get("maxSkew").integer().map(lambda skew: skew == 1)
+        if not constraint.get("maxSkew").is_absent
+        else known(True, constraint.place)
+        for strength, constraint, selector in _constraints(pod)
+        if strength == "required"
+        and is_zone_label(constraint.get("topologyKey").word)
+        and _selects(selector, labels)
+    ]
+    return ZonePlacement(any_of(spreading), allowed_zones(pod), rack_label)
+
+
 def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
     """Strength, constraint and selector of everything that spreads pods over hosts or zones."""
     for item in pod.get("topologySpreadConstraints").items():
@@ -228,7 +248,8 @@ def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
         yield "required" if strict else "preferred", item, item.get("labelSelector")
     anti = pod.get("affinity", "podAntiAffinity")
     for term in anti.get(_REQUIRED).items():
-        if term.get("topologyKey").text().or_else(_SEPARATE[0]) in _SEPARATE:
+        key = term.get("topologyKey").text().or_else(_HOST_LABEL)
+        if key == _HOST_LABEL or is_zone_label(key):
             yield "required", term, term.get("labelSelector")
     for item in anti.get(_PREFERRED).items():
         yield "preferred", item, item.get("podAffinityTerm", "labelSelector")

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.kubernetes.fields import Field
-from kafkalint.values import Origin, Value, absent, known
+from kafkalint.model.hosts import is_zone_label
+from kafkalint.values import Origin, Value, absent, all_origins, derive, known, unknown
 
 _LABELS = {
     "karpenter.sh/capacity-type": "spot",
@@ -37,6 +38,35 @@ def machine_labels(pod: Field) -> Iterator[Value[str]]:
     for key, place in alternatives[0].items() if alternatives else ():
         if all(key in each for each in alternatives):
             yield known(key, place)
+
+
+def allowed_zones(pod: Field) -> Value[tuple[str, ...]]:
+    """Return the zones to which a pod's spec confines it; absent if it can run in any.
+
+    The node selector and the required node affinity must both hold. The terms of the affinity are
+    alternatives (Kubernetes documentation, "Assigning Pods to Nodes").
+    """
+    for key, field in pod.get("nodeSelector").entries():
+        if is_zone_label(key):
+            return field.text().map(lambda zone: (zone,))
+    terms = pod.get("affinity", "nodeAffinity", _REQUIRED, "nodeSelectorTerms")
+    if terms.reason:
+        return unknown(terms.reason, terms.place)
+    alternatives = [_zones_of_term(term) for term in terms.items()]
+    if not alternatives or any(zones.is_absent for zones in alternatives):
+        return absent(pod.place)
+    union = derive(lambda *lists: tuple(sorted(set().union(*lists))), *alternatives)
+    return union.at(all_origins(alternatives))
+
+
+def _zones_of_term(term: Field) -> Value[tuple[str, ...]]:
+    for expression in term.get("matchExpressions").items():
+        if is_zone_label(expression.get("key").word) and expression.get("operator").word == "In":
+            values = expression.get("values")
+            if values.is_open or not values.items():
+                return unknown(values.reason or "the list of zones is not known", values.place)
+            return derive(lambda *zones: zones, *(item.text() for item in values.items()))
+    return absent(term.place)
 
 
 def _wanted(term: Field) -> Iterator[tuple[str, Origin]]:

@@ -30,6 +30,7 @@ from kafkalint.model.node import (
     OverriddenSetting,
     Secret,
     Setting,
+    ZonePlacement,
 )
 from kafkalint.model.running import (
     Certificate,

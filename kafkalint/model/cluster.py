@@ -175,6 +175,7 @@ class Cluster(Entity):
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
     zones: Mapping[str, str] = field(default_factory=dict)
     """The zones of machines that the user names; * in a name stands for any text."""
+    required_min_isr: int = 2  # the lowest acceptable min.insync.replicas; the user can lower it
     metadata: dict[str, Value[str]] = field(default_factory=dict)
     """Not settings: "cluster.id" (the first one) and "cluster.id@kafka1" (a node's own)."""
 

@@ -34,6 +34,12 @@ SERVERS = regex(
 _SHORTEST = 4  # letters of a word that can be told from another one with a slip in it
 
 
+def is_zone_label(key: str) -> bool:
+    """Return whether a label of Kubernetes or Swarm holds the availability zone of a machine."""
+    name = key.lower().replace("_", "-").rpartition("/")[2].rpartition(".")[2]
+    return name in ("zone", "zone-id", "availability-zone", "az")
+
+
 def is_loopback(host: str) -> bool:
     """Only the machine (or container) itself is behind it: localhost, 127.0.0.0/8, ::1."""
     host = host.strip().lower()

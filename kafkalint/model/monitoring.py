@@ -40,6 +40,7 @@ class Alert(Part):
     labels: dict[str, str] = field(default_factory=dict)  # of the rule, which route it
     is_combined: bool = False  # one of several metrics that decide together
     is_shared: bool = False  # it watches several clusters
+    unknown_cluster_reason: str = ""  # why it may watch another cluster instead of this one
     part_of: str = ""  # the alarm that is made of it and others, and acts for them
 
 

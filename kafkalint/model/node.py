@@ -32,6 +32,20 @@ class KeysUnder(Record):
         return isinstance(key, str) and key.startswith(self.prefixes)
 
 
+class ZonePlacement(Record):
+    """The constraints of Kubernetes on the zones of a node's pods.
+
+    Attributes:
+        is_spread: Whether a required constraint spreads the pods evenly over zones.
+        allowed: The only zones in which the pods can run; absent if they can run in any.
+        rack_label: The label of the Kubernetes node that each pod takes as its `broker.rack`.
+    """
+
+    is_spread: Value[bool] = absent()
+    allowed: Value[tuple[str, ...]] = absent()
+    rack_label: Value[str] = absent()
+
+
 class Node(Part):
     """One Kafka or ZooKeeper process and everything that was written about it.
 
@@ -54,6 +68,7 @@ class Node(Part):
     replicas: Value[int] = absent()  # absent means 1
     separation: Value[str] = absent()
     """How Kubernetes keeps the replicas on different machines: "required", "preferred", "none"."""
+    zone_placement: ZonePlacement = ZonePlacement()
     spot: Value[str] = absent()  # the label of spot machines on which alone its pods run
     pod: Pod | None = None  # where a plain manifest of Kubernetes describes it
     memory_limit: Value[int] = absent()  # of its pod, where an operator makes the container

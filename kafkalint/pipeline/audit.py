@@ -5,8 +5,8 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
+from functools import partial
 
-from kafkalint.clusters import join
 from kafkalint.clusters.named_files import shown_unless
 from kafkalint.config.configuration import Configuration
 from kafkalint.files.workspace import Files, report_path
@@ -15,7 +15,7 @@ from kafkalint.fixes.solver import Read, Solver
 from kafkalint.model import Cluster
 from kafkalint.pipeline.reading import STANDARD_INPUT, read_clusters
 from kafkalint.record import Record, field, replace
-from kafkalint.rules import catalogue, engine
+from kafkalint.rules import catalogue, engine, readiness
 from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs
@@ -124,8 +124,7 @@ def audit_clusters(
     with no_collection():
         rules = rules or load_rules(options)
         files = Files(options.variables, {}, options.var_files)
-        in_zones = join.in_zones(clusters, options.configuration.zones)
-        return _report(rules, in_zones, notices, options, files)
+        return _report(rules, options.configuration.applied_to(clusters), notices, options, files)
 
 
 def audit_against(
@@ -148,8 +147,8 @@ def audit_against(
         with bugs.contained(all_notices, "comparing the cluster with the files"):
             running = replace(running, described=described.described(clusters, running))
             all_notices.append(_comparison(running))
-        in_zones = join.in_zones([running], options.configuration.zones)
-        return _report(rules, in_zones, all_notices, options, files)
+        configured = options.configuration.applied_to([running])
+        return _report(rules, configured, all_notices, options, files)
 
 
 def _comparison(running: Cluster) -> Notice:
@@ -200,13 +199,16 @@ def _report(
         is_shown,
         lambda each: options.environments.get(each.id) or configuration.environment(each),
     )
+    declared = configuration.values.get("declared", {})
+    checklists = {id(x): readiness.checklist(x, declared, judgement.notices) for x in clusters}
     places = [finding.locations for finding in judgement.findings]
     places += [undecided.locations for undecided in judgement.undecided]
     shown = {origin.path for origins in places for origin in origins if origin.path}
     shown.difference_update(map(report_path, options.var_files))
     about_suppressions = {*suppressions.notices, *configuration.notices}
+    paths = {path for cluster in clusters for path in cluster.files}
+    about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
     if not files.is_excerpt:
-        paths = {path for cluster in clusters for path in cluster.files}
         decided = _decided(rules, judgement, options)
         about_suppressions.update(suppressions.unused(paths, decided))
         if configuration.is_all_checked:
@@ -218,6 +220,7 @@ def _report(
         chosen_by=options.environment_chosen_by,
         environments=judgement.environments,
         clusters=clusters,
+        checklists=checklists,
         findings=tuple(judgement.findings),
         implied=tuple(judgement.implied),
         undecided=tuple(judgement.undecided),
@@ -233,6 +236,12 @@ def _report(
     read = read or (lambda names, contents: clusters)
     solver = Solver(read, files.source, report.hide_line, is_unlimited=options.writes)
     return replace(report, findings=solver.take(report.findings))
+
+
+def _rule_names(options: Options) -> set[str]:
+    """Return the ids and groups of all rules, including those that the user deselected."""
+    rules = load_rules(replace(options, select=(), ignore=()))
+    return {name for rule in rules for name in (rule.id, rule.group)}
 
 
 def _decided(

@@ -113,7 +113,7 @@ def read_clusters(
         from kafkalint.clusters import sought
 
         sought.connect(assembled, addresses)
-    judged = readings.judged(join.in_zones(assembled, configuration.zones))
+    judged = readings.judged(configuration.applied_to(assembled))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
     with bugs.contained(notices, "choosing the environments of mounted files"):
         mounted = _mounted_elsewhere(claimed.get(server_properties.NAME, ()), judged, options)

@@ -12,10 +12,11 @@ with `_lines`, which shows what is hidden in them.
 from __future__ import annotations
 
 import importlib
+from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
 from kafkalint.files import submodules
-from kafkalint.findings import Report
+from kafkalint.findings import Finding, Report, Severity
 
 SHOWABLE = ("passed", "undecided", "suppressed", "accepted")
 
@@ -27,13 +28,19 @@ class Style(NamedTuple):
     """How a report for people looks; the formats for programs take no notice of it.
 
     `width` is in columns of the terminal; `show` are the parts of `SHOWABLE` to list in full;
-    `full` shows every finding with its source, reason and fix.
+    `full` shows every finding with its source, reason and fix. Findings of severity low are
+    suggestions that only `full` shows, unless they fail the check (`fails_on_low`).
     """
 
     color: bool = False
     width: int = 80
     show: frozenset[str] = frozenset()
     full: bool = False
+    fails_on_low: bool = False
+
+    def problems(self, findings: Iterable[Finding]) -> list[Finding]:
+        """Return the findings that are more than suggestions."""
+        return [each for each in findings if each.severity > Severity.LOW or self.fails_on_low]
 
 
 PLAIN = Style()

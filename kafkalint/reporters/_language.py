@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import cache
 from typing import TYPE_CHECKING, Any
@@ -31,6 +31,7 @@ class _Translation:
             read_data("schemas", f"{name}.yaml"), yaml.CBaseLoader
         )
         self.of: dict[str, Mapping[str, str]] = {**written["causes"], **written["rules"]}
+        self.readiness: Mapping[str, Mapping[str, Any]] = written["readiness"]
         self.name = name
         self._patterns: list[tuple[re.Pattern[str], str]] = [
             (_pattern(text), own) for text, own in written["phrases"].items()
@@ -91,3 +92,21 @@ def advice(rule: Rule, text: str) -> str:
     if own := of(rule.id).get("fix"):
         return f"{own}\n\n{text.removeprefix(rule.fix_template.summary).strip()}"
     return text
+
+
+def readiness_text(section: str, key: str) -> Any:
+    """Return the translation of an entry of `schemas/requirements.yaml`; None if there is none."""
+    return None if _spoken is None else _spoken.readiness[section].get(key)
+
+
+def plural(number: int, noun: str, nouns: str = "") -> str:
+    """Return a number with its noun: "1 broker", "3 brokers"."""
+    return say(f"{number} {noun if number == 1 else nouns or noun + 's'}")
+
+
+def listed(items: Iterable[str], at_most: int = 6) -> str:
+    """Return distinct items with commas between them: "a, b, c and 4 more"."""
+    names = list(dict.fromkeys(items))
+    if len(names) <= at_most + 1:
+        return ", ".join(names)
+    return say(f"{', '.join(names[:at_most])} and {len(names) - at_most} more")

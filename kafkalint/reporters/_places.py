@@ -7,6 +7,7 @@ from pathlib import Path
 
 from kafkalint.files import disk
 from kafkalint.findings import Finding
+from kafkalint.safety.visible import visible_name
 from kafkalint.values import Origin, Span
 
 
@@ -40,3 +41,11 @@ def origins(finding: Finding) -> list[Origin]:
     return [Origin(path, Span(1, 1, 1, 1), logical) for path in finding.cluster.files[:1]] or [
         Origin("", None, logical)
     ]
+
+
+def location(origin: Origin) -> str:
+    """Return "infra/compose.yml:14:7", which editors can open, or "broker 1 · log.dirs"."""
+    if not origin.path:
+        return " ".join(visible_name(origin.logical).split())
+    path = visible_name(origin.path)
+    return f"{path}:{origin.span.line}:{origin.span.column}" if origin.span else path

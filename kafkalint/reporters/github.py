@@ -12,9 +12,9 @@ from typing import TextIO
 
 from kafkalint.findings import Finding, Report, Severity
 from kafkalint.reporters import PLAIN, Style
+from kafkalint.reporters._entries import Entry, entries
+from kafkalint.reporters._language import plural
 from kafkalint.reporters._places import Repository, origins
-from kafkalint.reporters.text.entries import Entry, change, entries
-from kafkalint.reporters.text.paint import plural
 from kafkalint.safety.visible import visible
 
 MOST = 10
@@ -31,13 +31,14 @@ _PROPERTY = {**_DATA, **str.maketrans({":": "%3A", ",": "%2C"})}
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the annotations that GitHub shows, and how many findings have none."""
     by_level: defaultdict[str, list[Finding]] = defaultdict(list)
-    for finding in report.active:
+    problems = style.problems(report.active)
+    for finding in problems:
         by_level[_LEVELS[finding.alarm]].append(finding)
     missing = [each for each in report.notices if each.kind == "base"]
     for notice in missing:
         stream.write(_command("warning", {"title": "kafkalint"}, visible(notice.message)))
     repository = Repository()
-    left = len(report.active)
+    left = len(problems)
     for level, findings in by_level.items():
         taken = {"notice": 1, "warning": len(missing)}  # one is for the rest
         room = MOST - taken.get(level, 0)
@@ -53,7 +54,7 @@ def _chosen(findings: Sequence[Finding], room: int) -> Sequence[Entry]:
     """Each by itself where there is room for all."""
     if len(findings) <= room:
         return [entry for finding in findings for entry in entries([finding])]
-    return sorted(entries(findings), key=lambda entry: -entry.severity)[:room]
+    return entries(findings, by_message=True)[:room]
 
 
 def _annotation(level: str, entry: Entry, repository: Repository) -> str:
@@ -64,8 +65,10 @@ def _annotation(level: str, entry: Entry, repository: Repository) -> str:
         line = str(origin.line or 1)
         end = str(origin.span.end_line if origin.span else line)
         properties = {"file": path, "line": line, "endLine": end, **properties}
-    title = entry.title + (f" ({number} findings)" if number > 1 else "")
-    text = "\n".join(filter(None, (title, entry.fix or change(finding))))
+    message = finding.message + (f" ({number} findings)" if number > 1 else "")
+    if source := finding.rule.written_in:
+        message = f"{source}: {message}"
+    text = "\n".join(filter(None, (message, entry.advice or finding.fix)))
     return _command(level, properties, visible(text, keep="\n"))
 
 

@@ -21,14 +21,14 @@ _SEVERITIES = {
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write one issue for each finding that counts.
+    """Write one issue for each finding that counts and is more than a suggestion.
 
     GitLab shows only one of those with the same fingerprint, so that has the file in it as well.
     """
     repository = Repository()
     seen: Counter[str] = Counter()
     issues = []
-    for finding in report.active:
+    for finding in style.problems(report.active):
         origin = origins(finding)[0]
         path = (origin.path and repository.path(origin.path)) or finding.cluster.id
         mark = f"{finding.fingerprint}\n{path}"

@@ -19,7 +19,7 @@ from kafkalint.findings import (
     Undecided,
 )
 from kafkalint.model import Cluster
-from kafkalint.reporters import PLAIN, Style
+from kafkalint.reporters import PLAIN, Style, _readiness
 from kafkalint.safety.bugs import contained
 from kafkalint.safety.visible import visible_texts
 from kafkalint.values import Origin, Span
@@ -56,6 +56,8 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
             **_environment(report.environment_of(cluster)),
             "kafka_version": None,
             "files": list(cluster.files),
+            "verdict": report.verdict_of(cluster).value,
+            "requirements": requirements(report, cluster),
             "counts": {
                 "pass": passed[id(cluster)],
                 "fail": failed[id(cluster)],
@@ -64,6 +66,23 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
             **_worked_out(cluster, report),
         }
         for cluster in report.clusters
+    ]
+
+
+def requirements(report: Report, cluster: Cluster) -> list[dict[str, Any]]:
+    """Return the checklist of a cluster as plain data."""
+    return [
+        {
+            "id": row.requirement.id,
+            "status": row.status.value,
+            "required": row.is_required,
+            "evidence": row.evidence,
+            "rules": list(row.rules),
+            "hint": row.hint or None,
+            "accepted": row.is_accepted,
+            "declared": row.is_declared,
+        }
+        for row in _readiness.rows(report, cluster)
     ]
 
 

@@ -1,4 +1,4 @@
-"""JUnit's XML: a test suite for each cluster, in which every rule is a test."""
+"""JUnit's XML: a test suite for each cluster, in which every requirement and rule is a test."""
 
 from __future__ import annotations
 
@@ -6,9 +6,10 @@ from collections import defaultdict
 from typing import TextIO
 from xml.etree import ElementTree
 
+from kafkalint.checklist import Status
 from kafkalint.findings import Finding, Report
 from kafkalint.model import Cluster
-from kafkalint.reporters import PLAIN, Style
+from kafkalint.reporters import PLAIN, Style, _readiness
 from kafkalint.safety.visible import visible
 
 _NOT_READ = ("bug", "unreadable", "permission")
@@ -18,7 +19,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the whole report; what could not be checked is an error."""
     root = ElementTree.Element("testsuites", name="kafkalint")
     for cluster in report.clusters:
-        root.append(_suite(report, cluster))
+        root.append(_suite(report, cluster, style))
     problems = [notice for notice in report.notices if notice.kind in _NOT_READ]
     if problems or not report.clusters:
         suite = ElementTree.SubElement(root, "testsuite", name="files")
@@ -32,7 +33,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     stream.write(f'<?xml version="1.0" encoding="UTF-8"?>\n{text}\n')
 
 
-def _suite(report: Report, cluster: Cluster) -> ElementTree.Element:
+def _suite(report: Report, cluster: Cluster, style: Style) -> ElementTree.Element:
     findings: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in report.findings:
         if cluster in finding.clusters:
@@ -40,10 +41,14 @@ def _suite(report: Report, cluster: Cluster) -> ElementTree.Element:
     open_rules = {each.rule.id: each.reason for each in report.undecided if each.cluster is cluster}
     passed = {each.rule.id for each in report.passed if each.cluster is cluster}
     suite = ElementTree.Element("testsuite", name=visible(cluster.path or cluster.name))
+    for row in _readiness.rows(report, cluster):
+        _requirement_test(suite, row)
     for rule in sorted({*findings, *open_rules, *passed}):
         active = [each for each in findings[rule] if each.suppressed is None and each.new]
         if active and active[0].rule.is_preview:
             _test(suite, rule, "skipped", f"new in this version: {active[0].message}")
+        elif active and not style.problems(active):
+            _test(suite, rule, "skipped", f"suggestion: {active[0].message}")
         elif active:
             lines = "".join(f"\n{_line(finding)}" for finding in active)
             _test(suite, rule, "failure", active[0].message, lines, active[0].severity.word)
@@ -51,11 +56,24 @@ def _suite(report: Report, cluster: Cluster) -> ElementTree.Element:
             reasons = {finding.suppressed or report.known_from for finding in findings[rule]}
             _test(suite, rule, "skipped", "; ".join(sorted(reasons)))
         elif rule in open_rules:
-            _test(suite, rule, "skipped", f"undecided: {open_rules[rule]}")
+            _test(suite, rule, "skipped", f"unknown: {open_rules[rule]}")
         else:
             _test(suite, rule)
     _count(suite)
     return suite
+
+
+def _requirement_test(suite: ElementTree.Element, row: _readiness.Row) -> None:
+    name = f"requirement: {row.requirement.id}"
+    if row.status is Status.MET:
+        _test(suite, name)
+    elif row.status is Status.UNKNOWN:
+        _test(suite, name, "skipped", f"unknown: {row.evidence}; to decide: {row.hint}")
+    elif row.is_accepted or not row.is_required:
+        reason = "accepted" if row.is_accepted else "not required in this environment"
+        _test(suite, name, "skipped", f"not met ({reason}): {row.evidence}")
+    else:
+        _test(suite, name, "failure", f"not met: {row.evidence}", ", ".join(row.rules))
 
 
 def _line(finding: Finding) -> str:

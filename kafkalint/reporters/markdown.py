@@ -4,31 +4,25 @@ from __future__ import annotations
 
 import os
 import re
-from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TextIO
 from urllib.parse import quote
 
+from kafkalint.checklist import Status
 from kafkalint.findings import Finding, Notice, Report
+from kafkalint.model import Cluster
 from kafkalint.regex import regex
-from kafkalint.reporters import PLAIN, Style
+from kafkalint.reporters import PLAIN, Style, _clusters, _notices, _readiness
+from kafkalint.reporters._entries import Entry, entries
+from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._places import Repository, origins
-from kafkalint.reporters.text.entries import Entry, change, entries
-from kafkalint.reporters.text.headlines import severities
-from kafkalint.reporters.text.paint import Paint, plural
 from kafkalint.safety.visible import visible
 
 ROOM = 60_000
 """Characters: GitHub refuses longer comments."""
 
-_NOTICES = {
-    "bug": "bug",
-    "unreadable": "not read",
-    "permission": "not read",
-    "suppression": "no effect",
-    "compared": "compared",
-}
-"""The kinds of notices that are shown, and what each begins with."""
+_SHOWN_NOTICES = ("bug", "unreadable", "permission", "suppression", "compared")
+_MAX_CLUSTERS = 30
 _SPECIAL = regex(r"([\\`*_{}\[\]()#+!|~-]|(?<=:)/|(?<=www)\.)", re.IGNORECASE)
 """What is Markdown, and what makes GitHub turn plain text into a link."""
 _REFERENCE = regex(r"@|#(?=\d)|(?<=GH\\)-|:(?=[\w+\\-]+:)", re.IGNORECASE)
@@ -38,32 +32,35 @@ _MOST = 1000  # characters of one text
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write findings with one cause as one, as many as there is room for."""
-    stream.write("".join(f"{line}\n" for line in _lines(report)))
+    """Write the verdict, the requirements, and as many problems as there is room for."""
+    stream.write("".join(f"{line}\n" for line in _lines(report, style)))
 
 
-def _lines(report: Report) -> Iterator[str]:
-    yield from ("### kafkalint", "", _counts(report))
+def _lines(report: Report, style: Style) -> Iterator[str]:
+    problems, names = style.problems(report.active), _clusters.names(report.clusters)
+    head = ["### kafkalint", "", f"**{escaped(_readiness.overall(report))}**"]
+    head += [*_requirements(report, names), "", _counts(report, problems)]
     for notice in (each for each in report.notices if each.kind == "base"):
-        yield from ("", f"**No base**: {escaped(notice.message)}.")
-    rows = sorted(entries(report.active), key=lambda entry: -entry.severity)
+        head += ["", f"**No base**: {escaped(notice.message)}."]
+    rows = entries(problems, by_message=True)
     if rows:
-        yield from ("", "| severity | finding | where |", "|---|---|---|")
+        head += ["", "| severity | cluster | rule | problem | location |", "|---|---|---|---|---|"]
+    yield from head
     notices = sorted(
-        (each for each in report.notices if each.kind in _NOTICES),
+        (each for each in report.notices if each.kind in _SHOWN_NOTICES),
         key=lambda each: (each.kind != "compared", bool(each.path)),  # what else there is to review
     )
     shown = list[str]()
-    room, repository = ROOM, Repository()
+    room, repository = ROOM - sum(map(len, head)), Repository()
     for line in map(_notice, notices):
         if room - len(line) - 1 < ROOM // 2:
             shown.append(f"- {plural(len(notices) - len(shown), 'more notice')} not shown.")
             break
         shown.append(line)
         room -= len(line) + 1
-    left = len(report.active)
+    left = len(problems)
     for entry in rows:
-        row = _row(entry, repository)
+        row = _row(entry, names, repository)
         room -= len(row) + 1
         if room < 0:
             yield from ("", f"{plural(left, 'more finding')} not shown.")
@@ -73,15 +70,41 @@ def _lines(report: Report) -> Iterator[str]:
     yield from ("", *shown) if shown else ()
 
 
-def _counts(report: Report) -> str:
-    """ "**3 findings**: 1 high, 2 low in 2 clusters, judged for production."."""
-    counts = severities(Counter(finding.severity for finding in report.active), Paint(PLAIN))
-    names = sorted({report.environment_of(cluster).name for cluster in report.clusters})
-    text = f"**{plural(len(report.active), 'finding')}**{': ' + counts if counts else ''}"
-    text += f" in {plural(len(report.clusters), 'cluster')}"
-    text += f", judged for {', '.join(names)}." if names else "."
+def _requirements(report: Report, names: Mapping[Cluster, str]) -> Iterator[str]:
+    """Yield the matrix of production clusters, and for a single one what is not met or unknown."""
+    clusters = _readiness.production_clusters(report)
+    if clusters:
+        headings = ["cluster", "verdict", *(each.title for each in _readiness.all_requirements())]
+        yield from ("", f"| {' | '.join(headings)} |", "|---|---|" + ":-:|" * (len(headings) - 2))
+    for cluster in clusters[:_MAX_CLUSTERS]:
+        marks = [_readiness.MARKS[each.status] for each in report.checklist_of(cluster).values()]
+        cells = [escaped(names[cluster][:200]), _readiness.verdict_words(report, cluster), *marks]
+        yield f"| {' | '.join(cells)} |"
+    items = (
+        [f"{plural(len(clusters) - _MAX_CLUSTERS, 'more cluster')} not shown"]
+        if clusters[_MAX_CLUSTERS:]
+        else []
+    )
+    if len(report.clusters) > 1:
+        items += map(escaped, _readiness.other_environments(report))
+    for row in _readiness.rows(report, clusters[0]) if len(clusters) == 1 else ():
+        if row.status is not Status.MET or row.is_declared:
+            note = "accepted" if row.is_accepted else row.hint and f"to decide: {row.hint}"
+            text = escaped(f"{row.evidence} ({note})" if note else row.evidence)
+            items.append(f"{row.mark} **{row.requirement.title}**: {text}")
+    yield from ("", *(f"- {item}" for item in items)) if items else ()
+
+
+def _counts(report: Report, problems: Sequence[Finding]) -> str:
+    """Return "**3 findings**: 1 critical, 2 high." with the numbers of other results."""
+    counts = ", ".join(_clusters.severity_counts(problems).values())
+    text = f"**{plural(len(problems), 'finding')}**: {counts}."
+    if not problems:
+        text = "No new problems." if report.accepted else "No problems found."
+    if report.incomplete or report.crashes:
+        text += " **The check is incomplete.**"
     if report.undecided:
-        text += f" {plural(len(report.undecided), 'check')} undecided."
+        text += f" {plural(len(report.undecided), 'check')} unknown."
     if report.suppressed:
         text += f" {plural(len(report.suppressed), 'finding')} suppressed."
     if report.accepted:
@@ -89,13 +112,15 @@ def _counts(report: Report) -> str:
     return text
 
 
-def _row(entry: Entry, repository: Repository) -> str:
-    finding, others = entry.findings[0], len(entry.findings) - 1
-    text = escaped(entry.title)
-    if advice := entry.fix or change(finding):
-        text += f"<br>→ {escaped(advice)}"
+def _row(entry: Entry, names: Mapping[Cluster, str], repository: Repository) -> str:
+    finding, others = entry.lead, len(entry.findings) - 1
+    text = f"**{escaped(entry.title)}**<br>{escaped(finding.message)}"
+    if entry.advice:
+        text += f"<br>Fix: {escaped(entry.advice)}"
+    clusters = listed((names[cluster] for each in entry.findings for cluster in each.clusters), 2)
+    rule = f"`{finding.rule.id}` {escaped(finding.rule.written_in)}".rstrip()
     place = _place(finding, repository) + (f" and {others} more" if others else "")
-    return f"| {entry.severity.word} | {text} | {place} |"
+    return f"| {entry.severity.word} | {escaped(clusters)} | {rule} | {text} | {place} |"
 
 
 def _place(finding: Finding, repository: Repository) -> str:
@@ -120,7 +145,7 @@ def _notice(notice: Notice) -> str:
     text = escaped(place + notice.message)
     if len(text) > 3 * _MOST:  # escapes must not take the room of other notices
         text = escaped(_PUNCTUATION.sub("?", place + notice.message))
-    return f"- {_NOTICES[notice.kind]}: {text}"
+    return f"- {_notices.LABELS[notice.kind]}: {text}"
 
 
 def escaped(text: str) -> str:

@@ -31,6 +31,8 @@ from kafkalint.safety import bugs, processor_time
 from kafkalint.sentences import joined_reasons, smoothed
 from kafkalint.values import Origin, UnknownDefault, Value
 
+_SERIOUS = (Severity.HIGH, Severity.CRITICAL)
+
 IsShown = Callable[[Cluster, Sequence[Origin]], bool]
 """Whether the report shows what is found in a cluster at these places."""
 
@@ -328,21 +330,20 @@ class _ReportedSubjects:
     """Which rules have a finding on which subject, for `yields-to`."""
 
     def __init__(self, cases: Iterable[_Outcome]) -> None:
-        self._subjects: dict[str, set[int]] = {}
-        self._of_cluster: set[str] = set()
+        # By rule id and whether the finding is serious; serious ones are listed under both keys.
+        self._failed: dict[tuple[str, bool], set[Entity]] = {}
         for case in cases:
-            self._subjects.setdefault(case.rule.id, set()).add(id(case.subject.entity))
-            if isinstance(case.subject.entity, Cluster):
-                self._of_cluster.add(case.rule.id)
+            for is_serious in {False, case.severity in _SERIOUS}:
+                self._failed.setdefault((case.rule.id, is_serious), set()).add(case.subject.entity)
 
     def already(self, case: _Outcome) -> bool:
-        """A rule that `case`'s rule yields to has a finding on its subject or on the cluster."""
+        """Return whether it yields to a finding; a serious one only does to another serious one."""
         entity = case.subject.entity
-        own = {id(entity), id(getattr(entity, "node", None))}
+        own = {entity, getattr(entity, "node", None), case.subject.environment["cluster"]}
         return any(
-            isinstance(entity, Cluster) or other in self._of_cluster or not own.isdisjoint(subjects)
+            isinstance(entity, Cluster) or not own.isdisjoint(subjects)
             for other in case.rule.yields_to
-            if (subjects := self._subjects.get(other))
+            if (subjects := self._failed.get((other, case.severity in _SERIOUS)))
         )
 
 

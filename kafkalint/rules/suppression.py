@@ -6,8 +6,10 @@ from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from kafkalint.errors import did_you_mean
 from kafkalint.files.exclusion import PathPatterns
 from kafkalint.findings import Notice
+from kafkalint.formats.text import split_lines
 from kafkalint.regex import regex
 from kafkalint.rules.suppression_comments import Comment, comments
 
@@ -98,6 +100,21 @@ class Suppressions:
                     message = "suppression without effect: there is no such finding here"
                     yield Notice("suppression", path, comment.number, message)
 
+    def invalid(self, paths: Iterable[str], names: Callable[[], set[str]]) -> Iterator[Notice]:
+        """Yield a notice for each comment in `paths` that is misplaced or names no rule.
+
+        `names` returns the ids and groups of all rules. It is called only if there is a comment.
+        """
+        located = [(path, comment) for path in paths for comment, _ in self._comments(path)]
+        valid = names() if located else set()
+        for path, comment in located:
+            reasons = [_misplacement(comment, path, self._text_of(path) or "")]
+            for name in comment.names - valid - {"*"}:
+                advice = did_you_mean(name, valid) or "`kafkalint rules` lists the rules"
+                reasons.append(f"there is no rule '{name}'; {advice}")
+            for reason in filter(None, reasons):
+                yield Notice("suppression", path, comment.number, f"suppression ignored: {reason}")
+
     def unused_entries(self, judged: Container[str]) -> Iterator[Notice]:
         """Entries of the configuration that accept nothing, though their rules were `judged`."""
         for entry in self.entries:
@@ -110,8 +127,19 @@ class Suppressions:
         if path not in self._files:
             text = self._text_of(path) or ""
             written = comments(text) if "kafkalint:" in text else []
-            self._files[path] = [(comment, problem(comment.reason)) for comment in written]
+            self._files[path] = [
+                (comment, _misplacement(comment, path, text) or problem(comment.reason))
+                for comment in written
+            ]
         return self._files[path]
+
+
+def _misplacement(comment: Comment, path: str, text: str) -> str:
+    """Return why a comment behind a value is none: Java reads it as part of the value."""
+    is_properties = path.removesuffix(".j2").endswith((".properties", ".cfg"))
+    if is_properties and not split_lines(text)[comment.number - 1].lstrip().startswith("#"):
+        return "in a property file it becomes part of the value; move it to the line above"
+    return ""
 
 
 def problem(reason: str) -> str:

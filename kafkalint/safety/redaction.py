@@ -8,6 +8,7 @@ from functools import cache
 from itertools import groupby
 from operator import itemgetter
 
+from kafkalint.checklist import Assessment
 from kafkalint.errors import TimeExceeded
 from kafkalint.findings import Finding, Notice, Report, Undecided
 from kafkalint.formats.text import split_lines
@@ -220,6 +221,10 @@ class Redaction:
             hide_finding=self._finding,
             findings=tuple([self._finding(finding) for finding in report.findings]),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
+            checklists={
+                key: {name: self._assessment(each) for name, each in checklist.items()}
+                for key, checklist in report.checklists.items()
+            },
             notices=[self._notice(notice) for notice in report.notices],
             texts=_Sources(report.texts, self.source),
         )
@@ -238,6 +243,15 @@ class Redaction:
         """A command in advice, or nothing of it: a part that is hidden or cut may be a quote."""
         is_whole = len(command[0]) < _LONGEST // 2 and self.hide(command[0]) == command[0]
         return command[0] if is_whole else HIDDEN
+
+    def _assessment(self, assessment: Assessment) -> Assessment:
+        values = dict(assessment.values)
+        for name, value in values.items():
+            if isinstance(value, tuple):
+                values[name] = tuple(map(self._sentence, value))
+            elif isinstance(value, str):
+                values[name] = self._sentence(value)
+        return replace(assessment, values=values)
 
     def _undecided(self, undecided: Undecided) -> Undecided:
         return undecided._replace(

@@ -5,8 +5,10 @@ severity: {production: critical, test: high, development: off}
 escalate:
   - when: cluster.authenticates_only_by_iam
     severity: {production: low, test: low, development: off}
+  - when: "!node.sets_allow_everyone"
+    severity: {production: high, test: medium}
 for: node
-when: node.sets_allow_everyone && (node.has_authorizer || !is_known(node.has_authorizer))
+when: (node.sets_allow_everyone || (cluster.is_msk && cluster.has_authentication && !cluster.authenticates_only_by_iam)) && (node.has_authorizer || !is_known(node.has_authorizer))
 require: "!node.allows_everyone"
 message: "{node.name}: topics without ACLs are open to every client (allow.everyone.if.no.acl.found=true)"
 guide: "6"
@@ -100,4 +102,15 @@ examples:
           # finding:
           allow.everyone.if.no.acl.found = true
         EOT
+      }
+  - bad: main.tf
+    name: MSK allows everyone by default, which matters for clients without IAM
+    text: |
+      # finding:
+      resource "aws_msk_cluster" "this" {
+        cluster_name           = "orders"
+        number_of_broker_nodes = 3
+        client_authentication {
+          sasl { scram = true }
+        }
       }

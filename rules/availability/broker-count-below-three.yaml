@@ -3,12 +3,12 @@ title: The cluster has fewer than three brokers
 impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: cluster.broker_count == 1
+  - when: cluster.shown_broker_count == 1
     severity: {production: critical}
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.sizes_itself
-require: cluster.broker_count >= 3 || cluster.described_brokers >= 3
-message: 'the cluster has {cluster.broker_count} {cluster.broker_count == 1 ? "broker" : "brokers"}: {cluster.broker_count == 1 ? "if it fails, the cluster stops and all data can be lost" : "losing one leaves at most one copy of each record"}'
+require: cluster.shown_broker_count >= 3 || cluster.described_brokers >= 3
+message: 'the cluster has {cluster.shown_broker_count} {cluster.shown_broker_count == 1 ? "broker" : "brokers"}: {cluster.shown_broker_count == 1 ? "if it fails, the cluster stops and all data can be lost" : "losing one leaves at most one copy of each record"}'
 guide: "8"
 references:
   - https://kafka.apache.org/documentation/#replication

@@ -3,12 +3,12 @@ title: Brokers have no rack
 impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: cluster.brokers_with_rack > 0
+  - when: cluster.brokers_without_rack < cluster.described_brokers
     severity: {production: high, test: high, development: low}
 for: cluster
-when: size(cluster.brokers) > 0 && !has(cluster.managed) && (cluster.broker_count >= 2 || cluster.described_brokers >= 2) && (cluster.platform != "compose" || cluster.brokers_with_rack > 0)
-require: cluster.brokers_with_rack == cluster.described_brokers
-message: "broker.rack is missing on {cluster.described_brokers - cluster.brokers_with_rack} of {cluster.described_brokers} brokers: all replicas of a partition can land in one zone and fail together"
+when: size(cluster.brokers) > 0 && !has(cluster.managed) && cluster.needs_racks
+require: cluster.brokers_without_rack == 0
+message: "broker.rack is missing on {cluster.brokers_without_rack} of {cluster.described_brokers} broker{cluster.described_brokers == 1 ? '' : 's'}: all replicas of a partition can land in one zone and fail together"
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks
@@ -62,19 +62,27 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: "zk:2181"
             KAFKA_BROKER_ID: 1
             KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka1:9092"
-            # finding:
             KAFKA_BROKER_RACK: a
+        # finding:
         kafka2:
           image: confluentinc/cp-kafka:7.6.1
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_BROKER_ID: 2, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka2:9092"}
+  - bad: server.properties
+    name: one file of a cluster is enough to show it
+    text: |
+      # finding:
+      broker.id=1
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
   - undecided: server.properties
-    name: one file describes one broker, and there may be more
+    name: the rack is set at the start
     text: |
       broker.id=1
+      broker.rack=${RACK}
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
   - bad: snapshot.yaml
     name: the metadata of a running cluster contains the racks
-    finds: ["broker 1 · broker.rack"]
+    finds: ["broker 2 · broker.rack"]
     text: |
       brokers: [{id: 1, host: kafka-1, rack: a}, {id: 2, host: kafka-2}]

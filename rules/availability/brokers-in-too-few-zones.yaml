@@ -4,10 +4,10 @@ impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
   - when: cluster.zone_count == 2
-    severity: {production: medium, test: low}
+    severity: {test: "off"}
 for: cluster
-when: size(cluster.brokers) > 0 && cluster.platform != "compose" && !cluster.spreads_itself && (has(cluster.managed) || cluster.broker_count >= 2 || cluster.described_brokers >= 3)
-require: 'cluster.zone_count >= min([environment == "test" ? 2 : 3, cluster.zones_possible])'
+when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && !cluster.has_one_broker
+require: cluster.zone_count >= 3 || (cluster.zone_count == 2 && cluster.two_zones_suffice)
 message: "{cluster.zone_count == 1 ? 'all brokers are in one zone: losing that zone stops the cluster' : 'the brokers are in only two zones: losing one zone can leave a partition with a single replica'}"
 guide: "4"
 references:
@@ -93,13 +93,14 @@ examples:
       resource "aws_subnet" "kafka" {
         cidr_block = "10.0.0.0/24"
       }
-  - good: main.tf
-    name: two brokers in two zones are reported by broker-count-below-three
+  - bad: main.tf
+    name: two brokers in two zones
     text: |
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 2
         broker_node_group_info {
+          # finding:
           client_subnets = ["subnet-1", "subnet-2"]
         }
       }

@@ -1,7 +1,7 @@
 id: cannot-lose-one-broker
 title: The cluster does not survive the loss of one broker
 impact: outage
-severity: {production: critical, test: high, development: off}
+severity: {production: critical, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.survives_broker_loss

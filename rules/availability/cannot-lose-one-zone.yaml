@@ -3,13 +3,9 @@ title: The cluster does not survive the loss of one zone
 impact: outage
 severity: {production: critical, test: medium, development: off}
 for: cluster
-when: size(cluster.brokers) > 0 && cluster.platform != "compose" && !cluster.spreads_itself && cluster.zone_count >= 2
+when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && cluster.zone_count >= 2
 require: cluster.survives_any_zone_loss
 message: "losing one of {cluster.zone_count} zones stops the cluster: {join(cluster.zone_loss_causes, '; ')}"
-yields-to:
-  - cannot-lose-one-broker
-  - replication-factor-below-two
-  - topic-replicas-not-rack-spread
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks

@@ -3,12 +3,14 @@ title: Kafka's internal topics have too few replicas
 impact: data-loss
 severity: {production: high, test: medium, development: off}
 escalate:
+  - when: "!topic.is_used"
+    severity: {production: low, test: low, development: off}
   - when: topic.replication_factor == cluster.broker_count && cluster.broker_count < 3
     severity: {production: low, test: low}
     impact: upkeep
 for: topic
-when: topic.kind == "internal" && !(topic.replication_factor == 2 && topic.min_isr == 2)
-require: topic.replication_factor >= 3 && (topic.name == "__consumer_offsets" || topic.min_isr >= 2)
+when: topic.kind == "internal" && !(topic.replication_factor == 2 && is_known(topic.min_isr) && topic.min_isr == 2)
+require: topic.replication_factor > cluster.required_min_isr && !topic.has_low_own_min_isr
 message: "{topic.name}: {topic.replication_summary}, so one broker failure {is_known(topic.replication_factor) && topic.replication_factor == 2 ? 'leaves only one copy of' : 'can lose'} {topic.internal_contents}"
 guide: "6"
 references:
@@ -41,9 +43,10 @@ examples:
             # finding:
             KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
   - bad: compose
-    name: the bitnami image starts with Kafka's sample file, which sets 1
+    name: the bitnami image starts with Kafka's sample file, which sets 1 twice
     text: |
       services:
+        # finding:
         # finding:
         kafka:
           image: bitnamilegacy/kafka:3.9

@@ -3,6 +3,8 @@ title: min.insync.replicas leaves no replica to spare
 impact: outage
 severity: {production: high, test: medium, development: low}
 escalate:
+  - when: "!topic.is_used"
+    severity: {production: low, test: low, development: low}
   - when: topic.is_writable == false
     severity: {production: critical, test: critical, development: critical}
     impact: broken

@@ -2,10 +2,13 @@ id: min-isr-too-low
 title: One replica is enough to acknowledge a write
 impact: data-loss
 severity: {production: high, test: medium, development: off}
+escalate:
+  - when: "!topic.is_used"
+    severity: {production: low, test: low, development: off}
 for: topic
-when: topic.replication_factor >= 3
-require: topic.min_isr >= 2
-message: "{topic.name}: min.insync.replicas is {topic.min_isr} with {topic.replication_factor} replicas, so an acknowledged record may be on only one disk, and is lost if that disk fails"
+when: "!is_known(topic.replication_factor) || topic.replication_factor >= 3"
+require: topic.min_isr >= cluster.required_min_isr
+message: "{topic.name}: min.insync.replicas is {topic.min_isr}, so an acknowledged record may be on only one disk, and is lost if that disk fails"
 yields-to: [rf-exceeds-brokers, internal-topic-durability]
 guide: "6"
 references:

@@ -4,7 +4,7 @@ impact: data-loss
 severity: {production: high, test: low, development: off}
 for: topic
 when: topic.kind != "internal" && topic.replication_factor >= 2
-require: topic.replication_factor >= 3
+require: topic.replication_factor > cluster.required_min_isr
 message: "{topic.name}: 2 replicas, so losing one broker {!is_known(topic.min_isr) ? 'leaves a single copy; with min.insync.replicas=2, it also stops acks=all writes' : topic.min_isr >= 2 ? 'leaves fewer than min.insync.replicas and stops acks=all writes' : 'leaves a single copy'}"
 guide: "6"
 references:

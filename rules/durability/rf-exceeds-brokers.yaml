@@ -3,9 +3,11 @@ title: The replication factor exceeds the number of brokers
 impact: broken
 severity: {production: critical, test: critical, development: high}
 escalate:
-  - when: topic.name == "__share_group_state"
+  - when: topic.name == "__share_group_state" && !topic.is_used
     severity: {production: low, test: low, development: off}
-  - when: topic.name == "__transaction_state"  # all but transactions works
+  - when: "!topic.is_used"
+    severity: {production: low, test: low, development: low}
+  - when: topic.name in ["__transaction_state", "__share_group_state"]  # other clients work
     severity: {development: medium}
 for: topic
 when: is_known(cluster.broker_count) && cluster.broker_count >= 1

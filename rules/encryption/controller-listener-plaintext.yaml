@@ -3,8 +3,10 @@ title: A controller listener does not use TLS
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: listener.is_bound_to_loopback || cluster.is_single_node
+  - when: listener.is_bound_to_loopback
     severity: {production: low, test: off, development: off}
+  - when: cluster.is_single_node
+    severity: {test: off}
 for: listener
 when: listener.is_controller
 require: listener.uses_tls

@@ -3,8 +3,10 @@ title: Inter-broker traffic does not use TLS
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
-  - when: cluster.broker_count == 1
+  - when: listener.is_bound_to_loopback
     severity: {production: low, test: off}
+  - when: cluster.broker_count == 1
+    severity: {test: off}
 for: listener
 when: listener.is_inter_broker && (listener.is_chosen_for_brokers || !(is_known(cluster.broker_count) && cluster.broker_count == 1))
 require: listener.uses_tls

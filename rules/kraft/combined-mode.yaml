@@ -1,7 +1,7 @@
 id: combined-mode
 title: A node is both broker and controller
 impact: upkeep
-severity: {production: medium, test: off, development: off, large-scale: high}
+severity: {production: low, test: off, development: off, large-scale: high}
 for: controller
 require: "!controller.is_combined"
 message: "{controller.name}: broker and controller share one process, so load on the broker can slow or stop the controller"

@@ -2,6 +2,9 @@ id: alert-missing-under-replicated
 title: No alert on under-replicated partitions
 impact: upkeep
 severity: {production: high, test: low, development: off}
+escalate:
+  - when: cluster.watched_signals["partitions below min.insync.replicas"]
+    severity: {production: low, test: off}
 for: cluster
 when: cluster.has_alerts && (!has(cluster.managed) || cluster.managed.service == "msk") && cluster.may_have_replicas
 require: cluster.watched_signals["under-replicated partitions"]

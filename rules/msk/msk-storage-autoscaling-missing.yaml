@@ -70,6 +70,44 @@ examples:
         min_capacity       = 1
         max_capacity       = 4000
       }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type        = "TargetTrackingScaling"
+        service_namespace  = "kafka"
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_appautoscaling_target.msk.resource_id
+      }
+  - bad: main.tf
+    name: A target without a policy only sets limits
+    text: |
+      resource "aws_msk_cluster" "this" {
+        cluster_name           = "orders"
+        number_of_broker_nodes = 3
+      }
+      # finding:
+      resource "aws_appautoscaling_target" "msk" {
+        service_namespace  = "kafka"
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        min_capacity       = 1
+        max_capacity       = 4000
+      }
+  - good: template.yaml
+    name: A policy of CloudFormation refers to its target
+    text: |
+      Resources:
+        Cluster:
+          Type: AWS::MSK::Cluster
+          Properties: {ClusterName: orders, NumberOfBrokerNodes: 3}
+        Target:
+          Type: AWS::ApplicationAutoScaling::ScalableTarget
+          Properties:
+            ServiceNamespace: kafka
+            ScalableDimension: kafka:broker-storage:VolumeSize
+            ResourceId: !Ref Cluster
+            MaxCapacity: 4000
+        Policy:
+          Type: AWS::ApplicationAutoScaling::ScalingPolicy
+          Properties: {PolicyType: TargetTrackingScaling, ScalingTargetId: !Ref Target}
   - good: main.tf
     name: Express brokers have no disks to manage
     text: |

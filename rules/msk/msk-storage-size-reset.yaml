@@ -38,6 +38,12 @@ examples:
         min_capacity       = 1
         max_capacity       = 4000
       }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type        = "TargetTrackingScaling"
+        service_namespace  = "kafka"
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_appautoscaling_target.msk.resource_id
+      }
   - good: main.tf
     text: |
       resource "aws_msk_cluster" "this" {
@@ -60,4 +66,10 @@ examples:
         resource_id        = aws_msk_cluster.this.arn
         min_capacity       = 1
         max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type        = "TargetTrackingScaling"
+        service_namespace  = "kafka"
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_appautoscaling_target.msk.resource_id
       }

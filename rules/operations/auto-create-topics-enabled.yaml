@@ -1,11 +1,7 @@
 id: auto-create-topics-enabled
 title: Topics are created automatically
 impact: upkeep
-severity: {production: medium, test: low, development: off}
-escalate:
-  - when: is_set(broker["auto.create.topics.enable"])
-    severity: {production: medium}
-    impact: outage
+severity: {production: low, test: low, development: off}
 for: broker
 require: broker["auto.create.topics.enable"] == false
 message: "{broker.name}: auto.create.topics.enable is true, so a misspelled topic name creates a new topic"

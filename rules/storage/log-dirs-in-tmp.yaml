@@ -4,7 +4,7 @@ impact: data-loss
 severity: {production: critical, test: high, development: low}
 escalate:
   - when: directory.is_mounted
-    severity: {production: medium, test: low, development: off}
+    severity: {production: high, test: low, development: off}
 for: directory
 require: "!directory.is_temporary"
 message: '{directory.node.name}: data is in {directory.temporary_path}, {is_known(directory.storage_kind) && directory.storage_kind in ["container", "anonymous"] ? "and is lost when the container is removed" : "where the operating system can delete it"}'

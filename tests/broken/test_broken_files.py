@@ -12,6 +12,8 @@ import gallery
 import pytest
 from gallery import HOSTILE, SMALL, Broken
 
+pytestmark = pytest.mark.conformance
+
 SECONDS = 4.0
 MEGABYTES = 300
 REMEDIES = ("Skip the file with --exclude", "above its first use", "`terraform fmt`")

@@ -20,6 +20,8 @@ from kafkalint.fixes import rounds
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.safety.redaction import Redaction
 
+pytestmark = pytest.mark.conformance
+
 Tree = Callable[[Mapping[str, str]], Path]
 
 BROKER = "process.roles=broker\nnode.id=1\nlisteners=PLAINTEXT://:9092\n"

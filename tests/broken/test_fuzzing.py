@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 from fuzzer import Deployment, check, deployments, inputs
 
+pytestmark = pytest.mark.conformance
+
 SEED = 7
 CHANGES = 25
 

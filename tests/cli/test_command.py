@@ -137,7 +137,7 @@ class TestEndings:
 
 
 class TestEncodings:
-    def test_a_terminal_that_knows_no_boxes_gets_escapes(
+    def test_a_terminal_that_knows_no_symbols_gets_ascii(
         self, broker: Path, checkout: Path
     ) -> None:
         done = subprocess.run(
@@ -147,7 +147,7 @@ class TestEncodings:
             check=False,
         )
         assert done.returncode == 0
-        assert b"\\u2502" in done.stdout
+        assert b"  x TLS " in done.stdout
 
     def test_programs_get_utf8_whatever_the_terminal_knows(
         self, broker: Path, checkout: Path

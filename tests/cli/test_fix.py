@@ -31,7 +31,7 @@ def broker(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_diff_shows_changed_lines_alone_and_changes_nothing(
     broker: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["fix", *SELECT]) == 1
+    assert run(["fix", "--unsafe", "--select", "min-isr-too-low"]) == 1
 
     out, err = capsys.readouterr()
     assert out == (
@@ -41,8 +41,69 @@ def test_diff_shows_changed_lines_alone_and_changes_nothing(
         "-min.insync.replicas=1\n"
         "+min.insync.replicas=2\n"
     )
-    assert "auto-create-topics-enabled\n    only with --unsafe" in err
+    assert "Before you deploy these edits\n  server.properties:6: min-isr-too-low" in err
     assert broker.read_text() == BROKER
+
+
+def test_write_alone_makes_only_harmless_edits(
+    broker: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    broker.write_text(f"{BROKER}unclean.leader.election.enable=true\n")
+
+    run(["fix", "--write"])
+
+    assert broker.read_text() == f"{BROKER}unclean.leader.election.enable=false\n"
+    withheld = capsys.readouterr().err.partition("Needs --unsafe, ")[2].partition("\n\n")[0]
+    assert "min-isr-too-low" in withheld
+
+
+@pytest.mark.parametrize(
+    ("options", "configured", "is_written"),
+    [
+        (["--unsafe"], "", False),
+        (["--select", "retention-unbounded"], "", False),
+        (["--unsafe", "--select", "storage"], "", False),
+        (["--unsafe"], "select: [retention-unbounded]", False),
+        (["--unsafe", "--select", "retention-unbounded"], "", True),
+    ],
+)
+def test_edit_that_deletes_records_needs_unsafe_and_its_rule(
+    broker: Path,
+    capsys: pytest.CaptureFixture[str],
+    options: list[str],
+    configured: str,
+    is_written: bool,
+) -> None:
+    broker.write_text(f"{BROKER}log.retention.ms=-1\n")
+    Path(".kafkalint.yaml").write_text(configured)
+
+    run(["fix", "--write", *options])
+
+    assert ("log.retention.ms=-1" not in broker.read_text()) is is_written
+    assert ("this edit can delete records" in capsys.readouterr().err) is is_written
+
+
+@pytest.mark.parametrize(("volumes", "is_written"), [("[]", False), ("[data:/data]", True)])
+def test_container_that_holds_its_data_is_not_recreated(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, volumes: str, is_written: bool
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("compose.yml").write_text(f"""\
+services:
+  kafka:
+    image: confluentinc/cp-kafka:7.9.1
+    volumes: {volumes}
+    environment:
+      KAFKA_ZOOKEEPER_CONNECT: zk:2181
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+      KAFKA_LOG_DIRS: /data/kafka
+volumes:
+  data:
+""")
+
+    run(["fix", "--write", "--env", "production"])
+
+    assert ("restart: unless-stopped" in Path("compose.yml").read_text()) is is_written
 
 
 def test_all_steps_are_only_shown_for_selected_rules(
@@ -54,7 +115,7 @@ def test_all_steps_are_only_shown_for_selected_rules(
     steps = capsys.readouterr().err
 
     (line,) = (line for line in short.splitlines() if "zookeeper-mode-deprecated" in line)
-    assert line.endswith("Migrate the cluster to KRaft, without stopping it.")
+    assert line.endswith("Brokers use ZooKeeper, which Kafka 4.0 does not support")
     assert "1. Upgrade" not in short
     assert "1. Upgrade" in steps
 
@@ -64,7 +125,7 @@ def test_diff_marks_a_last_line_without_a_break(
 ) -> None:
     broker.write_text(BROKER.rstrip())
 
-    run(["fix", *SELECT])
+    run(["fix", "--unsafe", "--select", "min-isr-too-low"])
 
     mark = "\\ No newline at end of file\n"
     changed = f"-min.insync.replicas=1\n{mark}+min.insync.replicas=2\n{mark}"

@@ -279,6 +279,7 @@ class TestSarif:
         assert uris == {"taken.json"}
         assert live("--from-snapshot", "taken.json", "--format", "sarif").out == told.out
 
+    @pytest.mark.conformance
     def test_code_scanning_takes_them(
         self, cluster: FakeCluster, live: type[Told], multitool: Multitool
     ) -> None:

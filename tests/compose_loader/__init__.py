@@ -15,7 +15,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, NoReturn
 
-import pytest
+from tools import unavailable
 
 HERE = Path(__file__).parent
 SOURCES = ("go.mod", "go.sum", "main.go")
@@ -85,7 +85,4 @@ def _build(program: Path) -> None:
 
 
 def _not_run(reason: str) -> NoReturn:
-    reason = f"Compose's own loader was not run, because {reason}"
-    if os.environ.get("CI"):
-        pytest.fail(reason, pytrace=False)
-    pytest.skip(reason)
+    unavailable(f"Compose's own loader was not run, because {reason}")

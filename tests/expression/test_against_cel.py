@@ -16,6 +16,8 @@ from hypothesis import strategies as st
 from kafkalint.expression import Expression, ExpressionError
 from kafkalint.values import unknown
 
+pytestmark = pytest.mark.conformance
+
 NAMES = ("i", "j", "d", "e", "s", "t", "p", "q", "l", "m", "any")
 CEL = cel.NewEnv(variables=dict.fromkeys(NAMES, cel.Type.DYN))
 ERROR = object()

@@ -9,17 +9,22 @@ from typing import NamedTuple
 import rule_examples as examples
 
 from kafkalint.findings import Report
+from kafkalint.fixes.risk import Consent
 from kafkalint.formats import properties
 from kafkalint.formats.text import Text
 from kafkalint.kafka import images
 from kafkalint.kafka.images import naming
 from kafkalint.pipeline import audit
+from kafkalint.rules.catalogue import built_in
 from kafkalint.rules.rule import Example, Rule
 from kafkalint.values import known
 
 Files = Mapping[str, str]
 
 AS_WRITTEN = "as written"
+
+EVERYTHING = Consent(unsafe=True, selected={"house-rule", *(rule.id for rule in built_in())})
+"""Consent to all edits, including those that can delete data."""
 
 IMAGES = {
     "confluentinc/cp-kafka:7.9.1": "3.9",

@@ -19,7 +19,6 @@ from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
 from kafkalint.live import model, snapshot, snapshot_files
 from kafkalint.pipeline import audit
 from kafkalint.record import replace
-from kafkalint.reporters.text.entries import change
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.safety import shell_words
 
@@ -224,24 +223,17 @@ def test_no_backslash_stands_before_a_quote_that_ends_a_word() -> None:
 
 
 @pytest.mark.parametrize(
-    ("address", "name", "is_shown"),
-    [
-        ("b1:9092", "orders", True),
-        ("b1:9092 $(id) #", "orders", False),
-        ("b1:9092", "$(id)", False),
-    ],
+    ("address", "name"),
+    [("b1:9092", "orders"), ("b1:9092 $(id) #", "orders"), ("b1:9092", "$(id)")],
 )
-def test_command_is_shortened_only_where_no_quote_can_be_lost(
-    address: str, name: str, is_shown: bool
-) -> None:
+def test_command_is_shown_whole_on_a_narrow_terminal(address: str, name: str) -> None:
     setting = {"value": "true", "source": "DYNAMIC_TOPIC_CONFIG"}
     topic = {"name": name, "partitions": [], "configs": {"unclean.leader.election.enable": setting}}
     report = audited("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
 
-    assert report.findings[0].solution.commands
-    assert change(report.findings[0]).startswith("$ kafka-configs.sh … ") is is_shown
+    (command,) = report.findings[0].solution.commands
     lines = error_page._places(report.findings, Paint(reporters.Style(width=40)))
-    assert any("→ $ " in line and line.endswith("=false") for line in lines) is is_shown
+    assert f"    → $ {command}" in lines
 
 
 def test_snapshot_with_a_refusal_of_no_broker_is_judged() -> None:

@@ -14,6 +14,8 @@ from kafkalint.cli import run
 from kafkalint.fixes import proof, rounds, solver
 from kafkalint.pipeline import audit
 
+from .deployments import EVERYTHING
+
 Fix = Callable[..., dict[str, str]]
 
 RULE = """\
@@ -76,7 +78,7 @@ def fix(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Fix:
         options = {"select": ("house-rule",), "rules_dirs": (str(rules),), "writes": True}
         fixed = rounds.fix(
             lambda contents: audit.audit_paths(["."], audit.Options(contents=contents, **options)),
-            unsafe=False,
+            EVERYTHING,
         )
         return {path: difference(files[path], fixed.contents[path]) for path in fixed.contents}
 
@@ -586,7 +588,7 @@ def test_large_report_names_the_command_that_shows_the_edits(
     (tmp_path / "compose.yml").write_text(TWO_BROKERS)
     report = audit.audit_paths(["."], audit.Options(select=("auto-create-topics-enabled",)))
     assert report.findings[0].solution.lines() == [
-        "by hand: `kafkalint fix compose.yml` shows the lines to change"
+        "manual: `kafkalint fix compose.yml` shows the lines to change"
     ]
 
 

@@ -11,6 +11,8 @@ from kafkalint.findings import Report, Severity
 from kafkalint.fixes import rounds
 from kafkalint.pipeline import audit
 
+from .deployments import EVERYTHING
+
 THREE_BROKERS = """\
 process.roles=broker,controller
 node.id=1
@@ -103,7 +105,7 @@ def test_fix_brings_no_other_finding(
     before = {(finding.rule.id, finding.subject) for finding in check().active}
     assert rule in {found for found, _ in before}
 
-    fixed = rounds.fix(lambda contents: check(rule, contents=contents), unsafe=True)
+    fixed = rounds.fix(lambda contents: check(rule, contents=contents), EVERYTHING)
 
     after = [each for each in check(contents=fixed.contents).active if each.severity > Severity.LOW]
     assert {(each.rule.id, each.subject) for each in after} <= before

@@ -10,7 +10,9 @@ from kafkalint.findings import Severity
 from kafkalint.fixes import rounds
 from kafkalint.rules import catalogue
 
-from .deployments import Deployment, deployments
+from .deployments import EVERYTHING, Deployment, deployments
+
+pytestmark = pytest.mark.conformance
 
 RULES = catalogue.built_in()
 DEPLOYMENTS = [*deployments(RULES)]
@@ -32,7 +34,7 @@ def test_fix_cures_the_example_and_breaks_nothing(
     if not concerned:
         pytest.skip("the rule does not find it in this format")
 
-    fixed = rounds.fix(lambda contents: deployment.check(contents, rule.id), unsafe=True)
+    fixed = rounds.fix(lambda contents: deployment.check(contents, rule.id), EVERYTHING)
 
     is_staged = all(rule.fix_template.is_staged(finding.subjects) for finding in concerned)
     is_as_written = files.keys() == example.files.keys()

@@ -11,7 +11,12 @@ import pytest
 from kafkalint.cli import run
 from kafkalint.findings import Report, Severity
 from kafkalint.fixes import rounds
+from kafkalint.fixes.risk import Consent
 from kafkalint.pipeline import audit
+
+from .deployments import EVERYTHING
+
+pytestmark = pytest.mark.conformance
 
 CHECKOUT = Path(__file__).parents[2]
 DEPLOYMENTS = [
@@ -41,7 +46,7 @@ def test_nothing_fixable_is_left(
     assert "fixed " in capsys.readouterr().out
     after = check()
     assert after.crashes == []
-    fixable = [each for each in after.active if rounds.is_written(each, unsafe=True)]
+    fixable = [each for each in after.active if Consent(unsafe=True).allows(each)]
     assert [each.message for each in fixable if each.solution.edits] == []
     new = [each for each in after.active if each.rule.id not in before]
     assert [each.message for each in new if each.severity > Severity.LOW] == []
@@ -83,7 +88,7 @@ def test_clusters_of_one_file_are_fixed_with_few_readings(
 
     fixed = rounds.fix(
         lambda contents: audit.audit_paths(["."], audit.Options(contents=contents, writes=True)),
-        unsafe=True,
+        EVERYTHING,
     )
 
     assert len(fixed.first.clusters) == 8

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from spans import cut
@@ -12,6 +13,8 @@ from kafkalint.errors import InputError
 from kafkalint.formats import hcl
 from kafkalint.formats.hcl import tree
 from kafkalint.formats.text import Text
+
+pytestmark = pytest.mark.conformance
 
 pieces = st.sampled_from(
     [

@@ -12,6 +12,8 @@ from kafkalint.formats import hcl
 from kafkalint.formats.hcl import tree
 from kafkalint.formats.text import decode
 
+pytestmark = pytest.mark.conformance
+
 pygohcl = pytest.importorskip("pygohcl")
 
 CHECKOUT = Path(__file__).parents[2]

@@ -32,11 +32,13 @@ LONGEST = (
 )
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects by the marks
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Everything here runs real Kafka, and goes first: it waits while other tests compute."""
     for item in items:
         if item.path.is_relative_to(HERE):
             item.add_marker(pytest.mark.kafka)
+            item.add_marker(pytest.mark.conformance)
     items.sort(key=_turn)
 
 

@@ -14,7 +14,7 @@ from typing import NamedTuple
 import compose_loader
 import pytest
 from conftest import Say, kafka_of
-from fixes.deployments import Deployment, deployments
+from fixes.deployments import EVERYTHING, Deployment, deployments
 from harness.host import Host
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
@@ -60,7 +60,7 @@ def _states(deployment: Deployment, folder: Path) -> Iterator[State]:
         selections["all fixed"] = ()
     for name, select in selections.items():
         with contextlib.chdir(before.folder):
-            fixed = rounds.fix(lambda new, ids=select: deployment.check(new, *ids), unsafe=True)
+            fixed = rounds.fix(lambda new, ids=select: deployment.check(new, *ids), EVERYTHING)
         if fixed.contents:
             state = State(deployment, name, folder / name)
             yield _written(state, {**files, **fixed.contents})

@@ -31,7 +31,6 @@ from kafkalint.live.cluster_reading import take
 from kafkalint.live.model import running_state
 from kafkalint.live.snapshot import Snapshot
 from kafkalint.reporters import Style, load
-from kafkalint.reporters.text.screen import LINES
 
 PLACES = [
     Place(1, "broker,controller", "a"),
@@ -100,13 +99,12 @@ def lagging(cluster: Cluster) -> Iterator[None]:
 
 
 STATES = [
-    State("healthy", healthy, ("4 brokers", "At risk")),
+    State("healthy", healthy, ("4 brokers", "NOT READY")),
     State(
         "one broker down",
         down(2),
         (
             "3 of 4 brokers up",
-            "Something is broken",
             "1 partition is offline (no reads, no writes): sessions (1 of 3)",
             "broker 2 is down",
         ),
@@ -125,12 +123,12 @@ STATES = [
     State(
         "a log directory offline",
         broken_disk,
-        ("Something is broken", "on broker 2 is offline"),
+        ("on broker 2 is offline", "NOT READY"),
     ),
     State(
         "a lagging group",
         lagging,
-        ("BROKEN", 'group "billing" is 12000 records behind, most of them in orders'),
+        ('group "billing" is 12000 records behind, most of them in orders', "NOT READY"),
     ),
 ]
 
@@ -155,7 +153,7 @@ def screen(snapshot: Snapshot) -> str:
     stream = io.StringIO()
     load("text").write(looking.judge(snapshot), stream, Style(width=100))
     text = stream.getvalue()
-    assert len(text.splitlines()) <= LINES, text
+    assert len(text.splitlines()) <= 60, text
     return " ".join(text.split())
 
 
@@ -176,7 +174,7 @@ def test_first_screen_says_what_is_broken(cluster: Cluster, state: State) -> Non
             if all(each in text for each in state.says) or time.monotonic() > deadline:
                 break
     assert_in_order(text, state.says)
-    assert ("BROKEN" in text) is (state.put is not healthy)
+    assert ("-->" in text.partition("NOT READY")[0]) is (state.put is not healthy)
 
 
 def test_lost_quorum_is_said_first(cluster: Cluster) -> None:
@@ -193,7 +191,7 @@ def test_lost_quorum_is_said_first(cluster: Cluster) -> None:
         screen(snapshot),
         (
             "2 of 4 brokers up",
-            "BROKEN no controller responds: partition leaders cannot be elected",
+            "no controller responds: partition leaders cannot be elected",
             "2 of 3 voters are down: broker 1, broker 3",
             "offline (led by",
             "refusing acks=all writes",
@@ -264,6 +262,6 @@ def test_missing_rights_are_granted_by_the_printed_command(
         seeing = looking.take(shape.auditor)
 
     assert "User:auditor may not read" in text
-    assert "BROKEN" not in text
+    assert "-->" not in text.partition(" requirements met")[0]
     assert seeing.refusals == ()
     assert [topic.name for topic in seeing.topics or ()] == ["orders"]

@@ -12,7 +12,7 @@ from kafkalint.errors import UsageError
 from kafkalint.findings import Report
 from kafkalint.live import model, snapshot, snapshot_files
 from kafkalint.pipeline import audit
-from kafkalint.reporters.text import entries
+from kafkalint.reporters._entries import entries
 
 STATIC = "STATIC_BROKER_CONFIG"
 FOR_ONE = "DYNAMIC_BROKER_CONFIG"
@@ -109,7 +109,7 @@ def test_synonym_with_another_value_is_one_difference_with_both_values() -> None
         "kafka-configs.sh --bootstrap-server b1:9092 --entity-type brokers --entity-name 1 "
         "--alter --delete-config log.retention.ms",
     )
-    assert entries.change(report.active[0]).startswith("Write the value of the cluster into")
+    assert entries(report.active)[0].advice.startswith("Write the value of the cluster into")
 
 
 def test_value_of_all_brokers_is_one_difference() -> None:

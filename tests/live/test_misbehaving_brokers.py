@@ -39,6 +39,8 @@ from kafkalint.live.cluster_reading import UnreachableCluster, take
 from kafkalint.live.repeated_secrets import in_snapshot
 from kafkalint.live.snapshot import Refusal, Snapshot
 
+pytestmark = pytest.mark.conformance
+
 PATIENT = 60.0  # seconds for a call, which only those that hang take
 SECONDS = 120.0  # for all, of which a few are taken even where one hangs
 SLACK = 10  # seconds that a busy machine may take to notice that the time is up

@@ -104,6 +104,15 @@ TARGET = {
     "RoleARN": "arn:aws:iam::111122223333:role/scaling",
     "CreationTime": 0,
 }
+POLICY = {
+    "PolicyARN": "arn:aws:autoscaling:eu-central-1:111122223333:scalingPolicy:storage",
+    "PolicyName": "storage",
+    "PolicyType": "TargetTrackingScaling",
+    "ServiceNamespace": "kafka",
+    "ResourceId": ARN,
+    "ScalableDimension": "kafka:broker-storage:VolumeSize",
+    "CreationTime": 0,
+}
 
 
 def account(info: dict[str, Any], **changes: Answer) -> Account:
@@ -132,6 +141,7 @@ def account(info: dict[str, Any], **changes: Answer) -> Account:
         },
         ("cloudwatch", "DescribeAlarms"): {"MetricAlarms": ALARMS, "CompositeAlarms": []},
         ("application-autoscaling", "DescribeScalableTargets"): {"ScalableTargets": [TARGET]},
+        ("application-autoscaling", "DescribeScalingPolicies"): {"ScalingPolicies": [POLICY]},
     }
     for service, operation in [*answers]:
         if operation in changes:

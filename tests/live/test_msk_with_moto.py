@@ -18,11 +18,14 @@ from kafkalint.findings import Report
 from kafkalint.live import msk_audit
 from kafkalint.pipeline import audit
 
+pytestmark = pytest.mark.conformance
+
 REGION = "eu-central-1"
 NOT_IN_MOTO = frozenset(
     {
         "DescribeConfigurationRevision",
         "DescribeScalableTargets",
+        "DescribeScalingPolicies",
         "GetBootstrapBrokers",
         "GetClusterPolicy",
         "ListScramSecrets",

@@ -57,14 +57,13 @@ def test_the_page_is_whole_and_needs_nothing_else(given: Report) -> None:
     assert "default-src 'none'" in page.source
 
 
-def test_every_cluster_is_drawn_and_judged() -> None:
+def test_every_cluster_is_drawn_with_its_findings() -> None:
     text = Page(report()).text
 
     assert "kafka1 broker" in text
-    assert "Data 1 critical, 2 high" in text
     assert "listener PLAINTEXT of kafka1 takes clients without TLS" in text
     assert "infra/compose.yml:6:7" in text
-    assert "1 undecided check, 1 suppressed finding" in text
+    assert "1 check unknown, 1 finding suppressed" in text
     assert "orders-2019" not in text
 
 
@@ -80,12 +79,12 @@ def test_the_drawing_shows_who_connects_to_each_listener(checkout: Path) -> None
     webshop = str(checkout / "examples/webshop/compose.yml")
     text = Page(audit_paths([webshop], Options())).text
 
-    assert "INTERNAL 9092 PLAINTEXT · no encryption, no login" in text
+    assert "INTERNAL 9092 PLAINTEXT · no TLS, no authentication" in text
     assert "used by brokers, kafka-ui, orders CONTROLLER 9093" in text
     assert "orders client connects to INTERNAL" in text
 
 
-def test_own_rules_have_an_area(checkout: Path, tmp_path: Path) -> None:
+def test_findings_of_custom_rules_are_shown(checkout: Path, tmp_path: Path) -> None:
     document = (checkout / "docs/writing-a-rule.md").read_text(encoding="utf-8")
     rule = document.partition("```yaml\n")[2].partition("```")[0]
     (tmp_path / "topics-appear-by-accident.yaml").write_text(rule)
@@ -93,7 +92,17 @@ def test_own_rules_have_an_area(checkout: Path, tmp_path: Path) -> None:
 
     text = Page(audit_paths([str(checkout / "examples/webshop/compose.yml")], chosen)).text
 
-    assert "Readiness Your own rules 3 medium" in text
+    assert "Problems medium" in text
+    assert "topics-appear-by-accident" in text
+
+
+def test_matrix_comes_first_and_unknown_is_not_green(checkout: Path) -> None:
+    source = Page(audit_paths([str(checkout / "examples/webshop")], Options())).source
+    matrix = source.partition("<tbody>")[2].partition("</tbody>")[0]
+
+    assert source.index("<tbody>") < source.index("<section")
+    assert matrix.count("<td") == 2 * 9
+    assert '<td class="unknown" title="no alerts for it in these files">' in matrix
 
 
 def test_names_are_text_and_nothing_else() -> None:

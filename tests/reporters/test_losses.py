@@ -17,15 +17,14 @@ from kafkalint.reporters.text.paint import Paint
 STYLE = Style(width=100, full=True)
 
 TABLE = """\
-What happens when
-    lost               offline   refuse acks=all   quorum
-  ✗ broker 1           1 of 4    0                 kept
-  ✗ broker 2           1 of 4    0                 kept
-  ✓ any other broker   0         0                 kept
-  ✗ rack a             1 of 4    1 of 4            not known
-  ✗ rack b             1 of 4    0                 not known
-  ? any other rack     0         0                 not known
-    hit worst by rack a: orders (1 offline), payments (1 refusing)
+     lost              offline  reject acks=all  quorum
+  ✗  broker 1          1 of 4   0                kept
+  ✗  broker 2          1 of 4   0                kept
+  ✓  any other broker  0        0                kept
+  ✗  rack a            1 of 4   1 of 4           unknown
+  ✗  rack b            1 of 4   0                unknown
+  ?  any other rack    0        0                unknown
+    hit worst by rack a: orders (1 offline), payments (1 rejecting)
     what would help, the cheapest first
       · spread the replicas of topic payments over the racks (1 replica to copy)
       · raise the replication factor of topic orders to 3, with min.insync.replicas at 2 (4 replicas
@@ -41,8 +40,14 @@ def written(report: Report) -> str:
 
 def test_the_table() -> None:
     text = written(running.report())
-    begun = text.index("What happens when")
-    assert text[begun:].startswith(TABLE)
+    assert TABLE in text
+
+
+def test_short_report_has_the_worst_loss_of_a_broker_and_of_a_zone() -> None:
+    stream = io.StringIO()
+    load("text").write(running.report(), stream, Style(width=120))
+    assert "  Losing a broker: 1 of 4 partitions offline\n" in stream.getvalue()
+    assert "  Losing a zone: 1 of 4 partitions offline" in stream.getvalue()
 
 
 def test_what_is_ill_already_comes_first() -> None:
@@ -86,7 +91,7 @@ def test_a_user_who_sees_no_topics_gets_no_check_marks() -> None:
     taken = structs.replace(running.snapshot(), topics=None, refusals=(hidden,))
     text = "\n".join(loss_table.lines(model.cluster(taken), Paint(STYLE)))
 
-    assert "? any broker   not known   not known" in text
+    assert "?  any broker  unknown  unknown" in text
     assert "✓" not in text
 
 

@@ -52,6 +52,7 @@ class TestIsValid:
         [report(), many(300), Report("test", "--env")],
         ids=["one of everything", "hundreds of findings", "nothing"],
     )
+    @pytest.mark.conformance
     def test_against_the_schema_and_the_multitool(
         self, given: Report, multitool: Multitool, tmp_path: Path
     ) -> None:
@@ -61,6 +62,7 @@ class TestIsValid:
         path.write_text(json.dumps(data), encoding="utf-8")
         assert multitool.complaints(path) == []
 
+    @pytest.mark.conformance
     def test_the_multitool_would_complain(self, multitool: Multitool, tmp_path: Path) -> None:
         data = written(report())
         data["runs"][0]["results"][0]["ruleIndex"] = 99
@@ -266,6 +268,7 @@ class TestNotifications:
         assert "Only 5000 of 5007 undecided checks" in told["message"]["text"]
 
 
+@pytest.mark.conformance
 def test_the_example_deployment_is_valid_and_clean(
     checkout: Path, multitool: Multitool, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

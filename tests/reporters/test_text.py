@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from typing import Any
 
 import pytest
@@ -44,13 +45,12 @@ def with_finding(**changed: Any) -> Report:
 
 def quoted(text: str) -> list[str]:
     """The quoted source line and the carets below it."""
-    return [line for line in text.split("\n") if "│" in line]
+    return [line for line in text.split("\n") if re.match(r" +\d* \|", line)]
 
 
 def test_a_cluster_is_introduced_with_what_runs_it() -> None:
-    first, second, *_ = written(report()).split("\n")
-    assert first == "orders · Docker Compose · Kafka 3.7 · 2 brokers"
-    assert second == "infra/compose.yml"
+    first = written(report()).split("\n")[0]
+    assert first == "infra/compose.yml · Docker Compose · Kafka 3.7 · 2 brokers · production"
 
 
 def test_the_most_severe_comes_first() -> None:
@@ -58,55 +58,46 @@ def test_the_most_severe_comes_first() -> None:
     assert text.index("client-listener-plaintext") < text.index("min-isr-blocks-writes")
 
 
-def test_a_finding_shows_the_place_the_line_and_a_caret_under_the_span() -> None:
+def test_finding_has_title_location_source_message_reason_and_fix() -> None:
+    assert (
+        "critical[client-listener-plaintext] What client-listener-plaintext is about\n"
+        "  --> infra/compose.yml:6:7\n"
+        "    6 | KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093\n"
+        "  listener PLAINTEXT of kafka1 takes clients without TLS\n"
+        "  see also infra/compose.yml:2:3\n"
+        "  why: One broker down stops every write. Nobody notices until then.\n"
+        "  fix: Use SASL_SSL:\n"
+        "         KAFKA_LISTENERS: SASL_SSL://:9092\n"
+    ) in written(report())
+
+
+def test_same_problem_of_several_brokers_is_described_once() -> None:
     text = written(report())
-    assert "    infra/compose.yml:6:7\n" in text
-    line, carets = quoted(text)[:2]
-    assert line == "    6 │       KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093"
-    assert carets == "      │       " + "^" * 53
+    assert text.count("high[min-isr-blocks-writes]") == 1
+    assert text.count("needs all 3 replicas in sync") == 1
+    assert "  same for infra/compose.yml:15:7 (broker kafka2)\n" in text
 
 
-def test_further_places_of_a_finding_are_told_briefly() -> None:
-    assert "    also line 2\n" in written(report())
-
-
-def test_one_rule_on_many_subjects_is_one_block() -> None:
-    text = written(report())
-    assert text.count("high  min-isr-blocks-writes") == 1
-    assert "  kafka1 needs all 3 replicas in sync" in text
-    assert "  kafka2 needs all 3 replicas in sync" in text
-
-
-def test_every_finding_of_a_rule_has_its_message_source_and_fix() -> None:
+def test_different_problems_of_one_rule_each_have_their_message_and_fix() -> None:
     orders = cluster(node("kafka1", 2))
+    keys = ("log.dirs", "listeners", "node.id")
     findings = tuple(
         Finding(
             rule("invalid-value"),
             Severity.CRITICAL,
             orders,
-            f"setting s{number} of kafka1",
-            f"s{number}={number} is refused",
-            "s0=1" if number % 2 else f"s{number}={number + 1}",
-            (place(number + 1, 3, 9),),
-            str(number),
+            f"setting {key} of kafka1",
+            f"{key} is rejected",
+            f"Correct {key}.",
+            (place(line, 3, 9),),
+            key,
         )
-        for number in range(8)
+        for line, key in enumerate(keys, 1)
     )
     text = written(report(clusters=(orders,), findings=findings))
-    for number in range(8):
-        assert f"s{number}={number} is refused\n    infra/compose.yml:{number + 1}:3\n" in text
-    assert text.count("fix  s0=1") == 1
-    assert "fix  s6=7" in text
-
-
-def test_why_is_told_once_and_in_one_sentence() -> None:
-    text = written(report())
-    assert text.count("why  One broker down stops every write.") == 2  # two rules
-    assert "Nobody notices" not in text
-
-
-def test_a_fix_keeps_its_lines_of_configuration() -> None:
-    assert "fix  Use SASL_SSL:\n         KAFKA_LISTENERS: SASL_SSL://:9092\n" in written(report())
+    for key in keys:
+        assert f"  {key} is rejected\n" in text
+        assert f"  fix: Correct {key}.\n" in text
 
 
 def test_a_long_fix_is_shown_to_its_end() -> None:
@@ -117,49 +108,35 @@ def test_a_long_fix_is_shown_to_its_end() -> None:
 def test_a_suppressed_finding_is_shown_on_demand_with_its_reason() -> None:
     assert "auto-create-topics-enabled" not in written(report())
     text = written(report(), show=frozenset({"suppressed"}))
-    assert "medium  auto-create-topics-enabled  suppressed" in text
+    assert "medium[auto-create-topics-enabled]" in text
     assert "suppressed: the test suite needs it until March" in text
 
 
 def test_what_passed_and_what_stayed_undecided_is_listed_on_demand() -> None:
     text = written(report(), show=frozenset({"passed", "undecided"}))
-    assert "passed  quorum-even-size: the quorum" in text
-    assert "undecided  broker-rack-missing\n  broker kafka1: RACK is not set" in text
+    assert "passed[quorum-even-size] the quorum" in text
+    assert "unknown[broker-rack-missing]\n  broker kafka1: RACK is not set" in text
 
 
-def test_a_section_says_who_chose_the_environment() -> None:
-    chosen = written(report(environment="test", chosen_by="--env"))
-    assert "Judged for test (--env).\n" in chosen
+def test_report_ends_with_what_was_not_checked_and_the_counts() -> None:
+    assert written(report()).endswith(
+        "not checked: infra/old.properties:3: is not UTF-8 text\n"
+        "\n"
+        "2 problems (1 critical, 1 high)\n"
+        "1 check unknown: --show undecided\n"
+        "1 finding suppressed: --show suppressed\n"
+    )
 
 
-def test_the_summary_counts_and_groups_and_says_what_was_not_read() -> None:
+def test_effects_of_failures_are_listed() -> None:
     text = written(report())
-    assert "3 findings: 1 critical, 2 high\n" in text
-    assert "1 check passed, 1 undecided, 1 finding suppressed\njudged by 5 rules\n" in text
-    assert "1 × RACK is not set in any file here (infra/compose.yml:10:26)" in text
-    assert "not read  infra/old.properties:3: is not UTF-8 text" in text
-    assert text.rstrip().endswith("kafkalint explain client-listener-plaintext")
-
-
-def test_the_summary_says_what_the_cluster_survives() -> None:
-    text = written(report())
-    assert "What happens when\n  a broker is lost\n" in text
-    assert "  a zone is lost\n" in text
+    assert "  Losing a broker\n" in text
+    assert "  Losing a zone\n" in text
 
 
 def test_nothing_to_check_is_said() -> None:
     text = written(report(clusters=(), findings=(), undecided=(), passed=(), notices=()))
-    assert "Nothing to check: no file here describes a Kafka cluster." in text
-
-
-def test_several_clusters_have_their_own_counts() -> None:
-    orders, stock = cluster(node("kafka1", 2)), cluster(node("kafka2", 11), name="stock")
-    finding = report().findings[0]._replace(cluster=orders)
-    given = {"undecided": (), "passed": (), "notices": ()}
-    text = written(report(clusters=(orders, stock), findings=(finding,), **given))
-    assert text.count("1 finding: 1 critical\n") == 2  # of orders and of all
-    assert "no findings\n0 checks passed, 0 undecided\n" in text
-    assert "2 clusters, 1 of them without findings; judged by 5 rules\n" in text
+    assert text == "No Kafka cluster was found.\n"
 
 
 @pytest.mark.parametrize("width", [60, 80, 100, 120])
@@ -170,7 +147,7 @@ def test_prose_keeps_within_the_terminal(width: int) -> None:
 
 def test_colours_are_only_there_when_they_are_asked_for() -> None:
     assert "\x1b" not in written(report())
-    assert "\x1b[1;31mcritical\x1b[0m" in written(report(), color=True)
+    assert "\x1b[1;31mcritical[client-listener-plaintext]\x1b[0m" in written(report(), color=True)
 
 
 class TestSecrets:
@@ -178,9 +155,7 @@ class TestSecrets:
         secret = Value("orders-2019", (place(9, 7, 48),), sensitive=True)
         text = written(one_finding(COMPOSE, Span(9, 7, 9, 48), ssl_keystore_password=secret))
         assert "orders-2019" not in text
-        line, carets = quoted(text)
-        assert line == "    9 │       KAFKA_SSL_KEYSTORE_PASSWORD: ‹hidden›"
-        assert carets == "      │       " + "^" * len("KAFKA_SSL_KEYSTORE_PASSWORD: ‹hidden›")
+        assert quoted(text) == ["    9 | KAFKA_SSL_KEYSTORE_PASSWORD: ‹hidden›"]
 
     def test_a_value_under_a_secret_name_is_hidden_whoever_read_it(self) -> None:
         for line in (
@@ -209,30 +184,17 @@ class TestSecrets:
 
 
 class TestExcerpts:
-    def test_a_long_line_is_cropped_around_the_place(self) -> None:
-        line = "KAFKA_OPTS: " + "-Dfiller=aaaa " * 30 + "-Xmx1g" + " -Dmore=bbbb" * 30
-        column = line.index("-Xmx1g") + 1
-        text = written(one_finding(line, Span(1, column, 1, column + 6)), width=80)
-        shown, carets = quoted(text)
-        assert len(shown) <= 80
-        assert shown[shown.index("│") + 2] == "…"
-        assert shown.endswith("…")
-        at = carets.index("^")
-        assert shown[at : at + carets.count("^")] == "-Xmx1g"
+    def test_long_line_continues_on_the_next_row(self) -> None:
+        line = "KAFKA_OPTS: " + "-Dfiller=aaaa " * 8 + "-Xmx1g"
+        rows = quoted(written(one_finding(line, Span(1, 1, 1, 11)), width=80))
+        assert max(map(len, rows)) <= 80
+        assert "".join(row[8:] for row in rows) == line
 
-    def test_a_place_that_is_itself_too_long_is_cut(self) -> None:
-        line = "KAFKA_LISTENERS: " + "A" * 500
+    def test_very_long_line_is_left_out_rather_than_cut(self) -> None:
+        line = "KAFKA_LISTENERS: " + "A" * 280
         text = written(one_finding(line, Span(1, 1, 1, len(line) + 1)), width=80)
-        assert all(len(shown) <= 80 for shown in quoted(text))
-
-    @pytest.mark.parametrize("length", range(60, 80))
-    def test_a_place_as_long_as_the_line_leaves_room_to_say_that_more_follows(
-        self, length: int
-    ) -> None:
-        text = "k" * length + " # and more"
-        shown, _ = quoted(written(one_finding(text, Span(1, 1, 1, length + 1)), width=80))
-        assert len(shown) <= 80
-        assert shown.endswith("…" if len(text) > 80 - len("    1 │ ") else "more")
+        assert quoted(text) == []
+        assert "--> infra/compose.yml:1:1" in text
 
     def test_carets_stand_below_wide_characters(self) -> None:
         line = "이름: 주문, rf: 1"
@@ -243,20 +205,8 @@ class TestExcerpts:
 
     def test_tabs_and_control_characters_cannot_move_the_cursor(self) -> None:
         line = "\tlog.dirs=\x1b[2J/tmp"
-        shown, carets = quoted(written(one_finding(line, Span(1, 2, 1, 20))))
-        assert "\x1b" not in shown
-        assert "\t" not in shown
-        assert shown == "    1 │     log.dirs=\\x1b[2J/tmp"
-        assert carets.index("^") == shown.index("log")
-
-    def test_a_place_beyond_the_end_of_its_line_still_has_a_caret(self) -> None:
-        _, carets = quoted(written(one_finding("abc", Span(1, 10, 1, 12))))
-        assert carets.count("^") == 1
-
-    def test_a_place_over_several_lines_is_marked_on_the_first(self) -> None:
-        text = "services:\n  kafka:\n    image: x\n"
-        _, carets = quoted(written(one_finding(text, Span(2, 3, 3, 13))))
-        assert carets == "      │   ^^^^^^"
+        (shown,) = quoted(written(one_finding(line, Span(1, 2, 1, 20))))
+        assert shown == "    1 | log.dirs=\\x1b[2J/tmp"
 
     def test_a_file_that_is_not_at_hand_is_only_named(self) -> None:
         text = written(one_finding("", Span(5, 1, 5, 4)))
@@ -268,14 +218,3 @@ def test_messages_cannot_steer_the_terminal() -> None:
     text = written(with_finding(message="topic \x1b]0;owned\x07 \u202egnp.exe"))
     assert "owned" in text
     assert not {"\x1b", "\x07", "\u202e"} & set(text)
-
-
-def test_further_places_are_sorted_and_other_files_named() -> None:
-    origins = (
-        place(8, 7, 37),
-        place(33, 1, 2),
-        place(8, 1, 2),
-        place(21, 1, 2),
-        place(4, 1, 9, path="infra/.env"),
-    )
-    assert "    also lines 21, 33, infra/.env:4\n" in written(with_finding(locations=origins))

@@ -19,7 +19,7 @@ HERE = Origin("main.tf")
     [
         (absent(), "2 brokers"),
         (known(3, HERE), "6 brokers"),
-        (unknown("var.brokers has no value", HERE), "main.tf · orders"),
+        (unknown("var.brokers has no value", HERE), "main.tf · self-managed · production"),
     ],
 )
 def test_brokers_are_counted_with_their_copies(replicas: Value[int], said: str) -> None:

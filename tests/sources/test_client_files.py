@@ -30,4 +30,4 @@ def test_only_a_client_that_cannot_connect_is_reported(
     for setting, is_wrong in ((right, False), (wrong, True)):
         write(tmp_path, {name: f"{text}{setting}\n"})
         run(["check", str(tmp_path)])
-        assert (" needs " in capsys.readouterr().out) is is_wrong
+        assert ("\nhigh[" in capsys.readouterr().out) is is_wrong

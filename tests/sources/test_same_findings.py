@@ -130,10 +130,11 @@ def test_a_deployment_is_judged_for_what_it_is(deployment: str) -> None:
     assert said >= EXPECTED[deployment]
 
 
-def test_a_secured_deployment_has_nothing_serious() -> None:
-    said = {severity for _, severity, _ in findings("secured", "terraform")}
+def test_secured_deployment_only_lacks_a_policy_for_its_scaling_target() -> None:
+    found = findings("secured", "terraform")
 
-    assert said.isdisjoint({"high", "critical"})
+    serious = {rule for rule, severity, _ in found if severity in ("high", "critical")}
+    assert serious == {"msk-storage-autoscaling-missing"}
 
 
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])

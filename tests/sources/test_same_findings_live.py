@@ -181,6 +181,7 @@ def account(deployment: str) -> Account:
         ("application-autoscaling", "DescribeScalableTargets"): {
             "ScalableTargets": [TARGET] if deployment == "secured" else []
         },
+        ("application-autoscaling", "DescribeScalingPolicies"): {"ScalingPolicies": []},
     }
     return Account(REGION, answers)
 

@@ -10,9 +10,9 @@ from kafkalint.findings import Finding, Report
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.regex import regex
 from kafkalint.reporters import _language
-from kafkalint.reporters._language import say
-from kafkalint.reporters.text.entries import change, entries, written
-from kafkalint.reporters.text.paint import Paint, fitted, plural
+from kafkalint.reporters._entries import entries, safe_command, written
+from kafkalint.reporters._language import plural, say
+from kafkalint.reporters.text.paint import Paint, fitted
 from kafkalint.rules.known_errors import KnownError, PossibleCause, Text
 from kafkalint.safety.redaction import without_credentials
 from kafkalint.safety.visible import visible, visible_name
@@ -32,7 +32,7 @@ def lines(
 ) -> Iterator[str]:
     """The first of `errors` in full with its line of the text, the titles of the others."""
     (error, line), *others = errors.items()
-    yield from paint.wrap(paint(error.title, "bold"), 0)
+    yield from paint.wrap(paint.text(error.title, "bold"), 0)
     yield _quoted(error, line, paint)
     yield from paint.wrap(error.meaning, 2)
     present: list[str] = []
@@ -81,7 +81,7 @@ def guesses(errors: Sequence[KnownError], paint: Paint) -> Iterator[str]:
     )
     for error in errors:
         yield ""
-        yield from paint.wrap(paint(error.title, "bold"), 0)
+        yield from paint.wrap(paint.text(error.title, "bold"), 0)
         yield from paint.wrap(error.causes[0].text, 2)
         if advice := error.causes[0].advice:
             yield from paint.wrap(f"→ {advice}", 4, 6)
@@ -89,7 +89,7 @@ def guesses(errors: Sequence[KnownError], paint: Paint) -> Iterator[str]:
 
 def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
     """What was found, where, and the change that cures it."""
-    listed = entries(findings)
+    listed = entries(findings, by_message=True)
     for entry in listed[:_MOST_ENTRIES]:
         finding = entry.findings[0]
         origin = finding.locations[0]
@@ -99,10 +99,10 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         new_lines = written(finding)
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
-        elif (fix := change(finding)).startswith("$ "):
-            yield f"    → {visible(fix)}"  # wrapped, its words would begin other commands
-        elif fix:
-            yield from paint.wrap(f"→ {fix}", 4, 6)
+        elif command := safe_command(finding):
+            yield f"    → $ {visible(command)}"  # wrapped, its words would begin other commands
+        elif entry.advice:
+            yield from paint.wrap(f"→ {entry.advice}", 4, 6)
     if len(listed) > _MOST_ENTRIES:
         yield f"  and {plural(len(listed) - _MOST_ENTRIES, 'more finding')}: kafkalint check"
 

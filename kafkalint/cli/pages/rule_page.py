@@ -8,11 +8,11 @@ from kafkalint.findings import ENVIRONMENTS
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import rule_file
+from kafkalint.rules import requirements, rule_file
 from kafkalint.rules.rule import Example, Rule
 from kafkalint.safety.visible import visible
 
-_TITLES = {"bad": "Bad", "undecided": "Undecided", "good": "Good"}
+_TITLES = {"bad": "Bad", "undecided": "Unknown", "good": "Good"}
 
 
 def lines(rule: Rule, paint: Paint) -> Iterator[str]:
@@ -31,7 +31,7 @@ def lines(rule: Rule, paint: Paint) -> Iterator[str]:
 
 def _facts(rule: Rule, paint: Paint) -> Iterator[str]:
     severities = " · ".join(
-        f"{name} {paint.severity(severity) if severity else 'off'}"
+        f"{name} {paint(severity.word, severity.word) if severity else 'off'}"
         for name in ENVIRONMENTS
         for severity in [rule.severity[name]]
     )
@@ -41,6 +41,8 @@ def _facts(rule: Rule, paint: Paint) -> Iterator[str]:
     for name in ("when", "require"):
         if sentence := rule_file.text(rule.prose, name):
             yield from paint.wrap(f"{name:<8}  {' '.join(sentence.split())}", 2, 12)
+    if requirement := requirements.of_rule(rule.id):
+        yield f"  checks    the requirement {requirement.id}"
     if rule.guide:
         yield f"  guide     section {rule.guide}"
     if rule.peers:

@@ -336,3 +336,10 @@ def removal(acl: Acl) -> Value[str]:
 def removals(principal: Principal) -> tuple[str, ...]:
     """The commands that remove all ACLs that allow the principal something."""
     return tuple(filter(None, (removal(acl).or_else("") for acl in principal.acls)))
+
+
+def grants_everything_to_all(acl: Acl) -> bool:
+    """Return whether it certainly allows every user all operations on all topics."""
+    words = (acl.principal, acl.permission, acl.operation, acl.resource_type)
+    is_wildcard = [word.or_else("") for word in words] == ["User:*", "allow", "all", "topic"]
+    return is_wildcard and bool(is_for_all_resources(acl).or_else(False))

@@ -22,7 +22,17 @@ from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import versions
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.regex import regex
-from kafkalint.values import Undecided, Value, absent, all_origins, any_of, known, negate, unknown
+from kafkalint.values import (
+    Undecided,
+    Value,
+    absent,
+    all_of,
+    all_origins,
+    any_of,
+    known,
+    negate,
+    unknown,
+)
 
 STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
 ACL = "kafka.security.authorizer.AclAuthorizer"
@@ -150,6 +160,15 @@ def _problem(users: tuple[str, ...]) -> str:
 def has_anonymous_super_user(node: Node) -> Value[bool]:
     """Whether User:ANONYMOUS is a super user."""
     return super_users(node).map(lambda users: ANONYMOUS in users)
+
+
+def serves_anonymous_super_user(node: Node) -> Value[bool]:
+    """Return whether clients without credentials get full access on a listener for clients."""
+    open_listeners = [
+        all_of([listener.is_client, negate(requires_authentication(listener))])
+        for listener in listeners(node)
+    ]
+    return all_of([has_anonymous_super_user(node), any_of(open_listeners)])
 
 
 @fact

@@ -12,20 +12,36 @@ from typing import NamedTuple
 
 from kafkalint.facts import Problems, fact, once, problem
 from kafkalint.facts.availability import failure_formulas as failure
-from kafkalint.facts.availability.racks import host_count, room_by_zone, zone, zone_of_host
+from kafkalint.facts.availability.racks import (
+    are_spread,
+    host_count,
+    possible_zones,
+    room_by_zone,
+    zone,
+    zone_count,
+    zone_of_host,
+)
 from kafkalint.facts.health.partition_state import racks, worst_rack
-from kafkalint.facts.nodes.node_roles import broker_count, brokers, controllers, is_combined
+from kafkalint.facts.nodes.node_roles import (
+    broker_count,
+    brokers,
+    controllers,
+    copies,
+    described,
+    is_combined,
+    zookeepers,
+)
 from kafkalint.facts.quorum.voters import quorum
 from kafkalint.facts.topics.topic_list import (
     effective_min_isr,
     min_isr,
     replication_factor,
-    topics,
     unclean_election,
+    used_topics,
 )
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import versions
-from kafkalint.model import Cluster, Quorum, Topic
+from kafkalint.model import Cluster, Node, Quorum, Topic
 from kafkalint.regex import regex
 from kafkalint.values import Undecided, Value, all_of, all_origins, derive, known, unknown
 
@@ -92,7 +108,7 @@ def _cause(rf: int, m: int, unclean: bool) -> str:
 @fact
 def survives_broker_loss(cluster: Cluster) -> Value[bool]:
     """Whether writes to all topics and the quorum continue while any one broker is down."""
-    parts = [writes_survive_broker_loss(topic) for topic in topics(cluster)]
+    parts = [writes_survive_broker_loss(topic) for topic in used_topics(cluster)]
     parts += unseen_topics(cluster)
     votes = quorum_of_brokers(cluster)
     if votes is not None:
@@ -139,6 +155,24 @@ def writes_survive_zone_loss(topic: Topic) -> Value[bool]:
 
 
 @fact
+def spreads_over_zones(topic: Topic) -> Value[bool]:
+    """Whether no zone holds a majority of a partition's replicas, if there are several."""
+    return _held_by_one_zone(topic).map(
+        lambda held: all(rf == 1 or lost < failure.majority(rf) for rf, lost in held)
+    )
+
+
+@fact
+def stays_replicated_after_zone_loss(topic: Topic) -> Value[bool]:
+    """Whether two replicas, and min.insync.replicas, are left when any one zone is down."""
+    return derive(
+        lambda held, least: all(rf - lost >= max(2, least) for rf, lost in held),
+        _held_by_one_zone(topic),
+        min_isr(topic),
+    )
+
+
+@fact
 def reads_survive_zone_loss(topic: Topic) -> Value[bool]:
     """Whether every partition keeps a leader while any one zone is down."""
     return _held_by_one_zone(topic).map(
@@ -164,17 +198,21 @@ def votes_by_zone(quorum: Quorum) -> Value[dict[str, int]]:
     named = [zone_of_host(quorum.cluster, voter.host) for voter in quorum.voters]
     if named and len(named) == quorum.size.or_else(0) and None not in named:
         return known(dict(Counter(filter(None, named))), *(each.origin for each in quorum.voters))
-    if quorum.kind == "zookeeper":
-        return unknown("ZooKeeper has no racks", quorum.anchor)
-    members = controllers(quorum.cluster)
-    if not members or quorum.size.or_else(None) != len(members):
+    members = _voting_nodes(quorum)
+    if not members:
         return unknown("not every voter is described here", quorum.anchor)
+    votes: Counter[str] = Counter()
     for member in members:
         if not (value := zone(member)).is_known:
-            text = "broker.rack is not set on" if value.is_absent else "broker.rack is not known on"
-            return unknown(f"{text} {member.name}", *value.origins)
-    zones = [zone(member) for member in members]
-    return known(dict(Counter(value.data for value in zones)), *all_origins(zones))
+            return unknown(f"the zone of {member.name} is not known", *value.origins)
+        votes[value.data] += copies(member).need()
+    return known(dict(votes), *all_origins(map(zone, members)))
+
+
+def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:
+    """Return the nodes of the quorum, or none unless all of them are described."""
+    members = (zookeepers if quorum.kind == "zookeeper" else controllers)(quorum.cluster)
+    return members if quorum.size.or_else(None) == described(members) else ()
 
 
 @fact
@@ -192,6 +230,11 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
 @fact
 def survives_zone_loss(quorum: Quorum) -> Value[bool]:
     """Whether a majority is left when any one zone is down; never true with two zones."""
+    if are_spread(_voting_nodes(quorum)):
+        return quorum.size.map(lambda voters: failure.quorum_continues(voters, -(-voters // 3)))
+    confined = possible_zones(_voting_nodes(quorum))
+    if len(confined.or_else(())) in (1, 2):
+        return confined.with_data(False)
     return votes_by_zone(quorum).map(lambda zones: failure.quorum_survives_each([*zones.values()]))
 
 
@@ -215,13 +258,28 @@ def _absent_voters(quorum: Quorum) -> Problems:
 def shared_failure_domain(quorum: Quorum) -> Problems:
     """The machine or zone whose loss leaves no majority: "machine c1 (2 of 3 voters)"; else ""."""
     yield from _absent_voters(quorum)
-    for what, votes in (("machine", votes_by_host(quorum)), ("zone", votes_by_zone(quorum))):
-        total = sum(votes.or_else({}).values())
-        name, most = max(votes.or_else({}).items(), key=lambda item: item[1], default=("", 0))
-        if what == "machine" and not votes.is_known:
-            yield votes.with_data(None)
-        elif (what == "machine" or most < total) and not failure.quorum_continues(total, most):
-            yield known(f"{what} {name} ({most} of {total} voters)", *votes.origins)
+    by_host = votes_by_host(quorum)
+    yield _majority_holder("machine", by_host) if by_host.is_known else by_host.with_data(None)
+    survives = survives_zone_loss(quorum)
+    if survives.or_else(True) or zone_count(quorum.cluster).or_else(0) == 1:
+        return  # a cluster in one zone has a finding of its own
+    by_zone = votes_by_zone(quorum)
+    yield _majority_holder("zone", by_zone) if by_zone.is_known else survives.with_data("one zone")
+
+
+def _majority_holder(kind: str, votes: Value[dict[str, int]]) -> Value[str]:
+    total = sum(votes.data.values())
+    name, most = max(votes.data.items(), key=lambda item: item[1], default=("", 0))
+    text = (
+        "" if failure.quorum_continues(total, most) else f"{kind} {name} ({most} of {total} voters)"
+    )
+    return known(text, *votes.origins)
+
+
+def is_concentrated(quorum: Quorum) -> bool:
+    """Return whether the loss of one zone or machine certainly leaves no majority of the voters."""
+    hosts = [*votes_by_host(quorum).or_else({}).values()]
+    return not (survives_zone_loss(quorum).or_else(True) and failure.quorum_survives_each(hosts))
 
 
 class Outcome(NamedTuple):
@@ -233,6 +291,7 @@ class Outcome(NamedTuple):
     reads: Value[bool]
     durable: Value[bool]
     cause: str
+    topic: Topic | None = None
 
 
 @fact
@@ -241,13 +300,13 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
     result = []
     possible = {
         topic.name if topic.kind == "default" else f"topic {topic.name}": topic
-        for topic in topics(cluster)
+        for topic in used_topics(cluster)
         if not _lacks_brokers(topic)
     }
     for name, topic in possible.items():
         writes, cause = writes_survive_broker_loss(topic), broker_loss_cause(topic).or_else("")
         reads, durable = reads_survive_broker_loss(topic), is_durable(topic)
-        result.append(Outcome("any broker", name, writes, reads, durable, cause))
+        result.append(Outcome("any broker", name, writes, reads, durable, cause, topic))
     votes = quorum(cluster)
     if votes is not None:
         voter = "any broker" if quorum_of_brokers(cluster) else "any voter"
@@ -259,7 +318,7 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
     for name, topic in possible.items():
         writes, reads = writes_survive_zone_loss(topic), reads_survive_zone_loss(topic)
         cause = _zone_loss_cause(topic) if writes.or_else(True) is False else ""
-        result.append(Outcome("any zone", name, writes, reads, is_durable(topic), cause))
+        result.append(Outcome("any zone", name, writes, reads, is_durable(topic), cause, topic))
     if votes is not None and brokers(cluster):
         result.append(_quorum_outcome(votes, "any zone", survives_zone_loss(votes)))
     return tuple(result)

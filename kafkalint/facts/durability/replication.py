@@ -12,17 +12,19 @@ from kafkalint.facts.availability.failure_outcomes import (
     is_writable,
     outcomes,
     quorum_of_brokers,
+    stays_replicated_after_zone_loss,
     survives_voter_loss,
     survives_zone_loss,
     unseen_topics,
     writes_survive_broker_loss,
     writes_survive_zone_loss,
 )
+from kafkalint.facts.health.partition_state import is_placed, partitions_sharing_racks
 from kafkalint.facts.listeners.client_connections import leads_to
 from kafkalint.facts.nodes.node_roles import broker_count, brokers, controllers, is_broker
 from kafkalint.facts.quorum.voters import quorum
 from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.facts.topics.topic_list import min_isr, replication_factor, topics
+from kafkalint.facts.topics.topic_list import min_isr, replication_factor, used_topics
 from kafkalint.kafka.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Part, RelatedService, Topic
 from kafkalint.record import set_field
@@ -105,6 +107,7 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
         is_mirror = any("->" in key for key in settings)
         for key, needed in AUXILIARY_KEYS.items():
             needed = 3 if is_of_streams else max(needed, 2 * is_mirror)
+            needed = min(needed, cluster.required_min_isr + 1)
             written = settings.get(key)
             if written is not None and written.origins:
                 topic = AuxiliaryTopic(
@@ -185,7 +188,7 @@ def _number(value: Value[str]) -> Value[int]:
 def broker_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
     """Why the loss of one broker causes an outage, each cause once."""
     causes: dict[str, Value[Any]] = {}
-    for topic in topics(cluster):
+    for topic in used_topics(cluster):
         writes = writes_survive_broker_loss(topic)
         if writes.is_known and not writes.data:
             causes.setdefault(broker_loss_cause(topic).or_else(""), writes)
@@ -198,24 +201,51 @@ def broker_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
     return known(tuple(causes), *all_origins(causes.values()))
 
 
+def _zone_dependent_topics(cluster: Cluster) -> list[Topic]:
+    """Return the topics whose fate in a zone outage depends on the layout of the zones.
+
+    The others fail with a single broker already, or have replicas that a reassignment can spread.
+    Rules of their own report them.
+    """
+    return [
+        topic
+        for topic in used_topics(cluster)
+        if writes_survive_broker_loss(topic).or_else(True)
+        and not (is_placed(topic) and partitions_sharing_racks(topic).or_else(()))
+    ]
+
+
 @fact
 def survives_any_zone_loss(cluster: Cluster) -> Value[bool]:
-    """Whether writes to all topics and the quorum continue while any one zone is down."""
-    parts = [writes_survive_zone_loss(topic) for topic in topics(cluster)]
+    """Whether the quorum, and topics that survive a broker's loss, also survive that of a zone."""
+    parts = [writes_survive_zone_loss(topic) for topic in _zone_dependent_topics(cluster)]
     parts += unseen_topics(cluster)
     votes = quorum(cluster)
-    if votes is not None:
+    if votes is not None and survives_voter_loss(votes).or_else(True):
         parts.append(survives_zone_loss(votes))
     return all_of(parts)
 
 
 @fact
+def two_zones_suffice(cluster: Cluster) -> bool:
+    """Whether the loss of either zone provably leaves a quorum and two replicas of every topic."""
+    parts = [stays_replicated_after_zone_loss(topic) for topic in used_topics(cluster)]
+    parts += unseen_topics(cluster)
+    if cluster.managed is None:
+        votes = quorum(cluster)
+        parts.append(known(False) if votes is None else survives_zone_loss(votes))
+    return bool(all_of(parts).or_else(False))
+
+
+@fact
 def zone_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Why the loss of one zone causes an outage, each cause once."""
+    """Why `survives_any_zone_loss` is false, each cause once."""
+    dependent = {*_zone_dependent_topics(cluster)}
     causes = {
         outcome.cause: outcome.writes
         for outcome in outcomes(cluster)
         if outcome.failure == "any zone" and outcome.writes.or_else(True) is False
+        if outcome.topic is None or outcome.topic in dependent
     }
     return known(tuple(causes), *(all_origins(causes.values()) or (cluster.anchor,)))
 
@@ -257,6 +287,14 @@ def topic_defaults(cluster: Cluster) -> Value[dict[str, str]]:
         if len(texts) == 1 and not key.endswith(".class.name"):
             defaults[key] = texts.pop()
     return known({key: text for key, text in defaults.items() if text}, cluster.anchor)
+
+
+@fact
+def has_low_own_min_isr(topic: Topic) -> Value[bool]:
+    """Whether the min ISR of an internal topic is too low; __consumer_offsets has the brokers'."""
+    if topic.name == "__consumer_offsets":
+        return known(False)
+    return min_isr(topic).map(lambda least: least < topic.cluster.required_min_isr)
 
 
 @fact

@@ -10,14 +10,20 @@ import time
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 
+from kafkalint.containers.addresses import QUORUM_KEYS
 from kafkalint.facts import Problems, fact, once, problem, subject
 from kafkalint.facts.encryption.store_formats import misread_stores
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.listeners.security_protocols import PROTOCOLS
-from kafkalint.facts.nodes.node_roles import runs
-from kafkalint.facts.settings.effective_settings import effective_for
+from kafkalint.facts.listeners.resolved_listeners import (
+    controller_listener_names,
+    listeners,
+    listeners_setting,
+)
+from kafkalint.facts.listeners.security_protocols import PROTOCOLS, protocol_of
+from kafkalint.facts.nodes.node_roles import controllers, runs
+from kafkalint.facts.settings.effective_settings import effective, effective_for
 from kafkalint.facts.storage.container_paths import is_within
 from kafkalint.model import Cluster, Listener, NamedCertificate, Node, RelatedService
+from kafkalint.model.hosts import is_loopback
 from kafkalint.regex import regex
 from kafkalint.values import (
     Provenance,
@@ -254,3 +260,17 @@ def days_left(certificate: NamedCertificate) -> Value[int]:
 def last_day(certificate: NamedCertificate) -> str:
     """The day on which it expires: "2025-12-17"."""
     return datetime.fromtimestamp(certificate.end.or_else(0.0), UTC).date().isoformat()
+
+
+@fact
+def unencrypted_controller_listeners(node: Node) -> Value[tuple[str, ...]]:
+    """The listeners without TLS on which a broker reaches controllers that are not described."""
+    if controllers(node.cluster) or node.explicit_listeners is not None:
+        return known((), node.anchor)
+    quorum = [effective(node, key).or_else(()) or () for key in QUORUM_KEYS]
+    hosts = [entry.split("@")[-1].rpartition(":")[0] for entries in quorum for entry in entries]
+    names = controller_listener_names(node).need()[:1]  # brokers connect to the first one
+    if not names or (hosts and all(map(is_loopback, hosts))):
+        return known((), node.anchor)
+    protocol = protocol_of(node, names[0], listeners_setting(node), names)
+    return known(names if protocol.need().endswith("PLAINTEXT") else (), *protocol.origins)

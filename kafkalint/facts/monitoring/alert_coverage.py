@@ -66,11 +66,16 @@ def watched_signals(cluster: Cluster) -> dict[str, Value[bool]]:
     return {signal: _watches(cluster, signal) for signal in kafka_signals.load()}
 
 
+def watches(alert: Alert, signal: str) -> Value[bool]:
+    """Return whether the alert is enabled and watches the signal of its own cluster."""
+    parts = [signals(alert).map(lambda names: signal in names), is_enabled(alert)]
+    if alert.unknown_cluster_reason:
+        parts.append(unknown(alert.unknown_cluster_reason, alert.anchor))
+    return all_of(parts)
+
+
 def _watches(cluster: Cluster, signal: str) -> Value[bool]:
-    own = [
-        all_of([signals(alert).map(lambda names: signal in names), is_enabled(alert)])
-        for alert in cluster.alerts
-    ]
+    own = [watches(alert, signal) for alert in cluster.alerts]
     if cluster.unknown_alerts_reason:
         own.append(unknown(cluster.unknown_alerts_reason, cluster.anchor))
     watched = any_of(own)

@@ -11,13 +11,13 @@ import operator
 
 from kafkalint.facts import Problems, problem
 from kafkalint.facts.managed.platform_duties import platform_of
-from kafkalint.facts.monitoring.alert_coverage import signals
+from kafkalint.facts.monitoring.alert_coverage import may_have_replicas, notifies, signals, watches
 from kafkalint.facts.monitoring.metrics_pipeline import exposes_metrics, scraped_exporters
 from kafkalint.facts.nodes.node_roles import brokers, is_kraft
 from kafkalint.kafka import signals as kafka_signals
 from kafkalint.kafka.platforms import Platform
-from kafkalint.model import Alert, Managed
-from kafkalint.values import Undecided, all_origins, any_of, known, unknown
+from kafkalint.model import Alert, Cluster, Managed
+from kafkalint.values import Undecided, Value, all_of, all_origins, any_of, known, unknown
 
 _OUTAGES = ("offline partitions", "partitions below min.insync.replicas", "the active controller")
 """Signals of what does not work any more."""
@@ -33,6 +33,36 @@ _SIGNS = {
 }
 _LEVELS = ("DEFAULT", "PER_BROKER", "PER_TOPIC_PER_BROKER", "PER_TOPIC_PER_PARTITION")
 _NEVER_NEGATIVE = ("rate", "irate", "increase", "changes", "resets", "count")
+
+
+def working_alerts(cluster: Cluster) -> dict[str, Value[bool]]:
+    """Return whether a working alert watches each of the signals that the guide requires.
+
+    Managed platforms other than MSK with Standard brokers publish only consumer lag, and a single
+    broker has no replicas that could fall behind.
+    """
+    required = {"consumer lag": ["consumer lag"]}
+    if cluster.managed is None or cluster.managed.service == "msk":
+        required = {"offline partitions": ["offline partitions"], **required}
+        if may_have_replicas(cluster):
+            replicas = ["under-replicated partitions", "partitions below min.insync.replicas"]
+            required = {replicas[0]: replicas, **required}
+    reason = cluster.unknown_alerts_reason
+    elsewhere = [unknown(reason, cluster.anchor)] if reason else []
+    return {
+        name: any_of(
+            [*(_works(x, signal) for x in cluster.alerts for signal in any_signal), *elsewhere]
+        )
+        for name, any_signal in required.items()
+    }
+
+
+def _works(alert: Alert, signal: str) -> Value[bool]:
+    is_watching = watches(alert, signal)
+    if not is_watching.or_else(False):
+        return is_watching
+    problems = (signal_problem(alert), metric_problem(alert))
+    return all_of([notifies(alert), *(problem.map(operator.not_) for problem in problems)])
 
 
 @problem

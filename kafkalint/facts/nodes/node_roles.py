@@ -190,6 +190,31 @@ def broker_count(cluster: Cluster) -> Value[int]:
 
 
 @fact
+def shown_broker_count(cluster: Cluster) -> Value[int]:
+    """Number of brokers, taking several property files of one quorum as the whole cluster.
+
+    Unknown if the static quorum lists nodes that have no file, or a file is a template.
+    """
+    counted, members = broker_count(cluster), brokers(cluster)
+    if counted.is_known or cluster.platform != "vm" or len(members) < 2:
+        return counted
+    if any(is_combined(node).or_else(True) for node in members):
+        voters = members[0].settings.get(QUORUM_KEYS[0], absent()).or_else("")
+        if len(split_list(voters)) > len(controllers(cluster)):
+            return counted
+    ids = [effective(node, "node.id") for node in members]
+    if not all(value.is_known for value in (*ids, *map(is_broker, members))):
+        return counted
+    return process_count(members).at(tuple(node.anchor for node in members))
+
+
+@fact
+def has_one_broker(cluster: Cluster) -> bool:
+    """Whether it is known to have a single broker."""
+    return bool(broker_count(cluster).or_else(0) == 1)
+
+
+@fact
 def described_brokers(cluster: Cluster) -> int:
     """Number of brokers that are described here."""
     return described(brokers(cluster))

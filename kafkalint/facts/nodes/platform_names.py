@@ -6,7 +6,7 @@ from kafkalint.containers.orchestrators import ORCHESTRATORS
 
 PLATFORMS = {
     **{name: each.title for name, each in ORCHESTRATORS.items()},
-    "vm": "own machines",
+    "vm": "self-managed",
     "strimzi": "Strimzi",
     "helm": "Helm",
     "cfk": "Confluent for Kubernetes",

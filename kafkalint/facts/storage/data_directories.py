@@ -14,7 +14,7 @@ from kafkalint.facts.storage.container_paths import is_within, normal
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.model import Cluster, Container, Directory, Mount, Node
 from kafkalint.regex import regex
-from kafkalint.values import Origin, Provenance, Value, absent, known, unknown
+from kafkalint.values import Origin, Provenance, Value, absent, known, negate, unknown
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
 _OF_LOG_FILES = regex(
@@ -193,6 +193,14 @@ def storage_kind(directory: Directory) -> Value[str]:
     if _has_name_of_container(directory, container):
         return known("renamed", mount.origin, directory.node.anchor)
     return known("host" if mount.kind == "bind" else "volume", mount.origin)
+
+
+@fact
+def is_persistent(directory: Directory) -> Value[bool]:
+    """Whether its data outlives the process, the container and the pod."""
+    kept = storage_kind(directory).map(lambda kind: kind in ("volume", "host", "disk"))
+    temporary = is_temporary(directory)
+    return negate(temporary) if kept.or_else(False) and temporary.or_else(False) else kept
 
 
 def _image_line(container: Container) -> tuple[Origin, ...]:

@@ -32,6 +32,11 @@ _MIN_ISR = "min.insync.replicas"
 _COUNTS = ("replication.factor", "min.isr", "insync.replicas")  # none of them is below 1
 _DISKLESS = ("diskless.enable", "inkless.enable")  # of Aiven's Kafka, after KIP-1150
 _UNCLEAN = "unclean.leader.election.enable"
+_TRANSACTION_KEYS = ("transactional.id", "transaction.timeout.ms", "exactly.once.source.support")
+_SHARE_GROUP_SWITCHES = {
+    "group.share.enable": "true",
+    "group.coordinator.rebalance.protocols": "share",
+}
 DEFAULT_TOPIC = "topics using broker defaults"
 
 
@@ -52,6 +57,34 @@ def topics(cluster: Cluster) -> tuple[Topic, ...]:
         if name not in existing and _exists(cluster, name)
     ]
     return (*cluster.declared_topics, *expected)
+
+
+@fact
+def is_used(topic: Topic) -> bool:
+    """Whether it counts: the topics of transactions and share groups only if something uses them.
+
+    Kafka creates these two when a client first needs them.
+    """
+    if not _is_not_created_yet(topic) or topic.name == "__consumer_offsets":
+        return True
+    cluster = topic.cluster
+    if topic.name == "__share_group_state":
+        return any(
+            is_set(node, key) and word in str(node.settings[key].data).lower()
+            for node in brokers(cluster)
+            for key, word in _SHARE_GROUP_SWITCHES.items()
+        )
+    return any(acl.resource_type.or_else("") == "transactional_id" for acl in cluster.acls) or any(
+        key.endswith(_TRANSACTION_KEYS) or str(value.data).startswith("exactly_once")
+        for service in cluster.related_services
+        for key, value in service.settings.items()
+    )
+
+
+@fact
+def used_topics(cluster: Cluster) -> tuple[Topic, ...]:
+    """The topics without those internal ones that nothing uses."""
+    return tuple(filter(is_used, topics(cluster)))
 
 
 def _make(cluster: Cluster, name: str, kind: str) -> Topic:

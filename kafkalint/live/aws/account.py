@@ -233,13 +233,18 @@ class ClusterReader:
 
     def _watched(self) -> Iterable[Resource]:
         alarms = self._try(lambda: _alarms(self.region), "its alarms are unknown")
-        targets = self._try(
-            lambda: self.region.pages("targets", ServiceNamespace="kafka"),
-            "storage auto scaling is unknown",
-        )
-        own = [each for each in targets or () if each.get("ResourceId") == self.arn]
-        scaled = (api.scalable_target(each, self._place(each, "ResourceId")) for each in own)
-        return [*(alarms or ()), *scaled]
+        scaling = self._try(self._scaling, "storage auto scaling is unknown")
+        return [*(alarms or ()), *(scaling or ())]
+
+    def _scaling(self) -> list[Resource]:
+        def own(call: str) -> list[Any]:
+            answers = self.region.pages(call, ServiceNamespace="kafka")
+            return [answer for answer in answers if answer.get("ResourceId") == self.arn]
+
+        here = place(self.arn)
+        targets = [api.scalable_target(answer, here) for answer in own("targets")]
+        policies = own("policies") if targets else []
+        return [*targets, *(api.scaling_policy(answer, here) for answer in policies)]
 
     def _place(self, answer: dict[str, Any], name: str) -> Origin:
         return place(str(answer.get(name, "")))

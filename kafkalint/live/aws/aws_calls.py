@@ -76,6 +76,7 @@ CALLS = {
     "alarms": Call("cloudwatch", "describe_alarms", "MetricAlarms"),
     "composite alarms": Call("cloudwatch", "describe_alarms", "CompositeAlarms"),
     "targets": Call("application-autoscaling", "describe_scalable_targets", "ScalableTargets"),
+    "policies": Call("application-autoscaling", "describe_scaling_policies", "ScalingPolicies"),
 }
 """Everything that is ever asked; the least policy is made of it."""
 

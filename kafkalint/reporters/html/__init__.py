@@ -1,4 +1,4 @@
-"""One page for a browser, which needs nothing else: each cluster, drawn and judged."""
+"""One self-contained page: the matrix of requirements, then each cluster with its findings."""
 
 from __future__ import annotations
 
@@ -8,15 +8,13 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from kafkalint import __version__
-from kafkalint.findings import Finding, Report, Severity
-from kafkalint.reporters import PLAIN, Style, _language
-from kafkalint.reporters._language import say
+from kafkalint.findings import Finding, Report
+from kafkalint.reporters import PLAIN, Style, _entries, _language, _notices, _readiness
+from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._lines import Lines, shown
+from kafkalint.reporters._places import location
 from kafkalint.reporters._prose import parts
 from kafkalint.reporters.html.cluster_section import sections
-from kafkalint.reporters.text.blocks import where
-from kafkalint.reporters.text.paint import Paint, plural
-from kafkalint.reporters.text.screen import verdict
 from kafkalint.safety.bugs import contained, up_to_crash
 from kafkalint.safety.visible import visible
 
@@ -33,18 +31,23 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         lstrip_blocks=True,
     )
     environment.finalize = partial(_shown, report.hide)
-    environment.filters |= {"paragraphs": parts, "where": where, "plural": plural, "say": say}
-    environment.globals |= {"own": _language.of, "advice": _language.advice}
+    environment.filters |= {"paragraphs": parts, "location": location, "plural": plural, "say": say}
+    environment.globals |= {
+        "own": _language.of,
+        "fixes": _entries.distinct_fixes,
+        "marks": _readiness.MARKS,
+    }
     environment.globals["solution"] = partial(_solution, report)
     environment.globals["quoted"] = partial(_quoted, Lines(report))
     clusters = [*up_to_crash(sections(report), report.notices, "drawing the clusters")]
     page = environment.get_template("page.html").generate(
         version=__version__,
         language=_language.current(),
-        verdict=verdict(report, Paint(PLAIN)),
+        verdict=_readiness.overall(report),
+        requirements=_readiness.all_requirements(),
+        notice_labels=_notices.LABELS,
         report=report,
         clusters=clusters,
-        severities=[severity.word for severity in reversed(Severity)],
     )
     stream.writelines(page)
 
@@ -55,12 +58,10 @@ def _shown(hide: Callable[[str], str], value: Any) -> Any:
 
 
 def _solution(report: Report, findings: Sequence[Finding]) -> list[str]:
-    """The lines of the edits and commands that cure findings of one rule."""
-    first, lines = findings[0], list[str]()
-    with contained(report.notices, f"writing the fix of {first.rule.id}"):
-        for solution in first.solver.solve_together(findings) if first.solver else ():
-            lines += solution.lines()
-    return lines
+    """Return the lines of the edits and commands that fix findings of one rule."""
+    with contained(report.notices, f"writing the fix of {findings[0].rule.id}"):
+        return _entries.solution(findings).lines()
+    return []
 
 
 def _quoted(lines: Lines, finding: Finding) -> str:

@@ -7,6 +7,7 @@ import sarif_om as om
 from kafkalint.files.package_data import json_table
 from kafkalint.findings import Report, Severity
 from kafkalint.reporters._prose import markdown
+from kafkalint.rules import requirements
 from kafkalint.rules.rule import Rule
 
 LEVELS = {
@@ -69,7 +70,7 @@ def _descriptor(rule: Rule, worst: Severity | None, environment: str) -> om.Repo
         help=om.MultiformatMessageString(text=_help(rule), markdown=_markdown(rule)),
         default_configuration=om.ReportingConfiguration(level=LEVELS[severity]),
         properties={
-            "tags": ["kafka", rule.group, *(["security"] if rule.group in _SECURITY else [])],
+            "tags": _tags(rule),
             "precision": "very-high",
             "security-severity": SECURITY_SEVERITY[severity],
         },
@@ -77,6 +78,12 @@ def _descriptor(rule: Rule, worst: Severity | None, environment: str) -> om.Repo
 
 
 _SECURITY = frozenset({"encryption", "authentication", "authorization", "security", "acl"})
+
+
+def _tags(rule: Rule) -> list[str]:
+    tags = ["kafka", rule.group, *(["security"] if rule.group in _SECURITY else [])]
+    requirement = requirements.of_rule(rule.id)
+    return [*tags, f"requirement/{requirement.id}"] if requirement else tags
 
 
 def _title(rule: Rule) -> str:

@@ -13,6 +13,7 @@ from kafkalint.findings import Finding, Notice, Report, Undecided
 from kafkalint.regex import regex
 from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._places import origins
+from kafkalint.reporters.json import requirements
 from kafkalint.reporters.sarif.artifact_locations import Places
 from kafkalint.reporters.sarif.rule_descriptors import LEVELS, NOTIFICATIONS, Rules
 from kafkalint.safety.bugs import contained
@@ -49,13 +50,25 @@ def run_of(report: Report) -> om.Run:
         execution_successful=not any(_is_failure(notice) for notice in report.notices),
         tool_execution_notifications=notifications,
     )
+    clusters = [
+        {
+            "id": cluster.id,
+            "verdict": report.verdict_of(cluster).value,
+            "requirements": requirements(report, cluster),
+        }
+        for cluster in report.clusters
+    ]
     return om.Run(
         tool=om.Tool(driver=tool),
         column_kind="unicodeCodePoints",
         redaction_tokens=[HIDDEN],
         results=results,
         invocations=[invocation],
-        properties={"environment": report.environment, "chosenBy": report.chosen_by},
+        properties={
+            "environment": report.environment,
+            "chosenBy": report.chosen_by,
+            "clusters": clusters,
+        },
     )
 
 

@@ -1,4 +1,4 @@
-"""The report for people: one screen, or every finding in full."""
+"""The terminal report: the verdict, the checklist, and the worst problems or all of them."""
 
 from __future__ import annotations
 
@@ -10,13 +10,7 @@ from kafkalint.reporters import PLAIN, Style
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     """Write the report in the given style."""
-    if style.full:
-        from kafkalint.reporters.text import section
+    from kafkalint.reporters.text.layout import Layout  # other commands only need `paint`
 
-        lines = section.full_report(report, style)
-    else:
-        from kafkalint.reporters.text import screen
-
-        lines = screen.lines(report, style)
     # Line by line: a name that looks like the start of a private key must not hide all after it.
-    stream.write("".join([f"{report.hide(line)}\n" for line in lines]))
+    stream.write("".join([f"{report.hide(line)}\n" for line in Layout(report, style).lines()]))

@@ -5,11 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from rich.table import Table
+from rich.text import Text
+
+from kafkalint.checklist import Status
 from kafkalint.facts.availability.remedies import remedies
 from kafkalint.facts.availability.running_losses import Loss, losses, unavailable_now
 from kafkalint.model import Cluster
-from kafkalint.reporters._language import say
-from kafkalint.reporters.text.paint import Paint, columns, padded, plural
+from kafkalint.reporters._language import plural, say
+from kafkalint.reporters._readiness import MARKS
+from kafkalint.reporters.text.paint import Paint
 from kafkalint.safety.visible import visible
 
 AT_MOST = 3
@@ -17,14 +22,13 @@ AT_MOST = 3
 
 
 class Row(NamedTuple):
-    """What is lost, the other columns, and its mark: does everything go on?"""
+    """The cells below `HEAD`, and whether the cluster survives that loss."""
 
     cells: tuple[str, str, str, str]
-    mark: str  # one of _COLORS
+    status: Status
 
 
-HEAD = ("lost", "offline", "refuse acks=all", "quorum")
-_COLORS = {"✗": "high", "?": "medium", "✓": "good"}
+HEAD = ("lost", "offline", "reject acks=all", "quorum")
 _WORD = {"broker": "broker", "host": "machine", "rack": "rack"}
 
 
@@ -63,7 +67,7 @@ def table(cluster: Cluster) -> list[Row]:
     ]
     if now.offline or now.refusing:
         shares = (_share(now.offline, partitions), _share(now.refusing, partitions))
-        rows.insert(0, Row(("nothing more", *shares, ""), "✗"))
+        rows.insert(0, Row(("nothing more", *shares, ""), Status.NOT_MET))
     return rows
 
 
@@ -88,33 +92,30 @@ def _rows(same_kind: Sequence[Loss], hidden: bool) -> Iterator[Row]:
         key=lambda loss: (loss.quorum.or_else(True), -loss.offline, -loss.refusing),
     )
     for loss in worst[:AT_MOST]:
-        yield Row(_cells(_name(loss), loss), "✗")
+        yield Row(_cells(_name(loss), loss), Status.NOT_MET)
     if len(worst) > AT_MOST:
         more = worst[AT_MOST]
         name = f"{len(worst) - AT_MOST} more {_WORD[more.kind]}s, at worst"
-        yield Row(_cells(name, more), "✗")
+        yield Row(_cells(name, more), Status.NOT_MET)
     fine = [each for each in same_kind if each.is_harmless]
     if fine:
         name = f"any other {_WORD[fine[0].kind]}" if worst else f"any {_WORD[fine[0].kind]}"
         unclear = [each for each in fine if each.quorum.is_unknown]
         uncounted = max(each.uncounted for each in fine)
         is_blind = hidden and not fine[0].partitions
-        offline = "not known" if is_blind else "0"
-        refusing = f"0, {uncounted} not known" if uncounted else offline
-        mark = "?" if hidden or uncounted or unclear else "✓"
-        yield Row((name, offline, refusing, _kept((unclear or fine)[0])), mark)
+        offline = "unknown" if is_blind else "0"
+        refusing = f"0, {uncounted} unknown" if uncounted else offline
+        status = Status.UNKNOWN if hidden or uncounted or unclear else Status.MET
+        yield Row((name, offline, refusing, _kept((unclear or fine)[0])), status)
 
 
-def _table(rows: Sequence[Row], paint: Paint) -> Iterator[str]:
-    head, *lines = ([*map(say, cells)] for cells in (HEAD, *(row.cells for row in rows)))
-    widths = [max(map(columns, column)) for column in zip(head, *lines, strict=True)]
-    yield paint("    " + _row(head, widths), "dim")
-    for row, cells in zip(rows, lines, strict=True):
-        yield f"  {paint(row.mark, _COLORS[row.mark])} {_row(cells, widths)}"
-
-
-def _row(cells: Sequence[str], widths: Sequence[int]) -> str:
-    return "   ".join(map(padded, cells, widths)).rstrip()
+def _table(rows: Sequence[Row], paint: Paint) -> list[str]:
+    grid = Table(box=None, pad_edge=False, padding=(0, 1), header_style="dim")
+    for heading in ("", *HEAD):
+        grid.add_column(say(heading), overflow="fold")
+    for cells, status in rows:
+        grid.add_row(Text(MARKS[status], status), *(paint.text(say(cell)) for cell in cells))
+    return paint.render(grid, 2)
 
 
 def _cells(name: str, loss: Loss) -> tuple[str, str, str, str]:
@@ -136,7 +137,7 @@ def _share(number: int, partitions: int) -> str:
 
 def _kept(loss: Loss) -> str:
     if not loss.quorum.is_known:
-        return "–" if loss.quorum.is_absent else "not known"
+        return "–" if loss.quorum.is_absent else "unknown"
     return "kept" if loss.quorum.data else "lost"
 
 
@@ -147,6 +148,6 @@ def _worst(loss: Loss) -> str:
 
 def _hit(offline: int, refusing: int) -> str:
     parts = ([f"{offline} offline"] if offline else []) + (
-        [f"{refusing} refusing"] if refusing else []
+        [f"{refusing} rejecting"] if refusing else []
     )
     return ", ".join(parts)

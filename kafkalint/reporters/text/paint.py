@@ -1,101 +1,74 @@
-"""Words, colours and widths: how pieces of text look on a terminal."""
+"""Styling and wrapping of terminal text, on top of rich."""
 
 from __future__ import annotations
 
+import io
 import re
-import textwrap
-import unicodedata
-from collections.abc import Callable, Iterator, Sequence
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
-from kafkalint.findings import Severity
+from rich.cells import cell_len as columns
+from rich.color import ColorSystem
+from rich.console import Console, RenderableType
+from rich.segment import Segment
+from rich.text import Text
+from rich.theme import Theme
+
 from kafkalint.regex import regex
 from kafkalint.reporters import Style
 from kafkalint.reporters._language import say
 from kafkalint.reporters._prose import parts
 from kafkalint.safety.visible import visible
 
-_CODES = {
-    "bold": "1",
-    "dim": "2",
-    "critical": "1;31",
-    "high": "31",
-    "medium": "33",
-    "low": "36",
-    "good": "32",
-}
+__all__ = ["MAX_PROSE", "Paint", "columns", "fitted", "padded"]
+
+THEME = Theme(
+    {
+        "critical": "bold red",
+        "high": "red",
+        "medium": "yellow",
+        "low": "cyan",
+        "good": "green",
+        "gutter": "blue",
+        "met": "green",
+        "not-met": "red",
+        "unknown": "dim",
+        "ready": "bold green",
+        "not-ready": "bold red",
+        "unconfirmed": "bold yellow",
+    }
+)
 MAX_PROSE = 100
-"""Columns that prose fills at most, however wide the terminal is."""
+"""The most columns that prose fills, however wide the terminal is."""
 
-
-FILLER = "\0"
-"""Stands for the second column of a wide character."""
-JOINT = "\1"
-"""Stands for a space at which no line is broken."""
+_UNBREAKABLE = "\ue001"  # one column wide; `visible` escapes it in all input
 _SPACE = regex(r"\s")
-_HEAD = regex(
+_BEFORE_PROMPT = regex(
     r"(?<!\s)\s+(?=[^\x00-\x7f\w\s]{0,9}"  # such as marks that take no room
     r"(?:[$#%>\u2190-\u21ff\u2794-\u27ff]|(?:why|fix|next|이유|조치|다음):?\s))"
     r"|(?<=\s[$#%>])\s+",
     re.IGNORECASE,
 )
-"""The space before what advice and commands begin with, and behind a prompt: a name in a text must
-not put these, or a command, at the head of a line."""
-
-
-def columns(text: str) -> int:
-    """How many columns of a terminal `text` takes."""
-    if text.isascii():
-        return len(text)
-    return sum(map(_columns_of, text))
-
-
-def _columns_of(character: str) -> int:
-    if unicodedata.combining(character):
-        return 0
-    return 2 if unicodedata.east_asian_width(character) in "WF" else 1
-
-
-def by_column(text: str) -> str:
-    """`text` with a FILLER after each wide character, for what counts characters."""
-    return text if text.isascii() else "".join(c + FILLER * (_columns_of(c) - 1) for c in text)
-
-
-def first_columns(text: str, width: int) -> str:
-    """As much of the beginning as fits `width` columns."""
-    text = text[: max(0, width)]
-    while columns(text) > width:
-        text = text[:-1]
-    return text
+"""Spaces at which a line break would let text from a file look like a command or advice."""
 
 
 def fitted(text: str, width: int) -> str:
-    """`text` in at most `width` columns, cut off with "…"."""
-    return text if columns(text) <= width else first_columns(text, width - 1).rstrip() + "…"
+    """Return `text` in at most `width` columns, with an ellipsis where it was shortened."""
+    line = Text(text)
+    line.truncate(width, overflow="ellipsis")
+    return line.plain
 
 
 def padded(text: str, width: int) -> str:
-    """`text` and as many spaces as fill `width` columns."""
+    """Return `text` with the spaces that fill `width` columns."""
     return text + " " * (width - columns(text))
 
 
-def plural(number: int, noun: str, nouns: str = "") -> str:
-    """ "1 broker", "3 brokers"."""
-    return say(f"{number} {noun if number == 1 else nouns or noun + 's'}")
-
-
-def wrapped(text: str, width: int, **options: Any) -> list[str]:
-    """`text` as lines of at most `width` columns, longer words whole; `options` as for textwrap."""
-    joined = by_column(_HEAD.sub(JOINT, _SPACE.sub(" ", text)))
-    options |= {"break_on_hyphens": False, "break_long_words": False}
-    lines = textwrap.wrap(joined, width, **options)
-    return [line.replace(FILLER, "").replace(JOINT, " ") for line in lines]
-
-
 class Paint:
-    """Colours (or none) and wraps text for one stream.
+    """Renders text as lines for one output stream, with or without colour.
 
-    `hide` takes out secrets before a text is wrapped: over two lines, none would be recognised.
+    Args:
+        style: The width, and whether to use colour.
+        hide: Removes secrets. It runs before wrapping, which could split a secret.
     """
 
     def __init__(self, style: Style, hide: Callable[[str], str] = str) -> None:
@@ -103,27 +76,61 @@ class Paint:
         self.color = style.color
         self.width = max(40, style.width)
         self.page = min(self.width, MAX_PROSE)
+        self._console = Console(file=io.StringIO(), width=self.width, theme=THEME, markup=False)
 
-    def __call__(self, text: str, *names: str) -> str:
-        """`text` in the colours called `names`: "bold", "dim", "good" or a severity."""
-        if not self.color or not text:
-            return text
-        return f"\x1b[{';'.join(_CODES[name] for name in names)}m{text}\x1b[0m"
+    def __call__(self, text: str, style: str) -> str:
+        """Return `text` in a style of rich or of `THEME`."""
+        return self._line([Segment(text, self._console.get_style(style))])
 
-    def severity(self, severity: Severity) -> str:
-        return self(severity.word, severity.word)
+    def text(self, text: str, style: str = "") -> Text:
+        """Return untrusted `text` as one paragraph without secrets and control characters."""
+        safe = _SPACE.sub(" ", visible(self._hide(text), keep="\n\t"))
+        return Text.assemble((_BEFORE_PROMPT.sub(_UNBREAKABLE, safe), style))
 
-    def wrap(self, text: str, indent: int, hanging: int | None = None) -> list[str]:
-        """`text` as lines with `indent` spaces before them (`hanging` from the second on)."""
-        return wrapped(
-            visible(self._hide(text), keep="\n\t"),
-            self.page,
-            initial_indent=" " * indent,
-            subsequent_indent=" " * (indent if hanging is None else hanging),
+    def note(self, text: str) -> Text:
+        """Return a dim remark in parentheses that stays on one line; nothing if `text` is empty."""
+        remark = self.text(f"({text})").plain.replace(" ", _UNBREAKABLE)
+        return Text.assemble(" ", (remark, "dim")) if text else Text()
+
+    def wrap(self, text: str | Text, indent: int, hanging: int | None = None) -> list[str]:
+        """Return `text` as lines, indented by `indent` and from the second on by `hanging`.
+
+        A word that is longer than a line stays whole, so that paths and URLs can be copied.
+        """
+        body = self.text(text) if isinstance(text, str) else text
+        if not body.plain.strip():
+            return []
+        hanging = indent if hanging is None else hanging
+        first = self._wrapped(body, self.page - indent)[0]
+        rest = body[len(body) - len(body.plain[len(first) :].lstrip()) :]
+        others = self._wrapped(rest, self.page - hanging) if rest.plain else []
+        return [
+            " " * (hanging if number else indent) + self._line(line.render(self._console))
+            for number, line in enumerate([first, *others])
+        ]
+
+    def _wrapped(self, text: Text, width: int) -> list[Text]:
+        text.overflow = "ignore"
+        lines = list(text.wrap(self._console, max(width, 10)))
+        for line in lines:
+            line.rstrip()
+        return lines
+
+    def render(self, renderable: RenderableType, indent: int = 0) -> list[str]:
+        """Return the lines of a table or another renderable of rich."""
+        options = self._console.options.update_width(self.width - indent)
+        lines = self._console.render_lines(renderable, options, pad=False)
+        return [(" " * indent + self._line(line)).rstrip() for line in lines]
+
+    def _line(self, segments: Iterable[Segment]) -> str:
+        line = "".join(
+            style.render(text, color_system=ColorSystem.STANDARD) if self.color and style else text
+            for text, style, _ in segments
         )
+        return line.replace(_UNBREAKABLE, " ")
 
     def prose(self, text: str, indent: int) -> list[str]:
-        """`text` wrapped after `indent` spaces, its lines of configuration as written."""
+        """Return `text` wrapped after `indent` spaces, with its configuration lines as written."""
         lines: list[str] = []
         for is_code, group in parts(text):
             if is_code:
@@ -133,12 +140,12 @@ class Paint:
         return lines
 
     def titled(self, title: str, body: Sequence[str]) -> Iterator[str]:
-        """A part of a page, after an empty line; nothing where there is no `body`."""
+        """Yield a blank line, a heading and `body`; nothing if `body` is empty."""
         if body:
             yield ""
             yield self(say(title), "bold")
             yield from body
 
     def rule(self) -> str:
-        """A line across the page."""
+        """Return a line across the page."""
         return self("─" * self.page, "dim")

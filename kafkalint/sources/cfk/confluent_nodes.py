@@ -15,7 +15,7 @@ from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import Node
-from kafkalint.values import Value, known, unknown
+from kafkalint.values import Value, absent, known, unknown
 
 _WHY = "set by the operator"
 _MECHANISMS = {"plain": "PLAIN", "ldap": "PLAIN", "digest": "DIGEST-MD5", "oauth": "OAUTHBEARER"}
@@ -36,6 +36,7 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
     kept_by, kind = known("volume", size.place), spec.get("storageClass", "name").text()
     software = "kafka" if is_kafka else "zookeeper"
     settings = dict(node_parts.written_settings(spec.get("configOverrides", "server")))
+    racks = spec.get("rackAssignment")
     listeners: list[ListenerSpec] | None = None
     if is_kafka:
         fields = dict(_listener_fields(spec.get("listeners"), is_broker))
@@ -45,6 +46,8 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
         )
         for each, field in zip(listeners, fields.values(), strict=True):
             own.update(_authentication(each, field.get("authentication", "type").word))
+        reason = "each broker reads its zone from its machine"
+        own["broker.rack"] = absent(spec.place) if racks.is_absent else unknown(reason, racks.place)
         settings = {**own, **settings}
         if is_kraft:
             settings["process.roles"] = supplied(
@@ -62,6 +65,11 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
         version=node_parts.kafka_version(parse_image(spec.get("image", "application").text())),
         replicas=node_parts.counted(replicas.integer()),
         separation=_separation(spec, resource),
+        zone_placement=node_parts.zone_placement(
+            spec.get("podTemplate"),
+            _pod_labels(resource),
+            node_parts.listed(label.text() for label in racks.get("nodeLabels").items()),
+        ),
         settings_anchor=spec.get("configOverrides").place,
         jvm_options=(unknown("Confluent's reporter may send metrics", spec.place),),
         files=(resource.root.path,),
@@ -112,5 +120,8 @@ def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
     alone = spec.get("oneReplicaPerNode").boolean()
     if alone.is_unknown or alone.data:
         return alone.map(lambda _: "required")
-    labels = {"app": resource.name, "platform.confluent.io/type": resource.kind.lower()}
-    return node_parts.separation(spec.get("podTemplate"), labels)
+    return node_parts.separation(spec.get("podTemplate"), _pod_labels(resource))
+
+
+def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
+    return {"app": resource.name, "platform.confluent.io/type": resource.kind.lower()}

@@ -49,6 +49,7 @@ def node(
     run, replicas = _image(values), values.number(f"{role}replicaCount")
     grace = values.field(f"{role}terminationGracePeriodSeconds").integer()
     heap = values.text(f"{role}heapOpts")
+    pod = values.field(role[:-1]) if role else values.root
     return node_parts.node(
         f"kafka-{role[:-1]}" if role else "kafka",
         values.anchor(f"{role}replicaCount"),
@@ -65,7 +66,8 @@ def node(
         ),
         replicas=replicas,
         separation=_spread(values, role),
-        spot=spot_label(values.field(role[:-1]) if role else values.root),
+        zone_placement=node_parts.zone_placement(pod, _LABELS, _rack_label(values)),
+        spot=spot_label(pod),
         pod=Pod(
             workload=known("StatefulSet", values.place),
             evictable=_evictable(values, f"{role}pdb", replicas),
@@ -194,6 +196,14 @@ def _evictable(values: ChartValues, path: str, replicas: Value[int]) -> Value[in
         return absent(values.field(path).place)
     most = most if most.or_else("") else known("1", *most.origins)
     return node_parts.evictable(most, least if least.or_else("") else absent(), replicas)
+
+
+def _rack_label(values: ChartValues) -> Value[str]:
+    """Return the zone label if the chart asks the cloud for the zone of each pod's machine."""
+    is_aware = values.flag("brokerRackAwareness.enabled").or_else(False)
+    if is_aware or values.written("brokerRackAssignment"):
+        return known(node_parts.ZONE_LABEL, values.place)
+    return absent(values.place)
 
 
 def _spread(values: ChartValues, role: str) -> Value[str]:

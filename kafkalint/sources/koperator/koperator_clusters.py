@@ -99,6 +99,11 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
         version=_version(spec.get("clusterImage")),
         replicas=known(1, item.place),
         separation=_separation(spec, resource),
+        zone_placement=node_parts.zone_placement(
+            group if config.is_absent else config,
+            _pod_labels(resource),
+            node_parts.listed(label.text() for label in zones.get("labels").items()),
+        ),
         pod=Pod(workload=known("Pod", item.place), evictable=_budget(spec)),
         settings_anchor=spec.get("readOnlyConfig").place,
         files=(resource.root.path,),
@@ -131,13 +136,16 @@ def _directory(item: Field) -> DirectorySpec:
     return DirectorySpec(f"{path}/kafka", item.place, kept_by, size.quantity(), kind.text())
 
 
+def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
+    return {"app": "kafka", "kafka_cr": resource.name}
+
+
 def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
     alone = spec.get("oneBrokerPerNode").boolean()
     if alone.is_unknown or alone.or_else(False):
         return alone.map(lambda _: "required")
-    labels = {"app": "kafka", "kafka_cr": resource.name}
     groups = (field for _, field in spec.get("brokerConfigGroups").entries())
-    written = (node_parts.separation(group, labels) for group in groups)
+    written = (node_parts.separation(group, _pod_labels(resource)) for group in groups)
     strict = next((each for each in written if each.is_unknown or each.data == "required"), None)
     return strict or known("preferred", *(alone.origins or (spec.place,)))
 

@@ -74,6 +74,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
                 _as_on_kubernetes(member.node, described),
                 pod=pod_lifecycle.read(item, pod, environment, resources, run.names),
                 separation=node_parts.separation(workload.pod, workload.labels),
+                zone_placement=node_parts.zone_placement(workload.pod, workload.labels),
                 spot=spot_label(workload.pod),
                 reserves_memory=node_parts.reserves_memory(item.get("resources")),
             )

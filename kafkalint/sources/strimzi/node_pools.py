@@ -11,7 +11,7 @@ from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.node_parts import DirectorySpec, supplied
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.kubernetes.pod_machines import spot_label
-from kafkalint.model import Node
+from kafkalint.model import Node, ZonePlacement
 from kafkalint.sources.strimzi import strimzi_listeners, strimzi_settings
 from kafkalint.sources.strimzi.strimzi_settings import SUPPLIED, DescribedKafka
 from kafkalint.values import Value, absent, derive, known, unknown
@@ -89,6 +89,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: list[Pool]) -> Iterator[Node]:
             memory_limit=resources.get("limits", "memory").quantity(),
             reserves_memory=node_parts.reserves_memory(resources),
             separation=_separation(pool, cluster),
+            zone_placement=_zone_placement(pool, cluster),
             spot=spot_label(_own_or_shared(pool, kafka, "template").get("pod")),
             settings_anchor=kafka.place if config.is_absent else config.place,
             files=tuple(dict.fromkeys((pool.field.place.path, kafka.place.path))),
@@ -125,16 +126,21 @@ def zookeeper_node(cluster: DescribedKafka) -> Node:
         settings={**own, **zookeeper.get("config").texts()},
         replicas=node_parts.counted(pool.replicas),
         separation=_separation(pool, cluster, "zookeeper"),
+        zone_placement=_zone_placement(pool, cluster, "zookeeper"),
         settings_anchor=place,
         files=(place.path,),
     )
 
 
-def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> Value[str]:
-    """How pods are kept apart: by the pool's own template, else by the one of the `Kafka`."""
-    name, rack = cluster.resource.name, cluster.kafka.get("rack")
+def _pod_labels(
+    pool: Pool, cluster: DescribedKafka, software: str, template: Field
+) -> dict[str, str]:
+    name = cluster.resource.name
     roles = pool.roles.or_else(()) or ("broker",)
-    operators_own = {
+    return {
+        **cluster.resource.labels,
+        **pool.labels,
+        **{key: field.word for key, field in template.get("metadata", "labels").entries()},
         "app.kubernetes.io/name": software,
         "app.kubernetes.io/instance": name,
         "app.kubernetes.io/managed-by": "strimzi-cluster-operator",
@@ -144,11 +150,23 @@ def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") ->
         "strimzi.io/name": f"{name}-{software}",
         **{f"strimzi.io/{role}-role": "true" for role in roles if software == "kafka"},
     }
+
+
+def _zone_placement(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> ZonePlacement:
+    template = _own_or_shared(pool, cluster.spec.get(software), "template").get("pod")
+    labels = _pod_labels(pool, cluster, software, template)
+    if pool.replicas.or_else(0) < 3:  # spread among themselves, they cannot fill three zones
+        labels.pop("strimzi.io/pool-name", None)
+    rack_label = cluster.spec.get(software, "rack", "topologyKey").text()
+    return node_parts.zone_placement(template, labels, rack_label)
+
+
+def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> Value[str]:
+    """How pods are kept apart: by the pool's own template, else by the one of the `Kafka`."""
+    rack = cluster.kafka.get("rack")
     for owner in (pool.field, cluster.spec.get(software)):
         template = owner.get("template", "pod")
-        labels = {**cluster.resource.labels, **pool.labels}
-        labels |= {key: each.word for key, each in template.get("metadata", "labels").entries()}
-        value = node_parts.separation(template, labels | operators_own)
+        value = node_parts.separation(template, _pod_labels(pool, cluster, software, template))
         if value.is_unknown or value.data != "none":
             return value
     has_racks = software == "kafka" and not rack.is_absent

@@ -159,4 +159,5 @@ def surroundings(properties: str | None = GOOD_PROPERTIES) -> list[tuple[str, st
             },
         )
     )
+    found.append(("aws_appautoscaling_policy", "msk", {"resource_id": ref("aws_msk_cluster.this")}))
     return found

@@ -11,6 +11,8 @@ import pytest
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.values import Value, absent
 
+pytestmark = pytest.mark.conformance
+
 Tree = Callable[[Mapping[str, str]], Path]
 
 NAME = "KAFKA_SSL_CLIENT_AUTH"

@@ -8,6 +8,8 @@ from kafkalint.safety import budget
 from kafkalint.sources.compose import described_services
 from kafkalint.sources.compose.projects import project
 
+pytestmark = pytest.mark.conformance
+
 BROKER = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n"
 
 

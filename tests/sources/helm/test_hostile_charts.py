@@ -12,6 +12,8 @@ from folders import write
 from kafkalint.pipeline.audit import Options, audit_paths
 from kafkalint.sources.helm.installations import MAX_INSTALLATIONS
 
+pytestmark = pytest.mark.conformance
+
 CHART = "apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies:\n"
 DEPENDENCY = "- {{name: kafka, version: 32.4.3, repository: '{}', alias: a{}}}\n"
 DEPENDENCIES = "".join(

@@ -11,6 +11,8 @@ from folders import write
 from kafkalint.findings import Report
 from kafkalint.pipeline.audit import Options, audit_paths
 
+pytestmark = pytest.mark.conformance
+
 KAFKA = (
     "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
     "    version: 4.2.0\n    listeners: [{name: plain, port: 9092, type: internal, tls: false}]\n"

@@ -49,7 +49,7 @@ def test_what_is_written_is_judged_and_the_rest_is_unknown(
         "no-client-authentication": 5,
         "client-listener-plaintext": 5,
         "inter-broker-plaintext": 5,
-        "internal-topic-durability": 9,
+        "internal-topic-durability": 10,
         "allow-everyone-if-no-acl": 11,
         "data-not-persistent": 12,
     }

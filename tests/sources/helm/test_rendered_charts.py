@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 import yaml
+from tools import require
 
 from kafkalint.findings import Report
 from kafkalint.pipeline.audit import Options, audit_paths
@@ -69,9 +70,9 @@ def test_hidden_files_are_no_templates(tmp_path: Path) -> None:
     assert not report.notices
 
 
+@pytest.mark.conformance
 def test_recorded_output_is_what_helm_makes() -> None:
-    if shutil.which("helm") is None:
-        pytest.skip("helm is not installed")
+    require("helm")
     command = ["helm", "template", str(CHART)]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
 

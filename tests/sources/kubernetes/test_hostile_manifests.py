@@ -13,6 +13,8 @@ from pod_manifests import VARIABLES, stateful_set
 
 from kafkalint.pipeline.audit import Options, audit_paths
 
+pytestmark = pytest.mark.conformance
+
 BOMB = "- {name: A0, value: aaaaaaaaaa}\n" + "".join(
     f"- {{name: A{number}, value: '{f'$(A{number - 1})' * 10}'}}\n" for number in range(1, 8)
 )

@@ -10,8 +10,11 @@ from pathlib import Path
 import pytest
 from folders import write
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, VARIABLES, stateful_set
+from tools import require
 
 from kafkalint.findings import Report
+
+pytestmark = pytest.mark.conformance
 
 WORKLOAD = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: kafka}\n"
 OVERLAYS = {
@@ -54,8 +57,7 @@ def agree(written: Report, rendered: Report) -> None:
 
 def put_out(tmp_path: Path, *command: str) -> Mapping[str, str]:
     """What a tool makes of the files, which are gone afterwards."""
-    if shutil.which(command[0]) is None:
-        pytest.skip(f"{command[0]} is not installed")
+    require(command[0])
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
     for path in tmp_path.iterdir():
         shutil.rmtree(path)

@@ -11,6 +11,7 @@ import pytest
 
 from kafkalint.findings import Report
 from kafkalint.fixes import rounds
+from kafkalint.fixes.risk import Consent
 from kafkalint.pipeline.audit import Options, audit_paths
 
 RULES = """\
@@ -61,7 +62,7 @@ def test_new_alerts_are_written_beside_those_that_are_there(text: str) -> None:
     assert {"alert-missing-under-replicated", "alert-missing-recommended"} <= found(check()).keys()
     assert "alert-missing-offline-partitions" not in found(check())
 
-    fixed = rounds.fix(lambda contents: check(contents), unsafe=False)
+    fixed = rounds.fix(lambda contents: check(contents), Consent())
 
     assert found(fixed.left).keys() == {"alert-missing-consumer-lag", "alert-missing-recommended"}
     added = fixed.contents["rules.yaml"].decode()
@@ -85,7 +86,7 @@ def test_condition_of_a_template_does_not_decide_about_a_new_alert() -> None:
     )
     Path("rules.yaml").write_text(f"{RULES}{conditional}      {{{{- end }}}}\n")
     fixed = rounds.fix(
-        lambda contents: check(contents, "alert-missing-under-replicated"), unsafe=False
+        lambda contents: check(contents, "alert-missing-under-replicated"), Consent()
     )
     text = fixed.contents["rules.yaml"].decode()
     assert text.index("UnderReplicated") < text.index("{{- if")

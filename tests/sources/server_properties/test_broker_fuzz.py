@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -9,6 +10,8 @@ from kafkalint.files.workspace import Files
 from kafkalint.formats.text import Text
 from kafkalint.source_interface import SourceFile
 from kafkalint.sources import server_properties, zookeeper
+
+pytestmark = pytest.mark.conformance
 
 WORDS = """
     broker.id node.id process.roles=broker,controller log.dirs=/a listeners=PLAINTEXT://:9092

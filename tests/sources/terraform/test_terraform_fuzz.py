@@ -19,6 +19,8 @@ from kafkalint.cloud.resource import Reference
 from kafkalint.sources.terraform.evaluation.functions import table
 from kafkalint.values import Value
 
+pytestmark = pytest.mark.conformance
+
 NAMES = ["a", "b", "c", "each", "count"]
 FUNCTIONS = sorted([*table(), "try", "can", "timestamp", "nothing"])
 

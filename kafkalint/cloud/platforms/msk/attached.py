@@ -249,12 +249,29 @@ def autoscaling(stack: Stack, cluster: Resource, size: Value[int], alone: bool) 
             most = integer(target.value("max_capacity")).map(lambda number: number * GIB)
             if most.is_known and size.is_known and most.data <= size.data:
                 return known(False, *most.origins, *size.origins)
-            return known(True, target.anchor)
+            return _has_scaling_policy(stack, cluster, target)
         if target.value("resource_id").is_unknown:
             return unknown("another cluster's storage may be meant", target.anchor)
     if stack.partial:
         return unknown(stack.partial, cluster.anchor)
     return known(False, *cluster.places, *(size.origins if size.is_known else ()))
+
+
+def _has_scaling_policy(stack: Stack, cluster: Resource, target: Resource) -> Value[bool]:
+    """Return whether a policy scales the target, which by itself only sets the limits."""
+    for policy in stack.of_type("aws_appautoscaling_policy"):
+        if policy.value("scalable_dimension").or_else(_DIMENSION) != _DIMENSION:
+            continue
+        scaled = policy.value("resource_id")
+        if scaled.is_absent:
+            scaled = policy.value("scaling_target_id")
+        is_own = refers_to(scaled, cluster) or refers_to(scaled, target)
+        if is_own or scaled.or_else(None) == target.value("resource_id").or_else(""):
+            reason = policy.uncertain
+            return unknown(reason, policy.anchor) if reason else known(True, target.anchor)
+        if scaled.is_unknown:
+            return unknown("the policy may scale another resource", policy.anchor)
+    return unknown(stack.partial, target.anchor) if stack.partial else known(False, target.anchor)
 
 
 def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:

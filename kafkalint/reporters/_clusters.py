@@ -1,0 +1,96 @@
+"""Short descriptions of clusters, shared by the reports for people."""
+
+from __future__ import annotations
+
+import posixpath
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from datetime import UTC, datetime
+
+from kafkalint.facts.nodes import node_roles
+from kafkalint.facts.nodes.platform_names import PLATFORMS
+from kafkalint.facts.quorum import voters
+from kafkalint.findings import Environment, Finding, Severity
+from kafkalint.model import Cluster
+from kafkalint.reporters._language import plural, say
+from kafkalint.safety.visible import visible, visible_name
+
+
+def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
+    """Return a distinct name for each cluster: its path, and its own name where that is shared.
+
+    A directory that contains all of several clusters is left out.
+    """
+    parents = [posixpath.dirname(cluster.path).split("/") for cluster in clusters]
+    shared = "/".join(posixpath.commonprefix(parents)) if len(clusters) > 1 else ""
+    candidates = {
+        cluster: [
+            name.removeprefix(f"{shared}/") if shared else name
+            for name in _candidate_names(cluster)
+        ]
+        for cluster in clusters
+    }
+    uses = Counter(name for options in candidates.values() for name in set(options))
+    return {
+        cluster: visible_name(next((name for name in options if uses[name] == 1), cluster.id))
+        for cluster, options in candidates.items()
+    }
+
+
+def _candidate_names(cluster: Cluster) -> list[str]:
+    path, name = cluster.path, cluster.name
+    is_configured = cluster.id == name and "#" not in name
+    if cluster.running is not None or is_configured or not path:
+        return [name]
+    if name == path or name.startswith(f"{path}#"):
+        return [path, name]
+    return [name] if path == "." else [path, f"{path} ({name})"]
+
+
+def details(cluster: Cluster) -> list[str]:
+    """Return the platform, version and size of a cluster, and when a running one was read."""
+    version = node_roles.kafka_version(cluster)
+    kafka = [f"Kafka {visible(version.data)}"] if version.is_known else []
+    running = cluster.running
+    if running is None:
+        return [say(PLATFORMS.get(cluster.platform, cluster.platform)), *kafka, *members(cluster)]
+    taken = running.taken_at
+    time = f"live at {datetime.fromtimestamp(taken, UTC):%H:%M} UTC" if taken else "live"
+    return [time, *map(visible, running.bootstrap[:1]), *kafka, *_brokers_up(cluster)]
+
+
+def _brokers_up(cluster: Cluster) -> list[str]:
+    brokers = node_roles.brokers(cluster)
+    up = [node for node in brokers if node.is_up.or_else(True)]
+    if len(up) == len(brokers):
+        return members(cluster)
+    return [say(f"{len(up)} of {plural(len(brokers), 'broker')} up")]
+
+
+def members(cluster: Cluster) -> list[str]:
+    """Return the known numbers of processes by role: "3 brokers", "5 controllers"."""
+    brokers, controllers = node_roles.brokers(cluster), node_roles.controllers(cluster)
+    if cluster.managed is not None and cluster.managed.brokers.is_absent and len(brokers) == 1:
+        return []  # one node stands for as many brokers as the platform runs
+    groups = {"broker": brokers, "controller": controllers}
+    if brokers and brokers == controllers:
+        groups = {"combined node": brokers}
+    counts = {role: node_roles.process_count(nodes).or_else(0) for role, nodes in groups.items()}
+    if zookeepers := node_roles.zookeepers(cluster):  # one file can describe all servers
+        votes = voters.quorum(cluster)
+        listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
+        counts["ZooKeeper server"] = max(listed, node_roles.described(zookeepers))
+    return [plural(count, role) for role, count in counts.items() if count]
+
+
+def environment_reason(environment: Environment) -> str:
+    """Return why kafkalint or the configuration chose the environment; "" if the user did."""
+    if environment.reason in ("default", "--env", "KAFKALINT_ENV"):
+        return ""
+    return say(f"Checked for {say(environment.name)}: {say(environment.reason)}.")
+
+
+def severity_counts(findings: Iterable[Finding]) -> dict[Severity, str]:
+    """Return "2 critical" and the like for each severity that occurs, the worst first."""
+    counts = Counter(finding.severity for finding in findings)
+    return {each: say(f"{counts[each]} {each.word}") for each in reversed(Severity) if counts[each]}

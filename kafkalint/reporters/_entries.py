@@ -1,0 +1,152 @@
+"""Grouping of findings into the entries of a report: one entry for each cause."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from kafkalint.findings import Finding, Severity, Solution
+from kafkalint.regex import regex
+from kafkalint.reporters import _language
+from kafkalint.reporters._prose import first_sentence, parts
+from kafkalint.rules.causes import Cause, cause_of
+from kafkalint.rules.rule import IMPACTS
+
+_DIGITS = regex(r"\d+")
+_DESCRIBES = regex(r" (?:--)?describe\b")
+_SETS = regex(r"(?<![\w.\"-])[\w.\"-]{1,100}+\s*[=:]\s*\S")
+
+
+@dataclass(frozen=True)
+class Entry:
+    """Findings with one cause, the most severe first.
+
+    Attributes:
+        cause: The cause, if it has a title and fix of its own that apply to several rules here.
+    """
+
+    findings: tuple[Finding, ...]
+    impact: str
+    cause: Cause | None = None
+
+    @property
+    def lead(self) -> Finding:
+        """The finding that represents the entry."""
+        return self.findings[0]
+
+    @property
+    def severity(self) -> Severity:
+        """The highest severity among the findings."""
+        return self.lead.severity
+
+    @property
+    def is_broken(self) -> bool:
+        """Whether something serious does not work now."""
+        return self.impact == "broken" and self.severity >= Severity.HIGH
+
+    @property
+    def title(self) -> str:
+        """The title of the cause or the rule, in the language of the report."""
+        source = self.cause or self.lead.rule
+        return _language.of(source.id).get("title", source.title)
+
+    @property
+    def advice(self) -> str:
+        """The first step of the fix as one whole sentence; "" if the fix has none."""
+        source = self.cause or self.lead.rule
+        if translated := _language.of(source.id).get("fix"):
+            return translated
+        if self.cause is not None:
+            return self.cause.fix
+        is_code, lines = next(parts(self.lead.fix), (True, []))
+        sentence = "" if is_code else first_sentence(lines[0])
+        return "" if sentence.endswith(":") else sentence
+
+    def by_rule(self) -> list[Entry]:
+        """Return one entry for each of its rules."""
+        groups: dict[str, list[Finding]] = {}
+        for finding in self.findings:
+            groups.setdefault(finding.rule.id, []).append(finding)
+        return [Entry(tuple(group), self.impact) for group in groups.values()]
+
+
+def entries(findings: Iterable[Finding], by_message: bool = False) -> list[Entry]:
+    """Return the findings grouped by cause or else by rule: broken first, then by severity.
+
+    With `by_message`, findings of one rule stay apart if they describe different problems. What
+    is broken in a running cluster always does.
+    """
+    groups: dict[tuple[Cause | None, str, str], list[Finding]] = {}
+    for finding in findings:
+        is_outage = finding.impact == "broken" and finding.cluster.running is not None
+        cause, kind = cause_of(finding), _without_names(finding) if by_message or is_outage else ""
+        key = (cause, "", "") if cause else (None, finding.rule.id, kind)
+        groups.setdefault(key, []).append(finding)
+    return sorted(
+        (_entry(group, cause) for (cause, _, _), group in groups.items()),
+        key=lambda entry: (not entry.is_broken, -entry.severity, IMPACTS.index(entry.impact)),
+    )
+
+
+def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:
+    ordered = sorted(
+        findings, key=lambda each: (-each.severity, cause.rules.index(each.rule.id) if cause else 0)
+    )
+    is_shared = cause and cause.title and len({finding.rule.id for finding in findings}) > 1
+    return Entry(tuple(ordered), (cause or ordered[0]).impact, cause if is_shared else None)
+
+
+def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
+    """Return the findings grouped by their message, ignoring the names and numbers in it."""
+    groups: dict[tuple[Severity, str, str | None], list[Finding]] = {}
+    for finding in findings:
+        key = (finding.severity, _without_names(finding), finding.suppressed)
+        groups.setdefault(key, []).append(finding)
+    return list(groups.values())
+
+
+def distinct_fixes(findings: Iterable[Finding]) -> list[str]:
+    """Return the fix texts of the findings, without those that differ only in names."""
+    texts: dict[str, str] = {}
+    for finding in findings:
+        text = _language.advice(finding.rule, finding.fix)
+        texts.setdefault(_anonymized(finding.fix, finding), text)
+    return [text for text in texts.values() if text.strip()]
+
+
+def solution(findings: Sequence[Finding]) -> Solution:
+    """Return the edits, commands and manual changes for findings of one rule and cluster."""
+    solver = findings[0].solver
+    solutions = solver.solve_together(findings) if solver else ()
+    return Solution(
+        edits=tuple(edit for each in solutions for edit in each.edits),
+        commands=tuple(dict.fromkeys(line for each in solutions for line in each.commands)),
+        manual=tuple(dict.fromkeys(line for each in solutions for line in each.manual)),
+    )
+
+
+def _without_names(finding: Finding) -> str:
+    return _anonymized(finding.message, finding)
+
+
+def _anonymized(text: str, finding: Finding) -> str:
+    names = [finding.subject.rpartition(" ")[2], *(node.name for node in finding.cluster.nodes)]
+    for name in sorted(names, key=len, reverse=True):
+        text = text.replace(name, "")
+    return _DIGITS.sub("", text)
+
+
+def safe_command(finding: Finding) -> str:
+    """Return the command that fixes a running cluster, if one suffices and needs no warning."""
+    template = finding.rule.fix_template
+    commands = [line for line in finding.solution.commands if not _DESCRIBES.search(line)]
+    is_plain = len(commands) == 1 and not (
+        template.is_staged(finding.subjects) or template.is_unsafe
+    )
+    return commands[0] if is_plain else ""
+
+
+def written(finding: Finding) -> list[str]:
+    """Return the new lines that set something, of the edits that fix the finding."""
+    new = (line for edit in finding.solution.edits for line in edit.new if line not in edit.old)
+    return [line.strip() for line in new if _SETS.search(line)]

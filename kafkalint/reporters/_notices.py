@@ -1,0 +1,32 @@
+"""Notices in the words of the reports for people."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.findings import Notice
+
+LABELS = {
+    "bug": "bug",
+    "base": "no base",
+    "unreadable": "not checked",
+    "permission": "denied",
+    "suppression": "no effect",
+    "compared": "compared",
+    "unresolved": "unknown",
+    "skipped": "skipped",
+}
+"""The label for each kind of notice, the most important first."""
+
+
+def grouped(notices: Iterable[Notice]) -> list[list[Notice]]:
+    """Return the notices grouped by kind and message, the most important first."""
+    groups: dict[tuple[str, str], list[Notice]] = {}
+    for notice in sorted(notices, key=lambda notice: list(LABELS).index(notice.kind)):
+        groups.setdefault((notice.kind, notice.message), []).append(notice)
+    return list(groups.values())
+
+
+def notice_location(notice: Notice) -> str:
+    """Return `path:line`, the path alone, or "" if the notice is about no file."""
+    return f"{notice.path}:{notice.line}" if notice.path and notice.line else notice.path

@@ -1,0 +1,191 @@
+"""The checklist and the verdict in words, shared by all formats."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from string import Formatter
+from typing import Any
+
+from kafkalint.checklist import Status, Verdict
+from kafkalint.findings import Report, Severity
+from kafkalint.model import Cluster
+from kafkalint.reporters import _language
+from kafkalint.reporters._language import listed, plural, say
+from kafkalint.rules import requirements
+from kafkalint.rules.requirements import Requirement
+
+MARKS = {Status.MET: "✓", Status.NOT_MET: "✗", Status.UNKNOWN: "?"}
+VERDICT_MARKS = {Verdict.READY: "✓", Verdict.NOT_READY: "✗", Verdict.UNCONFIRMED: "?"}
+_STATUS_WORDS = {Status.MET: "met", Status.NOT_MET: "not met", Status.UNKNOWN: "unknown"}
+_VERDICT_WORDS = {
+    Verdict.READY: "ready",
+    Verdict.NOT_READY: "not ready",
+    Verdict.UNCONFIRMED: "unconfirmed",
+}
+
+
+@dataclass(frozen=True)
+class Row:
+    """One line of a cluster's checklist, in the language of the report.
+
+    Attributes:
+        hint: How to decide an unknown status; otherwise "".
+        rules: The rules with a finding that explains why it is not met.
+        is_accepted: Whether it is required and not met, but no finding fails the check for it.
+    """
+
+    requirement: Requirement
+    status: Status
+    evidence: str
+    hint: str
+    rules: tuple[str, ...]
+    is_required: bool
+    is_accepted: bool
+    is_declared: bool
+
+    @property
+    def mark(self) -> str:
+        """The symbol of the status."""
+        return MARKS[self.status]
+
+    @property
+    def status_word(self) -> str:
+        """The status in words."""
+        return say(_STATUS_WORDS[self.status])
+
+
+class _EvidenceFormatter(Formatter):
+    def format_field(self, value: Any, format_spec: str) -> str:
+        if isinstance(value, tuple):
+            return listed(map(say, value), 2)
+        if format_spec:
+            return plural(value, format_spec)
+        return say(value) if isinstance(value, str) else str(value)
+
+
+def all_requirements() -> list[Requirement]:
+    """Return the requirements in the language of the report."""
+    translated = []
+    for name, requirement in requirements.load().items():
+        texts = _language.readiness_text("requirements", name) or {}
+        translated.append(replace(requirement, **{k.replace("-", "_"): texts[k] for k in texts}))
+    return translated
+
+
+def rows(report: Report, cluster: Cluster) -> list[Row]:
+    """Return the checklist of a cluster of the report."""
+    checklist, is_required = (
+        report.checklist_of(cluster),
+        report.environment_of(cluster).is_production,
+    )
+    findings = [finding for finding in report.findings if cluster in finding.clusters]
+    result = []
+    for requirement in all_requirements() if checklist else ():
+        assessment = checklist[requirement.id]
+        is_violated = assessment.status is Status.NOT_MET
+        related = [
+            finding
+            for finding in findings
+            if is_violated and finding.rule.id in (*requirement.rules, *requirement.also)
+        ]
+        is_failing = any(
+            finding.suppressed is None and finding.new and finding.severity >= Severity.HIGH
+            for finding in related
+        )
+        result.append(
+            Row(
+                requirement,
+                assessment.status,
+                _EvidenceFormatter().format(
+                    _text("evidence", assessment.evidence), **assessment.values
+                ),
+                _text("hints", assessment.hint) if assessment.hint else "",
+                tuple(dict.fromkeys(finding.rule.id for finding in related)),
+                is_required,
+                is_accepted=is_required and is_violated and not is_failing,
+                is_declared=assessment.is_declared,
+            )
+        )
+    return result
+
+
+def _text(section: str, key: str) -> str:
+    return str(_language.readiness_text(section, key) or requirements.wording()[section][key])
+
+
+def verdict_words(report: Report, cluster: Cluster) -> str:
+    """Return the verdict in lower case. Outside production it names the environment."""
+    verdict, environment = report.verdict_of(cluster), report.environment_of(cluster)
+    if environment.is_production:
+        return say(_VERDICT_WORDS[verdict])
+    words = "fit for" if verdict is Verdict.READY else "not fit for"
+    return say(f"{words} {say(environment.name)}")
+
+
+def tally(report: Report, cluster: Cluster) -> str:
+    """Return "3 of 9 requirements met, 5 not met, 1 unknown", or its counterpart for later."""
+    counts = Counter(each.status for each in report.checklist_of(cluster).values())
+    met = f"{counts[Status.MET]} of {counts.total()} requirements"
+    if not report.environment_of(cluster).is_production:
+        return say(f"For production, {met} are met (--env production)")
+    others = [s for s in (Status.NOT_MET, Status.UNKNOWN) if counts[s]]
+    words = [say(f"{met} met"), *(say(f"{counts[s]} {_STATUS_WORDS[s]}") for s in others)]
+    if not counts[Status.NOT_MET] and report.verdict_of(cluster) is Verdict.NOT_READY:
+        return say(f"{', '.join(words)}, but there are serious problems")
+    return ", ".join(words)
+
+
+def overall(report: Report) -> str:
+    """Return the verdict of a whole report in one line, which starts with a capital letter."""
+    clusters = report.clusters
+    if not clusters:
+        return say(f"No Kafka cluster {'could be checked' if report.notices else 'was found'}.")
+    if len(clusters) == 1:
+        words = verdict_words(report, clusters[0])
+        separator = ": " if report.environment_of(clusters[0]).is_production else ". "
+        return f"{words[0].upper()}{words[1:]}{separator}{tally(report, clusters[0])}"
+    verdicts = Counter(map(report.verdict_of, production_clusters(report)))
+    counts = [say(f"{verdicts[v]} {word}") for v, word in _VERDICT_WORDS.items() if verdicts[v]]
+    production = (
+        f"{say('production')}: {', '.join(counts)}" if counts else say("none for production")
+    )
+    return f"{plural(len(clusters), 'Kafka cluster')} · {production}"
+
+
+def production_clusters(report: Report) -> list[Cluster]:
+    """Return the clusters for which the requirements are required, the worst first."""
+    return [x for x in worst_first(report) if report.environment_of(x).is_production]
+
+
+def worst_first(report: Report) -> Sequence[Cluster]:
+    """Return the clusters with production before other environments, each by verdict."""
+
+    def rank(cluster: Cluster) -> tuple[bool, int, int]:
+        statuses = [each.status for each in report.checklist_of(cluster).values()]
+        is_other = not report.environment_of(cluster).is_production
+        return (
+            is_other,
+            list(Verdict).index(report.verdict_of(cluster)),
+            -statuses.count(Status.NOT_MET),
+        )
+
+    return sorted(report.clusters, key=rank)
+
+
+def other_environments(report: Report) -> list[str]:
+    """Return one line for the clusters of each environment other than production."""
+    groups: dict[str, list[Cluster]] = {}
+    for cluster in report.clusters:
+        if not (environment := report.environment_of(cluster)).is_production:
+            groups.setdefault(environment.name, []).append(cluster)
+    lines = []
+    for name, members in sorted(groups.items(), reverse=True):
+        failing = sum(report.verdict_of(cluster) is Verdict.NOT_READY for cluster in members)
+        state = say(f"{failing} with serious problems" if failing else "no serious problems")
+        reasons = (say(report.environment_of(cluster).reason) for cluster in members)
+        lines.append(
+            f"{say(name)}: {plural(len(members), 'cluster')}, {state} ({listed(reasons, 2)})"
+        )
+    return lines

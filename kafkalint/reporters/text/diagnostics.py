@@ -1,0 +1,190 @@
+"""Entries laid out like a compiler's diagnostics: title, location, source line, message, fix."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from rich.cells import chop_cells
+from rich.text import Text
+
+from kafkalint.findings import Finding, Report
+from kafkalint.model import Cluster
+from kafkalint.reporters import _entries, _language
+from kafkalint.reporters._entries import Entry
+from kafkalint.reporters._language import listed, plural, say
+from kafkalint.reporters._lines import Lines, secrets, shown
+from kafkalint.reporters._places import location
+from kafkalint.reporters.text.paint import Paint, columns
+from kafkalint.safety.bugs import contained, up_to_crash
+from kafkalint.safety.visible import visible
+from kafkalint.values import Origin, Span
+
+_MAX_EXCERPT_ROWS = 3
+_MAX_SHORT_DIFF = 4  # lines
+_MAX_SHORT_FIX = 2  # lines
+
+
+class Diagnostics:
+    """Writes the entries of one report.
+
+    Args:
+        cluster_names: The names to show for clusters; empty if the context names the cluster.
+    """
+
+    def __init__(self, report: Report, paint: Paint, cluster_names: Mapping[Cluster, str]) -> None:
+        self._paint = paint
+        self._notices = report.notices
+        self._source = Lines(report)
+        self._cluster_names = cluster_names
+        self._label_width = max(columns(say(label)) for label in ("why", "fix")) + 2
+        self._explained: set[str] = set()
+
+    def heading(self, entry: Entry, indent: int = 0) -> list[str]:
+        """Return `severity[rule-id] Title`, which is all that the one-line form shows."""
+        finding, paint = entry.lead, self._paint
+        word, title = entry.severity.word, entry.title
+        notes = [finding.rule.written_in]
+        if finding.suppressed is not None or not finding.new:
+            notes.append(say("suppressed" if finding.suppressed is not None else "accepted"))
+        if finding.rule.is_preview:
+            notes.append(say("new rule, fails no check yet"))
+        if self._cluster_names:
+            clusters = (cluster for each in entry.findings for cluster in each.clusters)
+            names = list(dict.fromkeys(self._cluster_names[cluster] for cluster in clusters))
+            notes.append(names[0] if len(names) == 1 else plural(len(names), "cluster"))
+        note = ", ".join(filter(None, notes))
+        text = Text.assemble((f"{word}[{finding.rule.id}]", word), " ", paint.text(title, "bold"))
+        return paint.wrap(text + paint.note(note), indent, indent + 2)
+
+    def short(self, entry: Entry) -> list[str]:
+        """Return an entry with its first location and the first step of its fix."""
+        return self._contained(entry, self._short(entry))
+
+    def full(self, entry: Entry) -> list[str]:
+        """Return an entry with every location, reason and fix. Related rules are indented."""
+        first, *related = entry.by_rule()
+        lines = self._contained(first, self._full(first, self.heading(entry), 2))
+        for other in related:
+            lines += ["", *self._contained(other, self._full(other, self.heading(other, 2), 4))]
+        return lines
+
+    def _contained(self, entry: Entry, lines: Iterator[str]) -> list[str]:
+        return list(up_to_crash(lines, self._notices, f"writing {entry.lead.rule.id}"))
+
+    def _short(self, entry: Entry) -> Iterator[str]:
+        finding, others = entry.lead, len(entry.findings) - 1
+        yield from self.heading(entry)
+        more = f" ({say(f'and {others} more')})" if others else ""
+        yield self._pointer(finding.locations[0], 2) + self._paint(more, "dim")
+        diff = list[str]()
+        with contained(self._notices, f"writing the fix of {finding.rule.id}"):
+            diff = [] if entry.cause else _short_change(finding)
+        yield from self._excerpt(finding, 2, unless_in=diff)
+        yield from self._paint.wrap(finding.message, 2)
+        yield from self._labelled("fix", "good", self._short_advice(entry), 2)
+        yield from self._change(diff, 2 + self._label_width)
+
+    def _short_advice(self, entry: Entry) -> list[str]:
+        """Return the whole fix if it is short; otherwise its first step and a pointer."""
+        paint, indent, finding = self._paint, 2 + self._label_width, entry.lead
+        whole = paint.prose(_language.advice(finding.rule, finding.fix), indent)
+        if len(whole) <= _MAX_SHORT_FIX and entry.cause is None:
+            return whole
+        if not entry.advice:
+            return paint.wrap(say("see --full"), indent)
+        return paint.wrap(paint.text(entry.advice) + paint.note(say("see --full")), indent)
+
+    def _full(self, entry: Entry, heading: Sequence[str], indent: int) -> Iterator[str]:
+        paint, rule, inner = self._paint, entry.lead.rule, indent + self._label_width
+        yield from heading
+        for first, *others in _entries.alike(entry.findings):
+            yield self._pointer(first.locations[0], indent)
+            yield from self._excerpt(first, indent)
+            yield from paint.wrap(first.message, indent)
+            if first.suppressed:
+                yield from paint.wrap(say(f"suppressed: {first.suppressed}"), indent)
+            if not others and (further := listed(map(location, first.locations[1:]), 3)):
+                yield from paint.wrap(paint.text(say(f"see also {further}"), "dim"), indent, inner)
+            for other in others:
+                origin, subject = other.locations[0], f" ({other.subject})"
+                text = say(f"same for {location(origin)}{subject if origin.path else ''}")
+                yield from paint.wrap(paint.text(text, "dim"), indent, inner)
+        if rule.id not in self._explained:
+            self._explained.add(rule.id)
+            why = _language.of(rule.id).get("why", rule.why)
+            yield from self._labelled("why", "dim", paint.prose(why, inner), indent)
+        for text in _entries.distinct_fixes(entry.findings):
+            yield from self._labelled("fix", "good", paint.prose(text, inner), indent)
+        yield from self._change(_entries.solution(entry.findings).lines(), inner)
+
+    def _pointer(self, origin: Origin, indent: int) -> str:
+        return f"{' ' * indent}{self._paint('-->', 'gutter')} {location(origin)}"
+
+    def _excerpt(self, finding: Finding, indent: int, unless_in: Sequence[str] = ()) -> list[str]:
+        """Return the source line; nothing if it is very long, or a diff shows it anyway."""
+        origin, paint = finding.locations[0], self._paint
+        quoted = None
+        with contained(self._notices, "quoting it", origin.path):
+            quoted = origin.span and self._source.quoted(origin.path, origin.span)
+        if not quoted:
+            return []
+        before, marked, after = _split(*quoted)
+        line, number = before + marked + after, f"{origin.line:>{indent + 3}}"
+        rows = chop_cells(line, paint.width - len(number) - 3)
+        if not line or len(rows) > _MAX_EXCERPT_ROWS or f"- {line}" in unless_in:
+            return []
+        blank = paint(f"{'':{len(number)}} |", "gutter")
+        lines = [f"{paint(f'{number} |', 'gutter')} {rows[0]}"]
+        lines += [f"{blank} {row}" for row in rows[1:]]
+        if len(rows) == 1 and 0 < len(marked) < len(line) / 2:  # else the line itself is meant
+            carets = paint("^" * columns(marked), finding.severity.word)
+            lines.append(f"{blank} {' ' * columns(before)}{carets}")
+        return lines
+
+    def _labelled(self, label: str, style: str, lines: Sequence[str], indent: int) -> Iterator[str]:
+        """Yield `lines` with `label` in the indentation of the first."""
+        if lines:
+            yield f"{' ' * indent}{self._paint(say(label) + ':', style)} {lines[0].lstrip()}"
+            yield from lines[1:]
+
+    def _change(self, lines: Sequence[str], indent: int) -> Iterator[str]:
+        """Yield diffs and commands. They are never wrapped, so that they can be copied."""
+        styles = {"- ": "high", "+ ": "good", "$ ": "bold"}
+        for line in lines:
+            yield " " * indent + self._paint(visible(line), styles.get(line[:2], "dim"))
+
+
+def _short_change(finding: Finding) -> list[str]:
+    """Return the whole diff or command for one finding if it is short; otherwise nothing."""
+    if command := _entries.safe_command(finding):
+        return [f"$ {command}"]
+    diffs = {(edit.old, edit.new): None for edit in finding.solution.edits}
+    lines = [
+        f"{sign} {line.strip()}"
+        for old, new in diffs
+        for sign, side, other in (("-", old, new), ("+", new, old))
+        for line in side
+        if line not in other
+    ]
+    is_flat = all(len({_indent(line) for line in (*old, *new)}) == 1 for old, new in diffs)
+    return (
+        lines if is_flat and len(lines) <= _MAX_SHORT_DIFF and not finding.solution.manual else []
+    )
+
+
+def _indent(line: str) -> int:
+    return len(line) - len(line.lstrip())
+
+
+def _split(text: str, span: Span) -> tuple[str, str, str]:
+    """Return a source line without its indentation, as the parts before, in and after `span`."""
+    text = text.rstrip()
+    start = span.column - 1
+    end = min(len(text), span.end_column - 1) if span.end_line == span.line else len(text)
+    for first, last in secrets(text):  # each secret is hidden as a whole
+        start = first if first < start < last else start
+        end = last if first < end < last else end
+    before, marked, after = (
+        shown(part).replace("\t", "    ") for part in (text[:start], text[start:end], text[end:])
+    )
+    return before.lstrip(), marked if before.strip() else marked.lstrip(), after

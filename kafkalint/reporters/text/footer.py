@@ -1,0 +1,87 @@
+"""The end of the terminal report: what `--show` asks for, the notices, and the counts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from rich.text import Text
+
+from kafkalint.findings import Notice, Report
+from kafkalint.reporters import Style, _clusters, _notices
+from kafkalint.reporters._entries import entries
+from kafkalint.reporters._language import listed, plural, say
+from kafkalint.reporters._places import location
+from kafkalint.reporters.text.paint import Paint
+from kafkalint.safety.visible import visible, visible_name
+
+_MAX_NOTICES = 5
+_SERIOUS_NOTICES = ("bug", "base", "unreadable", "permission")
+
+
+def undecided_checks(report: Report, paint: Paint) -> Iterator[str]:
+    """Yield each check whose result is unknown, with the reason."""
+    for check in report.undecided:
+        yield paint(f"{say('unknown')}[{check.rule.id}]", "bold")
+        where = f" ({location(check.locations[0])})" if check.locations else ""
+        yield from paint.wrap(f"{visible_name(check.subject)}: {say(check.reason)}{where}", 2)
+
+
+def passed_checks(report: Report, paint: Paint) -> Iterator[str]:
+    """Yield each rule that holds, with its subjects."""
+    subjects: dict[str, list[str]] = {}
+    for check in report.passed:
+        subjects.setdefault(check.rule.id, []).append(check.subject)
+    for rule, names in subjects.items():
+        label = paint.text(f"{say('passed')}[{rule}]", "good")
+        yield from paint.wrap(label + paint.text(f" {listed(names, 3)}"), 0, 2)
+
+
+def notices(all_notices: Sequence[Notice], style: Style, paint: Paint) -> Iterator[str]:
+    """Yield the notices; without `--full`, only the most important ones."""
+    groups = _notices.grouped(all_notices)
+    shown = groups if style.full else groups[:_MAX_NOTICES]
+    for group in shown:
+        kind, message = group[0].kind, group[0].message
+        where = listed(map(_notices.notice_location, group), len(group) if style.full else 3)
+        text, *commands = message.split("\n") if kind == "permission" else [message]
+        label = paint.text(
+            f"{say(_notices.LABELS[kind])}:", "high" if kind in _SERIOUS_NOTICES else "dim"
+        )
+        body = paint.text(f" {where}: {say(text)}" if where else f" {say(text)}")
+        yield from paint.wrap(label + body, 0, 2)
+        yield from (f"  {visible(command)}" for command in commands)
+    if hidden := len(groups) - len(shown):
+        yield paint(say(f"and {plural(hidden, 'more notice')}") + " (--full)", "dim")
+
+
+def counts(report: Report, style: Style, paint: Paint) -> Iterator[str]:
+    """Yield the numbers of problems, suggestions and other results, with the options for each."""
+    problems = style.problems(report.active)
+    suggestions = len(report.active) - len(problems)
+    if problems:
+        leads = [entry.lead for entry in entries(problems)]
+        severities = [Text(text, s.word) for s, text in _clusters.severity_counts(leads).items()]
+        total = Text.assemble(
+            (plural(len(leads), "problem"), "bold"), " (", Text(", ").join(severities), ")"
+        )
+    elif report.incomplete or report.crashes:
+        total = Text(say("No problems found, but the check is incomplete"), "bold")
+    else:
+        total = Text(say("No new problems" if report.accepted else "No problems found"), "bold")
+    if suggestions:
+        low = [finding for finding in report.active if finding not in problems]
+        total += f", {plural(len(entries(low)), 'suggestion')}"
+    if report.active and not style.full:
+        total += f" · {say('details')}: --full"
+    yield from paint.wrap(total, 0, 2)
+    others = {
+        "undecided": (len(report.undecided), "unknown"),
+        "suppressed": (len(report.suppressed), "suppressed"),
+        "accepted": (len(report.accepted), report.known_from),
+    }
+    for option, (number, state) in others.items():
+        if number and option not in style.show:
+            counted = plural(number, "check" if option == "undecided" else "finding")
+            yield from paint.wrap(
+                paint.text(f"{say(f'{counted} {state}')}: --show {option}", "dim"), 0, 2
+            )

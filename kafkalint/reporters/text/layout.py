@@ -1,0 +1,114 @@
+"""The order of the parts of the terminal report, and how many entries it shows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from kafkalint.findings import Report, Severity
+from kafkalint.reporters import Style, _clusters, _readiness
+from kafkalint.reporters._entries import Entry, entries
+from kafkalint.reporters.text import footer, overview
+from kafkalint.reporters.text.diagnostics import Diagnostics
+from kafkalint.reporters.text.paint import Paint
+from kafkalint.safety.bugs import up_to_crash
+
+_DETAILED_ENTRIES = 3
+
+_Block = Iterable[str]
+"""Lines that a blank line separates from the next block."""
+
+
+class Layout:
+    """Arranges one report as lines."""
+
+    def __init__(self, report: Report, style: Style) -> None:
+        self._report = report
+        self._style = style
+        self._paint = Paint(style, report.hide)
+        self._names = _clusters.names(report.clusters)
+        names_in_entries = self._names if len(report.clusters) > 1 and not style.full else {}
+        self._diagnostics = Diagnostics(report, self._paint, names_in_entries)
+
+    def lines(self) -> Iterator[str]:
+        """Yield all lines, without their newlines. A crash loses only the block that it is in."""
+        report, style, paint = self._report, self._style, self._paint
+        body = self._full() if style.full else self._short()
+        blocks = [
+            self._rendered(block)
+            for block in up_to_crash(body, report.notices, "writing the report")
+        ]
+        totals = self._rendered(footer.counts(report, style, paint)) if report.clusters else []
+        blocks += [list(footer.notices(report.notices, style, paint)), totals]
+        for number, block in enumerate(filter(None, blocks)):
+            yield from ([""] if number else []) + block
+
+    def _rendered(self, block: _Block) -> list[str]:
+        return list(up_to_crash(block, self._report.notices, "writing the report"))
+
+    def _short(self) -> Iterator[_Block]:
+        report, paint = self._report, self._paint
+        problems = entries(self._style.problems(report.active))
+        broken = [entry for entry in problems if entry.is_broken]
+        detailed = problems[: _DETAILED_ENTRIES + (len(broken) > _DETAILED_ENTRIES)]
+        if len(report.clusters) == 1:
+            (cluster,) = report.clusters
+            yield overview.heading(report, cluster, self._names[cluster], paint)
+            yield from self._entries(broken, detailed)
+            yield overview.verdict(report, cluster, paint)
+            if report.environment_of(cluster).is_production:
+                yield overview.checklist(report, cluster, paint)
+                yield overview.losses(cluster, paint)
+        else:
+            yield self._title()
+            yield from self._entries(broken, detailed)
+            yield self._matrix()
+        yield from self._entries(problems[len(broken) :], detailed)
+        for own in report.by_cluster() if self._style.show else ():
+            yield from self._on_request(own, is_named=len(report.clusters) == 1)
+
+    def _entries(self, listed: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
+        yield from (self._diagnostics.short(entry) for entry in listed if entry in detailed)
+        yield (
+            line
+            for entry in listed
+            if entry not in detailed and entry.severity >= Severity.HIGH
+            for line in self._diagnostics.heading(entry)
+        )
+
+    def _full(self) -> Iterator[_Block]:
+        report, paint = self._report, self._paint
+        if len(report.clusters) != 1:
+            yield self._title()
+            yield self._matrix()
+        for own in report.by_cluster():
+            (cluster,) = own.clusters
+            all_entries = entries(own.active)
+            separator = [paint.rule()] if len(report.clusters) > 1 else []
+            yield separator
+            yield overview.heading(own, cluster, self._names[cluster], paint)
+            yield from (self._diagnostics.full(each) for each in all_entries if each.is_broken)
+            yield overview.verdict(own, cluster, paint)
+            yield overview.checklist(own, cluster, paint)
+            yield overview.losses_in_full(cluster, paint)
+            yield from (self._diagnostics.full(each) for each in all_entries if not each.is_broken)
+            yield from self._on_request(own, is_named=True)
+
+    def _title(self) -> _Block:
+        return self._paint.wrap(self._paint.text(_readiness.overall(self._report), "bold"), 0)
+
+    def _matrix(self) -> _Block:
+        if self._report.clusters:
+            yield from overview.matrix(self._report, self._names, self._style, self._paint)
+
+    def _on_request(self, own: Report, is_named: bool) -> Iterator[_Block]:
+        """Yield what `--show` asks for, of the one cluster in `own`."""
+        show, paint = self._style.show, self._paint
+        if not is_named:
+            yield paint.wrap(paint.text(self._names[own.clusters[0]], "bold"), 0)
+        for option, findings in (("suppressed", own.suppressed), ("accepted", own.accepted)):
+            if option in show:
+                yield from map(self._diagnostics.full, entries(findings))
+        if "undecided" in show:
+            yield footer.undecided_checks(own, paint)
+        if "passed" in show:
+            yield footer.passed_checks(own, paint)

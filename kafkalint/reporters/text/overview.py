@@ -1,0 +1,118 @@
+"""The top of the terminal report: the checklist of one cluster, or the matrix of several."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+
+from rich.text import Text
+
+from kafkalint.findings import Report
+from kafkalint.model import Cluster
+from kafkalint.reporters import Style, _clusters, _losses, _readiness
+from kafkalint.reporters._entries import entries
+from kafkalint.reporters._language import say
+from kafkalint.reporters._readiness import MARKS, VERDICT_MARKS
+from kafkalint.reporters.text.paint import Paint, columns, padded
+
+
+def heading(report: Report, cluster: Cluster, name: str, paint: Paint) -> Iterator[str]:
+    """Yield what the cluster is, and why it is checked for its environment."""
+    environment = report.environment_of(cluster)
+    details = "".join(f" · {part}" for part in (*_clusters.details(cluster), say(environment.name)))
+    yield from paint.wrap(paint.text(name, "bold") + paint.text(details), 0, 2)
+    if cluster.running is None:
+        yield from paint.wrap(paint.text(_clusters.environment_reason(environment), "dim"), 0)
+
+
+def verdict(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
+    """Yield the verdict with the number of requirements that are met."""
+    words = paint.text(
+        _readiness.verdict_words(report, cluster).upper(), report.verdict_of(cluster)
+    )
+    tally = paint.text(_readiness.tally(report, cluster))
+    if report.environment_of(cluster).is_production:
+        yield from paint.wrap(Text("  ").join([words, tally]), 0, 2)
+    else:
+        yield from (*paint.wrap(words, 0), *paint.wrap(tally, 0))
+
+
+def checklist(report: Report, cluster: Cluster, paint: Paint) -> Iterator[str]:
+    """Yield each requirement with its status and evidence, and how to decide unknown ones."""
+    rows = _readiness.rows(report, cluster)
+    width = max((columns(row.requirement.title) for row in rows), default=0) + 2
+    titled = [(row.requirement.title, row) for row in rows]
+    # Topics or clients without their cluster leave most requirements unknown for one reason.
+    for evidence, number in Counter(row.evidence for row in rows if row.hint).most_common(1):
+        if number > len(rows) / 2:
+            last = [row for row in rows if row.evidence == evidence][-1]
+            titled = [(title, row) for title, row in titled if row.evidence != evidence]
+            titled.append((say(f"{number} others" if titled else "All"), last))
+    last_with_hint = {row.hint: row for _, row in titled}  # equal hints are shown once
+    for title, row in titled:
+        label = Text.assemble((row.mark, row.status), " ", padded(title, width))
+        note = paint.note(say("accepted") if row.is_accepted else "")
+        yield from paint.wrap(label + paint.text(row.evidence) + note, 2, width + 4)
+        if row.hint and last_with_hint[row.hint] is row:
+            hint = paint.text(say(f"to decide: {row.hint}"), "dim")
+            yield from paint.wrap(hint, width + 4)
+
+
+def losses(cluster: Cluster, paint: Paint) -> Iterator[str]:
+    """Yield what the loss of a broker and of a zone does, one line each."""
+    for label, status, effect in _losses.summary(cluster):
+        yield from paint.wrap(Text(f"{label}: ") + paint.text(effect, status), 2, 4)
+
+
+def losses_in_full(cluster: Cluster, paint: Paint) -> Iterator[str]:
+    """Yield the effect of each failure on each topic and on the quorum."""
+    if cluster.running is not None:
+        from kafkalint.reporters.text import loss_table
+
+        yield from loss_table.lines(cluster, paint)
+        return
+    for failure, effects in _losses.by_failure(cluster):
+        yield f"  {failure}"
+        for status, text in effects:
+            yield from paint.wrap(
+                Text.assemble((MARKS[status], status), " ", paint.text(text)), 4, 6
+            )
+
+
+def matrix(
+    report: Report, names: Mapping[Cluster, str], style: Style, paint: Paint
+) -> Iterator[str]:
+    """Yield a row for each production cluster, and a line for each other environment.
+
+    A name that does not fit beside the statuses gets a line of its own.
+    """
+    clusters = _readiness.production_clusters(report)
+    headings = [requirement.column for requirement in _readiness.all_requirements()]
+    worst = {}
+    for own in report.by_cluster():
+        counts = _clusters.severity_counts(
+            each.lead for each in entries(style.problems(own.active))
+        )
+        worst[own.clusters[0]] = next((Text(text, s.word) for s, text in counts.items()), Text())
+    fixed = 5 + columns(" ".join(headings)) + 1 + max(text.cell_len for text in worst.values())
+    widths = [columns(names[cluster]) for cluster in clusters]
+    width = max((each for each in widths if each <= paint.width - fixed), default=0)
+    if clusters:
+        yield " " * (width + 5) + paint(" ".join(headings), "dim")
+    for cluster in clusters:
+        cluster_verdict, name = report.verdict_of(cluster), names[cluster]
+        start = f"  {paint(VERDICT_MARKS[cluster_verdict], cluster_verdict)} {padded(name, width)}"
+        if columns(name) > width:
+            yield start
+            start = " " * (width + 4)
+        statuses = [each.status for each in report.checklist_of(cluster).values()]
+        cells = [
+            paint(MARKS[status].center(columns(title)), status)
+            for status, title in zip(statuses, headings, strict=False)
+        ]
+        yield " ".join([start, *cells, *paint.render(worst[cluster])]).rstrip()
+    if clusters:
+        legend = "✓ met  ✗ not met  ? unknown · evidence: --full, or check one path"
+        yield from paint.wrap(paint.text(say(legend), "dim"), 4)
+    for line in _readiness.other_environments(report):
+        yield from paint.wrap(line, 2, 4)

@@ -1,0 +1,176 @@
+"""The default terminal report, and the checklist in the formats for CI."""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+
+from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.reporters import Style, load
+
+SINGLE = """\
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    ports: ["9092:9092"]
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+"""
+LOCAL = SINGLE.replace("kafka.example.com", "localhost")
+BROKEN = SINGLE.replace("kafka.example.com", "0.0.0.0")
+
+
+@pytest.fixture(autouse=True)
+def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def written(files: dict[str, str], form: str = "text", **style: bool) -> str:
+    """Return the report on `files` and whatever else is in the working directory."""
+    for name, text in files.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        Path(name).write_text(text)
+    stream = io.StringIO()
+    report = audit_paths(["."], Options(environment="auto"))
+    load(form).write(report, stream, Style(width=80, **style))
+    assert not report.crashes
+    return stream.getvalue()
+
+
+def headings(text: str) -> list[str]:
+    return re.findall(r"^\w+\[([a-z-]+)\]", text, re.M)
+
+
+def test_one_cluster_fits_about_45_lines_of_80_columns_and_nothing_is_cut() -> None:
+    text = written({"compose.yml": SINGLE})
+
+    assert text.startswith(
+        "compose.yml · Docker Compose · Kafka 4.1 · 1 combined node · production"
+    )
+    assert "\nNOT READY  0 of 9 requirements met, 9 not met\n" in text
+    assert "  ✗ Zones           a single broker\n" in text
+    assert "  Losing a broker: the cluster stops\n" in text
+    assert len(text.splitlines()) <= 48
+    assert max(map(len, text.splitlines())) <= 80
+    assert "…" not in text
+
+
+def test_three_problems_are_detailed_and_other_serious_ones_get_a_line() -> None:
+    text = written({"compose.yml": SINGLE})
+
+    assert text.count("  --> compose.yml:") == text.count("  fix: ") == 3
+    assert "no-metrics-pipeline" in headings(text)[3:]
+
+
+def test_findings_with_one_cause_are_one_entry() -> None:
+    for is_full in (False, True):
+        rules = headings(written({"compose.yml": SINGLE}, full=is_full))
+        assert "no-client-authentication" in rules
+        assert "client-listener-plaintext" not in rules
+    assert "\n  high[client-listener-plaintext] " in written({}, full=True)
+
+
+def test_what_is_broken_stands_above_the_verdict() -> None:
+    before_verdict = written({"compose.yml": BROKEN}).partition("NOT READY")[0]
+
+    assert headings(before_verdict) == ["advertised-listener-unusable"]
+
+
+def test_development_cluster_is_never_called_ready() -> None:
+    text = written({"compose.yml": LOCAL})
+
+    assert "Checked for development: it advertises only localhost.\n" in text
+    assert "FIT FOR DEVELOPMENT\nFor production, 0 of 9 requirements are met" in text
+    assert "READY" not in text
+
+
+@pytest.mark.parametrize("form", ["text", "github", "gitlab", "markdown"])
+def test_suggestions_are_shown_only_if_they_fail_the_check(form: str, checkout: Path) -> None:
+    shutil.copytree(checkout / "examples/vms", "vms")
+
+    assert "combined-mode" not in written({}, form)
+    assert "combined-mode" in written({}, form, fails_on_low=True)
+
+
+def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> None:
+    shutil.copytree(checkout / "examples/msk", "prod/msk")
+
+    text = written({"prod/orders/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
+
+    title, _, header, *rows = text.splitlines()[:8]
+    assert title == "3 Kafka clusters · production: 1 ready, 1 not ready"
+    assert header.split() == "Quorum Zones RF ISR TLS Auth ACL Disk Alerts".split()
+    assert "".join("".join(rows).split()).startswith(
+        f"✗prod/orders/compose.yml{'✗' * 9}3critical✓prod/msk{'✓' * 9}"
+    )
+    assert "  development: 1 cluster, no serious problems" in text
+
+
+def test_markdown_has_the_verdict_then_the_matrix_then_the_problems() -> None:
+    lines = written({"compose.yml": SINGLE}, "markdown").splitlines()
+
+    assert lines[2] == "**Not ready: 0 of 9 requirements met, 9 not met**"
+    assert lines[6] == f"| compose.yml | not ready |{' ✗ |' * 9}"
+    assert any(
+        line.startswith("| critical | compose.yml | `no-client-authentication`") for line in lines
+    )
+
+
+def test_junit_has_a_test_case_for_each_requirement(checkout: Path) -> None:
+    shutil.copytree(checkout / "examples/vms/kafka-1", "kafka")
+    broker = Path("kafka/server.properties").read_text().replace("/var/lib", "/tmp")
+
+    suite = ElementTree.fromstring(written({"kafka/server.properties": broker}, "junit"))
+
+    outcomes = {case.get("name"): [x.tag for x in case] for case in suite.iter("testcase")}
+    assert sum(name.startswith("requirement: ") for name in outcomes) == 9
+    assert outcomes["requirement: tls"] == []
+    assert outcomes["requirement: storage"] == ["failure"]
+    assert outcomes["requirement: monitoring"] == ["skipped"]
+
+
+def test_sarif_tags_rules_with_their_requirement() -> None:
+    (run,) = json.loads(written({"compose.yml": SINGLE}, "sarif"))["runs"]
+
+    tags = {rule["id"]: rule["properties"]["tags"] for rule in run["tool"]["driver"]["rules"]}
+    assert "requirement/acls" in tags["authorizer-missing"]
+    assert run["properties"]["clusters"][0]["verdict"] == "not-ready"
+
+
+def test_colour_adds_only_escape_sequences() -> None:
+    coloured = written({"compose.yml": SINGLE}, color=True)
+
+    assert "\x1b[1;31mNOT READY\x1b[0m" in coloured
+    assert re.sub(r"\x1b\[[\d;]+m", "", coloured) == written({})
+
+
+def test_terminal_without_unicode_gets_ascii_symbols(checkout: Path) -> None:
+    Path("compose.yml").write_text(SINGLE)
+    environment = {**os.environ, "PYTHONIOENCODING": "ascii", "PYTHONPATH": str(checkout)}
+
+    command = [sys.executable, "-m", "kafkalint", "check", "--lang", "en"]
+    output = subprocess.run(command, capture_output=True, env=environment, check=False).stdout
+
+    assert b"  x Zones           a single broker\n" in output
+    assert b"\\u" not in output
+
+
+def test_repository_without_kafka_says_so() -> None:
+    text = written({"compose.yml": "services: {web: {image: nginx}}"})
+
+    assert text == "No Kafka cluster was found.\n"

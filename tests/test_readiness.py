@@ -1,0 +1,286 @@
+"""The status of each requirement, and the verdict, for variations of the ready examples."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+
+from kafkalint.cli import run
+from kafkalint.rules import catalogue, requirements
+
+Edit = tuple[str, str, str]
+"""A glob of files, a text in each of them, and its replacement."""
+
+
+class Result(NamedTuple):
+    exit_status: int
+    report: dict[str, Any]
+
+    def cluster(self, file: str = "") -> dict[str, Any]:
+        (cluster,) = (x for x in self.report["clusters"] if not file or file in x["files"])
+        return cluster
+
+    def requirement(self, name: str, file: str = "") -> dict[str, Any]:
+        return next(each for each in self.cluster(file)["requirements"] if each["id"] == name)
+
+    def deviations(self) -> dict[str, str]:
+        return {
+            x["id"]: x["status"] for x in self.cluster()["requirements"] if x["status"] != "met"
+        }
+
+    def severities(self, rule: str) -> set[str]:
+        return {each["severity"] for each in self.report["findings"] if each["rule"] == rule}
+
+
+Check = Callable[..., Result]
+
+
+@pytest.fixture
+def check(
+    checkout: Path,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> Check:
+    """Return a function that checks an edited copy of an example for production."""
+    monkeypatch.chdir(tmp_path)
+
+    def checked(
+        example: str, *edits: Edit, remove: Sequence[str] = (), options: Sequence[str] = ()
+    ) -> Result:
+        shutil.copytree(checkout / "examples" / example, tmp_path, dirs_exist_ok=True)
+        for pattern, old, new in edits:
+            paths = sorted(Path().glob(pattern))
+            assert paths
+            for path in paths:
+                assert old in path.read_text()
+                path.write_text(path.read_text().replace(old, new))
+        for name in remove:
+            Path(name).unlink()
+        status = run(["check", "--env", "production", "--format", "json", *options])
+        return Result(status, json.loads(capsys.readouterr().out))
+
+    return checked
+
+
+def everywhere(old: str, new: str) -> Edit:
+    return ("kafka-*/server.properties", old, new)
+
+
+def pinned_to(zones: str) -> Edit:
+    affinity = f"""\
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+              - matchExpressions:
+                  - {{key: topology.kubernetes.io/zone, operator: In, values: [{zones}]}}
+      topologySpreadConstraints:"""
+    return ("kafka.yaml", "      topologySpreadConstraints:", affinity)
+
+
+RF_2 = everywhere("default.replication.factor=3", "default.replication.factor=2")
+MIN_ISR_1 = everywhere("min.insync.replicas=2", "min.insync.replicas=1")
+PLAINTEXT_CONTROLLERS = everywhere("CONTROLLER:SSL", "CONTROLLER:PLAINTEXT")
+TWO_SUBNETS = ("main.tf", ", var.subnet_c]", "]")
+FOUR_BROKERS = ("main.tf", "broker_nodes = 3", "broker_nodes = 4")
+
+VIOLATIONS: dict[str, tuple[str, list[Edit], list[str]]] = {
+    "two racks": ("vms", [("kafka-3/*", "zone-c", "zone-a")], ["zones"]),
+    "one broker without a rack": ("vms", [("kafka-3/*", "broker.rack=zone-c", "")], ["zones"]),
+    "one replica": ("vms", [everywhere("factor=3", "factor=1")], ["replication", "min-isr"]),
+    "two replicas": ("vms", [RF_2], ["min-isr"]),
+    "min ISR 1": ("vms", [MIN_ISR_1], ["min-isr"]),
+    "plaintext controllers": ("vms", [PLAINTEXT_CONTROLLERS], ["tls"]),
+    "Kerberos without TLS": (
+        "vms",
+        [everywhere("SASL_SSL", "SASL_PLAINTEXT"), everywhere("=SCRAM-SHA-512", "=GSSAPI")],
+        ["tls"],
+    ),
+    "optional certificates": ("vms", [everywhere("=required", "=requested")], ["authentication"]),
+    "no authorizer": ("vms", [everywhere("authorizer.class", "# authorizer.class")], ["acls"]),
+    "data in /tmp": ("vms", [everywhere("/var/lib/kafka", "/tmp")], ["storage"]),
+    "alert that cannot fire": ("vms", [("alerts.yml", "count > 0", "count < 0")], ["monitoring"]),
+    "MSK in two zones": ("msk", [TWO_SUBNETS, FOUR_BROKERS], ["zones"]),
+    "MSK with two brokers": (
+        "msk",
+        [TWO_SUBNETS, ("main.tf", "broker_nodes = 3", "broker_nodes = 2")],
+        ["quorum", "zones"],
+    ),
+    "MSK with SCRAM": ("msk", [("main.tf", "iam = true", "scram = true")], ["acls"]),
+    "pods in one zone": ("strimzi", [pinned_to("a")], ["zones"]),
+    "pods in two zones": ("strimzi", [pinned_to("a, b")], ["zones"]),
+    "ephemeral pods": ("strimzi", [("kafka.yaml", "persistent-claim", "ephemeral")], ["storage"]),
+}
+
+
+@pytest.mark.parametrize("name", VIOLATIONS)
+def test_violation_is_not_met_and_has_a_serious_finding(name: str, check: Check) -> None:
+    example, edits, violated = VIOLATIONS[name]
+
+    result = check(example, *edits)
+
+    assert result.deviations() == dict.fromkeys(violated, "not-met")
+    assert (result.cluster()["verdict"], result.exit_status) == ("not-ready", 1)
+    for requirement in map(result.requirement, violated):
+        assert not requirement["accepted"]
+        assert {"high", "critical"} & set().union(*map(result.severities, requirement["rules"]))
+
+
+UNKNOWNS: dict[str, tuple[str, Edit, str]] = {
+    "preferred spread": ("strimzi", ("kafka.yaml", "DoNotSchedule", "ScheduleAnyway"), "zones"),
+    "loose spread": ("strimzi", ("kafka.yaml", "maxSkew: 1", "maxSkew: 2"), "zones"),
+    "spread over machines": (
+        "strimzi",
+        (
+            "kafka.yaml",
+            "- topologyKey: topology.kubernetes.io/zone",
+            "- topologyKey: kubernetes.io/hostname",
+        ),
+        "zones",
+    ),
+    "racks by machine": (
+        "strimzi",
+        ("kafka.yaml", "      topologyKey: topology.kubernetes.io/zone", "      topologyKey: host"),
+        "zones",
+    ),
+    "alerts of another namespace": (
+        "strimzi",
+        ("monitoring.yaml", "consumergroup_lag)", 'consumergroup_lag{namespace="other"})'),
+        "monitoring",
+    ),
+    "directory from a variable": ("vms", everywhere("/var/lib/kafka/data", "${DATA}"), "storage"),
+}
+
+
+@pytest.mark.parametrize("name", UNKNOWNS)
+def test_what_is_not_proven_is_unknown_and_has_a_hint(name: str, check: Check) -> None:
+    example, edit, requirement = UNKNOWNS[name]
+
+    result = check(example, edit, options=["--require-ready"])
+
+    assert result.deviations() == {requirement: "unknown"}
+    assert result.requirement(requirement)["hint"]
+    assert (result.cluster()["verdict"], result.exit_status) == ("unconfirmed", 3)
+
+
+def test_pods_that_may_run_in_three_zones_and_must_spread_are_met(check: Check) -> None:
+    assert check("strimzi", pinned_to("a, b, c")).deviations() == {}
+
+
+def test_lone_file_shows_neither_the_brokers_nor_their_zones(check: Check) -> None:
+    result = check("vms", remove=["kafka-2/server.properties", "kafka-3/server.properties"])
+
+    assert result.deviations() == {"quorum": "unknown", "zones": "unknown"}
+    assert result.exit_status == 0
+
+
+@pytest.mark.parametrize(("third_voter", "status"), [("c", "met"), ("a", "not-met")])
+def test_two_zones_need_four_replicas_and_a_voter_in_a_third(
+    third_voter: str, status: str, check: Check
+) -> None:
+    voters = "controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093\n"
+    replicas = "default.replication.factor=4\noffsets.topic.replication.factor=4\n"
+    for number, zone in enumerate(["a", "b", third_voter, "a", "a", "b", "b"], 1):
+        role = "controller" if number <= 3 else "broker"
+        Path(f"node-{number}.properties").write_text(
+            f"node.id={number}\nprocess.roles={role}\nbroker.rack={zone}\n{voters}{replicas}"
+            "min.insync.replicas=2\n"
+        )
+
+    result = check("vms", remove=[f"kafka-{n}/server.properties" for n in (1, 2, 3)])
+
+    assert result.requirement("zones")["status"] == status
+    assert result.severities("brokers-in-too-few-zones") == ({"high"} if status != "met" else set())
+
+
+def test_alerts_that_name_one_cluster_do_not_count_for_its_neighbour(
+    check: Check, checkout: Path
+) -> None:
+    kafka = (checkout / "examples/strimzi/kafka.yaml").read_text()
+    Path("audit.yaml").write_text(kafka.replace("events", "audit"))
+
+    result = check(
+        "strimzi", ("monitoring.yaml", "group_lag)", 'group_lag{strimzi_io_cluster="events"})')
+    )
+
+    assert result.requirement("monitoring", "kafka.yaml")["status"] == "met"
+    assert result.requirement("monitoring", "audit.yaml")["status"] == "not-met"
+
+
+def test_unused_transaction_topic_is_only_a_suggestion(check: Check) -> None:
+    lowered = "num.partitions=6\ntransaction.state.log.replication.factor=1"
+
+    result = check("vms", everywhere("num.partitions=6", lowered))
+
+    assert result.cluster()["verdict"] == "ready"
+    assert result.severities("internal-topic-durability") == {"low"}
+
+
+def test_deselected_finding_leaves_the_requirement_not_met(check: Check) -> None:
+    result = check("vms", MIN_ISR_1, options=["--ignore", "min-isr-too-low"])
+
+    assert (result.cluster()["verdict"], result.exit_status) == ("not-ready", 0)
+    assert result.requirement("min-isr")["accepted"]
+    assert check("vms", MIN_ISR_1, options=["--ignore", "durability", "--require-ready"])[0] == 1
+
+
+def test_requirements_are_evaluated_but_not_required_in_development(check: Check) -> None:
+    result = check("vms", MIN_ISR_1, options=["--env", "development", "--require-ready"])
+
+    assert result.deviations() == {"min-isr": "not-met"}
+    assert not result.requirement("min-isr")["required"]
+    assert (result.cluster()["verdict"], result.exit_status) == ("ready", 0)
+
+
+def test_declaration_decides_only_what_is_unknown(check: Check) -> None:
+    Path(".kafkalint.yaml").write_text("declared: {monitoring: Datadog 4711, tls: a VPN}")
+
+    result = check("vms", PLAINTEXT_CONTROLLERS, remove=["alerts.yml"])
+
+    assert result.deviations() == {"tls": "not-met"}
+    assert result.requirement("monitoring")["declared"]
+    assert result.requirement("monitoring")["evidence"] == "declared: Datadog 4711"
+
+
+def test_lower_threshold_accepts_the_guide_to_the_letter(check: Check) -> None:
+    Path(".kafkalint.yaml").write_text("min-isr: 1")
+
+    result = check("vms", RF_2, MIN_ISR_1, options=["--require-ready"])
+
+    assert (result.deviations(), result.exit_status) == ({}, 0)
+
+
+@pytest.mark.parametrize(
+    ("comment", "message"),
+    [
+        ("\n# kafkalint: ignore[combined-mod] small", "did you mean 'combined-mode'?"),
+        (" # kafkalint: ignore[combined-mode] small", "it becomes part of the value"),
+    ],
+)
+def test_suppression_that_cannot_work_gets_a_notice(
+    comment: str, message: str, check: Check
+) -> None:
+    edit = ("kafka-1/*", "broker.rack=zone-a", f"broker.rack=zone-a{comment}")
+
+    notices = check("vms", edit, options=["--select", "storage"]).report["notices"]
+
+    assert [message in notice["message"] for notice in notices] == [True]
+
+
+def test_requirements_refer_to_existing_rules() -> None:
+    referred = {rule for x in requirements.load().values() for rule in (*x.rules, *x.also)}
+    assert referred <= {rule.id for rule in catalogue.built_in()}
+
+
+def test_explain_describes_a_requirement(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["explain", "zones"]) == 0
+
+    page = capsys.readouterr().out
+    assert page.startswith("zones  readiness requirement, guide §4, §6\n")
+    assert "broker-rack-missing" in page
