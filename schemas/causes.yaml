@@ -4,7 +4,8 @@
 # `impact` is as in rules. Without a `title`, the finding whose rule is listed first speaks for all;
 # without a `fix`, so does its fix. Where `once` is true, all findings tell the same fault: after the first
 # one, the others can wait until the end of the list. Where `chosen` holds, those who run the
-# cluster decided so, and single faults come before it.
+# cluster decided so, and single faults come before it. With `by-requirement`, the findings of each
+# readiness requirement are an entry of their own, because each needs its own fix.
 
 single-broker:
   when: cluster.broker_count == 1
@@ -48,6 +49,14 @@ one-machine:
     - quorum-shared-failure-domain
     - combined-mode
     - platform-not-recommended
+
+too-few-zones:
+  when: cluster.zone_count < 3
+  impact: outage
+  rules:
+    - cannot-lose-one-zone
+    - brokers-in-too-few-zones
+    - quorum-shared-failure-domain
 
 too-few-replicas:
   impact: data-loss
@@ -97,6 +106,7 @@ nothing-is-secured:
 
 open-access:
   impact: exposure
+  by-requirement: true
   once: true
   chosen: cluster.is_private
   rules:

@@ -30,8 +30,8 @@ phrases:
   1 with serious problems: 심각한 문제가 있는 클러스터 {}개
   no serious problems: 심각한 문제 없음
   "to decide: {}": "확인 방법: {}"
-  "✓ met  ✗ not met  ? unknown": "✓ 충족  ✗ 미충족  ? 알 수 없음"
-  "✓ met  ✗ not met  ? unknown · evidence: --full, or check one path": "✓ 충족  ✗ 미충족  ? 알 수 없음 · 근거: --full 또는 경로 하나만 검사"
+  "✓ met, ✗ not met, ? unknown": "✓ 충족, ✗ 미충족, ? 알 수 없음"
+  "evidence: --full, or check one path": "근거: --full 또는 경로 하나만 검사"
   1 others: 그 외 {}개
   All: 전체
   new topics: 새 토픽
@@ -79,6 +79,7 @@ phrases:
   a cluster described elsewhere: 다른 곳에서 정의한 클러스터
   "Checked for {}: {}.": "{} 기준 검사: {}."
   its path contains '{}': 경로에 '{}' 포함
+  it matches {} in {}: "{1}의 패턴 {0}에 해당"
   no sign of development: 개발 환경이라는 단서 없음
   it has several brokers: 브로커가 여러 대임
   it advertises no address for clients outside Docker: Docker 외부 클라이언트용 주소 없음
@@ -91,6 +92,7 @@ phrases:
 
   # Each finding
   see --full: --full 참고
+  related: 관련 문제
   see also {}: 관련 위치 {}
   same for {}: 같은 문제 {}
   new rule, fails no check yet: 새 규칙이라 아직 검사를 실패시키지 않음
@@ -307,7 +309,7 @@ readiness:
       title: 모니터링
       column: 알림
       why: Kafka는 복제본을 잃어도 계속 동작하므로, 첫 번째 장애는 두 번째 장애로 서비스가 멈출 때까지 드러나지 않습니다.
-      met: 이 클러스터의 복제 부족(또는 최소 ISR 미달) 파티션, 오프라인 파티션, 컨슈머 지연에 동작하는 알림이 있습니다. 컨슈머 지연만 제공하는 플랫폼에서는 그것으로 충분합니다.
+      met: 이 클러스터의 복제 부족(또는 최소 ISR 미달) 파티션, 오프라인 파티션, 컨슈머 지연에 동작하는 알림이 있습니다. 컨슈머 지연만 제공하는 플랫폼에서는 그것으로 충분합니다. 알림이 다른 곳에 있으면 .kafkalint.yaml의 `alerts:`에 그 디렉터리를 적고, 저장소 밖이면 검사할 경로에도 넣습니다.
       not-met: 브로커가 메트릭을 노출하지 않거나, 파일에 있는 알림 중 셋 가운데 하나가 없거나 동작하지 않습니다.
   evidence:
     provided: "{platform}에서 제공"
@@ -368,13 +370,13 @@ readiness:
     alerts-hidden: 실행 중인 클러스터에서는 알림을 알 수 없음
   hints:
     variables: 빠진 값을 --var-file로 전달하거나 `kafkalint live` 실행
-    templates: "`helm template`이나 `kustomize build`의 출력을 검사하거나 `kafkalint live` 실행"
+    templates: "`kafkalint live` 실행, 템플릿이나 오버레이가 정하는 값이면 렌더링된 매니페스트 검사"
     files: 모든 노드의 파일을 함께 검사하거나 `kafkalint live` 실행
     permissions: 모든 브로커가 실행 중일 때 DescribeConfigs 권한으로 `kafkalint live` 실행
     spread: 가용 영역 분산을 필수로 하거나 `kafkalint live` 실행
-    alerts: .kafkalint.yaml에 `alerts:`나 `declared:` 설정
-    against: --against PATH를 추가하거나 .kafkalint.yaml에 `declared:` 설정
-    declare: "`kafkalint live`를 실행하거나 .kafkalint.yaml에 `declared:` 설정"
+    alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {monitoring: REASON}` 설정"
+    against: --against PATH를 추가하거나 직접 선언 (`kafkalint explain REQUIREMENT`)
+    declare: "`kafkalint live`를 실행하거나 직접 선언 (`kafkalint explain REQUIREMENT`)"
     bug: 버그 신고
 
 causes:

@@ -144,6 +144,8 @@ requirements:
     met: >-
       Working alerts watch under-replicated (or under-min-ISR) partitions, offline partitions and
       consumer lag of this cluster. On platforms that publish only consumer lag, that is enough.
+      If the alerts are elsewhere, list their directory under `alerts:` in .kafkalint.yaml; one
+      outside the repository must also be among the paths to check.
     not-met: >-
       The brokers expose no metrics, or the cluster's alerts are in the files and one of the three
       is missing or does not work.
@@ -224,11 +226,11 @@ evidence:
 # How to decide a requirement whose status is unknown.
 hints:
   variables: pass missing values with --var-file, or run `kafkalint live`
-  templates: check the output of `helm template` or `kustomize build`, or run `kafkalint live`
+  templates: run `kafkalint live`, or check rendered manifests if a template or overlay sets it
   files: check the files of all nodes together, or run `kafkalint live`
   permissions: run `kafkalint live` with all brokers up and DescribeConfigs granted
   spread: require a spread over zones, or run `kafkalint live`
-  alerts: set `alerts:` or `declared:` in .kafkalint.yaml
-  against: add --against PATH, or set `declared:` in .kafkalint.yaml
-  declare: run `kafkalint live`, or set `declared:` in .kafkalint.yaml
+  alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {monitoring: REASON}`"
+  against: add --against PATH, or declare it (`kafkalint explain REQUIREMENT`)
+  declare: run `kafkalint live`, or declare it (`kafkalint explain REQUIREMENT`)
   bug: report the bug

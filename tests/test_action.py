@@ -318,7 +318,7 @@ class TestFindings:
         assert int(job.outputs["undecided"]) == len(report["undecided"])
 
     def test_the_summary_is_a_table_with_links(self, job: Job) -> None:
-        assert "**1 finding**: 1 high in 1 cluster, judged for production." in job.summary
+        assert "**1 finding**: 1 high." in job.summary
         link = (
             "[kafka/server.properties:7]"
             "(https://github.com/webshop/infra/blob/0123abc/kafka/server.properties#L7)"
@@ -349,7 +349,7 @@ def test_another_environment_and_folder(runner: Runner, project: Path) -> None:
         select="min-isr-blocks-writes",
     )
     assert job.status == 0, job.log  # medium in a test environment
-    assert "judged for test" in job.summary
+    assert "**Fit for test." in job.summary
     assert "blob/0123abc/infra/kafka/server.properties#L7" in job.summary
 
 
@@ -457,7 +457,7 @@ class TestPullRequest:
             ("PATCH", "/repos/webshop/infra/issues/comments/42"),
         ]
         assert "analytics/kafka/server.properties:7" in api.changes[0][2]["body"]
-        assert "infra/kafka/server" not in api.changes[0][2]["body"].partition("blob")[0]
+        assert "[infra/kafka/server.properties:" not in api.changes[0][2]["body"]
 
     def test_token_that_may_not_comment_fails_nothing(
         self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api

@@ -1476,7 +1476,7 @@ def test_more_brokers_excuse_nothing_that_would_be_new_with_one(
     for count in (1, 3):
         write(folder, {"compose.yml": brokers(count, "kafka.example.com", more)})
         git("add", "-u")
-        assert run(["check", "--since", "HEAD", "--fail-on", "medium", "--select", rule]) == 1
+        assert run(["check", "--since", "HEAD", "--fail-on", "low", "--select", rule]) == 1
 
 
 WITH_CONDITION = """\

@@ -82,7 +82,8 @@ def test_screen_fits_its_width(
     run(["check", "--lang", "ko", "--env", "production", "examples/webshop"])
     lines = capsys.readouterr().out.splitlines()
     assert "프로덕션" in lines[0]
-    assert [line for line in lines if columns(line) > width] == []
+    prose = [line for line in lines if not line.endswith("/server.properties")]  # paths stay whole
+    assert [line for line in prose if columns(line) > width] == []
 
 
 def test_rule_without_translation_is_reported_in_english(

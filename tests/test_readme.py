@@ -71,7 +71,8 @@ def test_first_command_audits_the_examples_and_succeeds(
     arguments = content.partition(".venv/bin/kafkalint ")[2].partition("\n")[0]
 
     assert run(shlex.split(arguments)) == 0
-    assert "✓ msk" in capsys.readouterr().out
+    rows = capsys.readouterr().out.splitlines()
+    assert sum(row.count("✓") >= 9 for row in rows) == 3
 
 
 @pytest.mark.parametrize("name", READMES)

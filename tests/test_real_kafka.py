@@ -40,7 +40,17 @@ def run(checkout: Path, folder: Path, *options: str, **more: str) -> Outcome:
     left_out = ("CI", "KAFKALINT_REQUIRE_KAFKA", "JAVA_HOME")
     environment = {name: value for name, value in os.environ.items() if name not in left_out}
     environment |= {"PATH": str(folder / "bin"), "XDG_CACHE_HOME": str(folder / "cache"), **more}
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *options]
+    command = [
+        sys.executable,
+        "-m",
+        "pytest",
+        "-q",
+        "-p",
+        "no:cacheprovider",
+        "-m",
+        "kafka",
+        *options,
+    ]
     command.append(str(checkout / "tests" / "kafka" / "test_what_the_image_reads.py"))
     done = subprocess.run(
         command, cwd=checkout, env=environment, capture_output=True, text=True, check=False

@@ -67,6 +67,9 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
         return setting_page.lines(name, kafka_version, rules, paint)
     if variable_page.is_known(name):
         return variable_page.lines(name, kafka_version, rules, paint)
+    for requirement in requirements.load().values():  # as reports call it
+        if name in (requirement.title, requirement.column):
+            return requirement_page.lines(requirement.id, rules, paint)
     return ()
 
 

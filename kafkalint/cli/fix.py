@@ -138,12 +138,11 @@ def _summary(fixed: Outcome, consent: Consent) -> Iterator[str]:
         yield "Nothing to fix." if fixed.first.clusters else "No Kafka cluster could be checked."
         return
     paint = Paint(Style(width=MAX_PROSE), fixed.first.hide)
-    left = {finding.identity for finding in fixed.left.active}
-    resolved = sum(finding.identity not in left for finding in fixed.first.active)
+    edited = {finding.identity for finding in fixed.edited}
     withheld = [f for f in fixed.left.active if not consent.allows(f) and f.solution.edits]
     manual = [finding for finding in fixed.left.active if finding not in withheld]
     selected = [finding for finding in manual if finding.rule.id in consent.selected]
-    yield f"\nThe edits fix {resolved} of {plural(len(fixed.first.active), 'finding')}."
+    yield f"\nEdits for {plural(len(edited), 'finding')}; {len(fixed.left.active)} left."
     warnings = [(finding, _warning(finding)) for finding in fixed.edited]
     yield from paint.titled("Before you deploy these edits", _with_locations(warnings, paint))
     for level, title in (

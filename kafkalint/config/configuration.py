@@ -148,7 +148,7 @@ class Configuration(Record):
         own = [each for each in cluster.own_files if self.environment_name(each) in FOR_PRODUCTION]
         for name, patterns in self.environments.items():
             if any(map(patterns.match, own if is_folder and own else cluster.files)):
-                return Environment(name, f"{patterns} in {self.path}")
+                return Environment(name, f"it matches {patterns} in {self.path}")
         return None
 
     def environment_name(self, path: str) -> str:

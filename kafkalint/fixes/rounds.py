@@ -85,7 +85,8 @@ def _round(
         changed |= edited(parts(prover.ways[change] for change in wanted), solver.source) or {}
         if not renamed:  # what cannot be written now needs no second try
             written |= {_place(each): Severity.CRITICAL for each in chosen if each not in proven}
-        written |= {_place(change): chosen[change] for change in wanted}
+        # Only a serious finding may overwrite an earlier edit.
+        written |= {_place(change): max(chosen[change], Severity.MEDIUM) for change in wanted}
         edited_findings += [each for each in group if not {*wanted}.isdisjoint(changes(each))]
     return changed, edited_findings
 

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kafkalint.findings import Finding, Severity, Solution
+from kafkalint.model import Cluster
 from kafkalint.regex import regex
 from kafkalint.reporters import _language
 from kafkalint.reporters._prose import first_sentence, parts
+from kafkalint.rules import requirements
 from kafkalint.rules.causes import Cause, cause_of
 from kafkalint.rules.rule import IMPACTS
 
@@ -76,16 +78,30 @@ def entries(findings: Iterable[Finding], by_message: bool = False) -> list[Entry
     With `by_message`, findings of one rule stay apart if they describe different problems. What
     is broken in a running cluster always does.
     """
-    groups: dict[tuple[Cause | None, str, str], list[Finding]] = {}
+    groups: dict[tuple[Cluster, Cause | None, object], list[Finding]] = {}
     for finding in findings:
-        is_outage = finding.impact == "broken" and finding.cluster.running is not None
-        cause, kind = cause_of(finding), _without_names(finding) if by_message or is_outage else ""
-        key = (cause, "", "") if cause else (None, finding.rule.id, kind)
-        groups.setdefault(key, []).append(finding)
+        cause = cause_of(finding)
+        part = _part(finding, cause, by_message)
+        groups.setdefault((finding.cluster, cause, part), []).append(finding)
+    # Entries of several clusters are one only if they have the same heading.
+    merged: dict[object, Entry] = {}
+    for (_, cause, part), group in groups.items():
+        entry = _entry(group, cause)
+        key = (entry.lead.rule.id, entry.severity, entry.cause, part)
+        earlier = merged[key].findings if key in merged else ()
+        merged[key] = replace(entry, findings=(*earlier, *entry.findings))
     return sorted(
-        (_entry(group, cause) for (cause, _, _), group in groups.items()),
+        merged.values(),
         key=lambda entry: (not entry.is_broken, -entry.severity, IMPACTS.index(entry.impact)),
     )
+
+
+def _part(finding: Finding, cause: Cause | None, by_message: bool) -> object:
+    """Return what distinguishes entries with the same cause, or without one."""
+    if cause is not None:
+        return requirements.of_rule(finding.rule.id) if cause.is_split_by_requirement else None
+    is_outage = finding.impact == "broken" and finding.cluster.running is not None
+    return finding.rule.id, _without_names(finding) if by_message or is_outage else ""
 
 
 def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:

@@ -112,17 +112,15 @@ def _who(subjects: list[str]) -> str:
 
 def _effect(outcome: Outcome) -> tuple[Status, str]:
     parts = (outcome.writes, outcome.reads, outcome.durable)
-    if any(part.is_known and not part.data for part in parts):
+    if not (outcome.writes.or_else(True) and outcome.reads.or_else(True)):
         return Status.NOT_MET, outcome.cause or _worst(outcome)
     for part in parts:
         if not part.is_known:
             return Status.UNKNOWN, f"unknown: {say(part.reason or 'not set')}"
+    if not outcome.durable.data:
+        return Status.NOT_MET, outcome.cause or _NOT_DURABLE
     return Status.MET, "a majority is left" if outcome.topic is None else _HARMLESS
 
 
 def _worst(outcome: Outcome) -> str:
-    if outcome.reads.is_known and not outcome.reads.data:
-        return "partitions go offline"
-    if outcome.writes.is_known and not outcome.writes.data:
-        return "acks=all writes stop"
-    return _NOT_DURABLE
+    return "acks=all writes stop" if outcome.reads.or_else(True) else "partitions go offline"

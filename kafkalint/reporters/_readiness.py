@@ -18,6 +18,7 @@ from kafkalint.rules.requirements import Requirement
 
 MARKS = {Status.MET: "✓", Status.NOT_MET: "✗", Status.UNKNOWN: "?"}
 VERDICT_MARKS = {Verdict.READY: "✓", Verdict.NOT_READY: "✗", Verdict.UNCONFIRMED: "?"}
+LEGEND = "✓ met, ✗ not met, ? unknown"
 _STATUS_WORDS = {Status.MET: "met", Status.NOT_MET: "not met", Status.UNKNOWN: "unknown"}
 _VERDICT_WORDS = {
     Verdict.READY: "ready",

@@ -27,6 +27,7 @@ class Cause(NamedTuple):
     title: str = ""
     fix: str = ""
     is_reported_once: bool = False  # all its findings are about the same fault
+    is_split_by_requirement: bool = False
     chosen: Expression | None = None
     """Whether those who run the cluster decided so: single faults come before it."""
 
@@ -50,6 +51,7 @@ def load() -> tuple[Cause, ...]:
             title=rule_file.text(entry, "title"),
             fix=rule_file.text(entry, "fix"),
             is_reported_once="once" in entry,
+            is_split_by_requirement="by-requirement" in entry,
             chosen=Expression(entry["chosen"]) if "chosen" in entry else None,
         )
         for name, entry in written.items()

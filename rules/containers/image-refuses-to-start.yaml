@@ -147,8 +147,8 @@ examples:
             # finding:
             KAFKA_CFG_PROCESS_ROLES: broker,controller
             KAFKA_CFG_NODE_ID: 1
-            KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
-            KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+            KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://localhost:9093
+            KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@localhost:9093
             KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
   - bad: compose
     name: a file that the start script replaces

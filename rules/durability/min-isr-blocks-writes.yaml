@@ -22,7 +22,8 @@ why: |
   replication factor, acks=all writes then fail with NOT_ENOUGH_REPLICAS until the replica is back.
   Before Kafka 3.7, a value above the replication factor makes all of them fail from the start.
 fix:
-  summary: Set min.insync.replicas below the replication factor, or to 1 if there is one replica
+  summary: >-
+    {topic.possible_replicas > topic.replication_factor ? "Raise the replication factor above min.insync.replicas" : "Set min.insync.replicas below the replication factor, or to 1 if there is one replica"}
   set:
     replication.factor: "{topic.possible_replicas}"
     min.insync.replicas: "{topic.possible_min_isr}"

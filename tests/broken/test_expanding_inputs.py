@@ -140,6 +140,6 @@ def test_fix_that_always_asks_for_another_change_ends(tree: Tree) -> None:
     compose = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n      A: b\n"
     folder = tree({"compose.yml": compose, "rules/never-content.yaml": json.dumps(rule)})
 
-    run(["fix", "--write", "--rules", "rules", "--select", "never-content", "--env", "production"])
+    run("fix --write --unsafe --rules rules --select never-content --env production".split())
 
     assert (folder / "compose.yml").read_text().count("  X") == rounds.MOST_ROUNDS

@@ -110,15 +110,22 @@ def test_suggestions_are_shown_only_if_they_fail_the_check(form: str, checkout: 
 def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/msk", "prod/msk")
 
-    text = written({"prod/orders/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
+    text = written({"prod/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
 
-    title, _, header, *rows = text.splitlines()[:8]
-    assert title == "3 Kafka clusters · production: 1 ready, 1 not ready"
-    assert header.split() == "Quorum Zones RF ISR TLS Auth ACL Disk Alerts".split()
-    assert "".join("".join(rows).split()).startswith(
-        f"✗prod/orders/compose.yml{'✗' * 9}3critical✓prod/msk{'✓' * 9}"
+    assert text.startswith(
+        "3 Kafka clusters · production: 1 ready, 1 not ready\n"
+        "\n"
+        "                     Quorum Zones RF ISR TLS Auth ACL Disk Alerts\n"
+        "  ✗ prod/compose.yml   ✗      ✗   ✗   ✗   ✗   ✗    ✗   ✗     ✗    3 critical\n"
+        "  ✓ prod/msk           ✓      ✓   ✓   ✓   ✓   ✓    ✓   ✓     ✓\n"
     )
     assert "  development: 1 cluster, no serious problems" in text
+
+
+def test_long_names_follow_the_statuses() -> None:
+    text = written({"eu/orders-and-payments/compose.yml": SINGLE, "us/compose.yml": SINGLE})
+
+    assert "   ✗     ✗    not ready: eu/orders-and-payments/compose.yml\n" in text
 
 
 def test_markdown_has_the_verdict_then_the_matrix_then_the_problems() -> None:

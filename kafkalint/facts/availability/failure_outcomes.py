@@ -206,7 +206,8 @@ def votes_by_zone(quorum: Quorum) -> Value[dict[str, int]]:
         if not (value := zone(member)).is_known:
             return unknown(f"the zone of {member.name} is not known", *value.origins)
         votes[value.data] += copies(member).need()
-    return known(dict(votes), *all_origins(map(zone, members)))
+    fullest_first = sorted(map(zone, members), key=lambda value: -votes[value.data])
+    return known(dict(votes), *all_origins(fullest_first))
 
 
 def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:

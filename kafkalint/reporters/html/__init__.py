@@ -45,6 +45,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
         language=_language.current(),
         verdict=_readiness.overall(report),
         requirements=_readiness.all_requirements(),
+        legend=_readiness.LEGEND,
         notice_labels=_notices.LABELS,
         report=report,
         clusters=clusters,

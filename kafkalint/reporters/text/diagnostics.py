@@ -64,8 +64,12 @@ class Diagnostics:
         """Return an entry with every location, reason and fix. Related rules are indented."""
         first, *related = entry.by_rule()
         lines = self._contained(first, self._full(first, self.heading(entry), 2))
+        label = "  " + self._paint(f"{say('related')}:", "dim")
         for other in related:
-            lines += ["", *self._contained(other, self._full(other, self.heading(other, 2), 4))]
+            lines += [
+                "",
+                *self._contained(other, self._full(other, [label, *self.heading(other, 2)], 4)),
+            ]
         return lines
 
     def _contained(self, entry: Entry, lines: Iterator[str]) -> list[str]:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from kafkalint.findings import Report, Severity
 from kafkalint.reporters import Style, _clusters, _readiness
 from kafkalint.reporters._entries import Entry, entries
+from kafkalint.reporters._language import say
 from kafkalint.reporters.text import footer, overview
 from kafkalint.reporters.text.diagnostics import Diagnostics
 from kafkalint.reporters.text.paint import Paint
@@ -53,18 +54,23 @@ class Layout:
         if len(report.clusters) == 1:
             (cluster,) = report.clusters
             yield overview.heading(report, cluster, self._names[cluster], paint)
-            yield from self._entries(broken, detailed)
+            yield from self._broken(broken, detailed)
             yield overview.verdict(report, cluster, paint)
             if report.environment_of(cluster).is_production:
                 yield overview.checklist(report, cluster, paint)
                 yield overview.losses(cluster, paint)
         else:
             yield self._title()
-            yield from self._entries(broken, detailed)
+            yield from self._broken(broken, detailed)
             yield self._matrix()
         yield from self._entries(problems[len(broken) :], detailed)
         for own in report.by_cluster() if self._style.show else ():
             yield from self._on_request(own, is_named=len(report.clusters) == 1)
+
+    def _broken(self, broken: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
+        if broken:
+            yield [self._paint(say("Broken now").upper(), "not-ready")]
+            yield from self._entries(broken, detailed)
 
     def _entries(self, listed: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
         yield from (self._diagnostics.short(entry) for entry in listed if entry in detailed)

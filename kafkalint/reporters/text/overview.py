@@ -84,7 +84,7 @@ def matrix(
 ) -> Iterator[str]:
     """Yield a row for each production cluster, and a line for each other environment.
 
-    A name that does not fit beside the statuses gets a line of its own.
+    If the names are too long for the first column, they follow the statuses instead.
     """
     clusters = _readiness.production_clusters(report)
     headings = [requirement.column for requirement in _readiness.all_requirements()]
@@ -95,24 +95,29 @@ def matrix(
         )
         worst[own.clusters[0]] = next((Text(text, s.word) for s, text in counts.items()), Text())
     fixed = 5 + columns(" ".join(headings)) + 1 + max(text.cell_len for text in worst.values())
-    widths = [columns(names[cluster]) for cluster in clusters]
-    width = max((each for each in widths if each <= paint.width - fixed), default=0)
+    width = max((columns(names[cluster]) for cluster in clusters), default=0)
+    names_fit = width <= paint.width - fixed
     if clusters:
-        yield " " * (width + 5) + paint(" ".join(headings), "dim")
+        yield " " * (width + 5 if names_fit else 2) + paint(" ".join(headings), "dim")
     for cluster in clusters:
         cluster_verdict, name = report.verdict_of(cluster), names[cluster]
-        start = f"  {paint(VERDICT_MARKS[cluster_verdict], cluster_verdict)} {padded(name, width)}"
-        if columns(name) > width:
-            yield start
-            start = " " * (width + 4)
         statuses = [each.status for each in report.checklist_of(cluster).values()]
         cells = [
             paint(MARKS[status].center(columns(title)), status)
             for status, title in zip(statuses, headings, strict=False)
         ]
-        yield " ".join([start, *cells, *paint.render(worst[cluster])]).rstrip()
+        if names_fit:
+            mark = paint(VERDICT_MARKS[cluster_verdict], cluster_verdict)
+            row = [mark, padded(name, width), *cells, *paint.render(worst[cluster])]
+        else:
+            row = [
+                *cells,
+                paint(f"{_readiness.verdict_words(report, cluster)}:", cluster_verdict),
+                name,
+            ]
+        yield f"  {' '.join(row)}".rstrip()
     if clusters:
-        legend = "✓ met  ✗ not met  ? unknown · evidence: --full, or check one path"
-        yield from paint.wrap(paint.text(say(legend), "dim"), 4)
+        legend = f"{say(_readiness.LEGEND)} · {say('evidence: --full, or check one path')}"
+        yield from paint.wrap(paint.text(legend, "dim"), 4)
     for line in _readiness.other_environments(report):
         yield from paint.wrap(line, 2, 4)
