@@ -99,9 +99,9 @@ def readiness_text(section: str, key: str) -> Any:
     return None if _spoken is None else _spoken.readiness[section].get(key)
 
 
-def plural(number: int, noun: str, nouns: str = "") -> str:
+def plural(number: int, noun: str) -> str:
     """Return a number with its noun: "1 broker", "3 brokers"."""
-    return say(f"{number} {noun if number == 1 else nouns or noun + 's'}")
+    return say(f"{number} {noun if number == 1 else noun + 's'}")
 
 
 def listed(items: Iterable[str], at_most: int = 6) -> str:

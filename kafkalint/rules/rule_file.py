@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 import yaml
 
 from kafkalint.formats.checked_yaml import Mapping
@@ -9,6 +11,7 @@ from kafkalint.formats.checked_yaml import Mapping
 _PROSE = "\nwhy:"
 
 
+@cache  # `fix` and the language server load the rules again for every check
 def head(content: str) -> Mapping:
     """The keys that stand before `why:` in a rule of ours: all that it takes to judge."""
     return ours(content.partition(_PROSE)[0])
