@@ -32,7 +32,8 @@ class Assessment:
     Attributes:
         evidence: The key of the text in `schemas/requirements.yaml` that describes what was seen.
         values: The values for the placeholders of that text.
-        hint: The key of the text that says how to decide an unknown status; otherwise "".
+        hint: The key of the text that says how to decide an unknown status, or where to find the
+            findings for one that is not met; otherwise "".
     """
 
     status: Status

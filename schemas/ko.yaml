@@ -377,6 +377,7 @@ readiness:
     alerts: ".kafkalint.yaml에 `alerts: [DIR]`이나 `declared: {monitoring: REASON}` 설정"
     against: --against PATH를 추가하거나 직접 선언 (`kafkalint explain REQUIREMENT`)
     declare: "`kafkalint live`를 실행하거나 직접 선언 (`kafkalint explain REQUIREMENT`)"
+    check: 파일에서 확인된 내용이며 자세한 내용은 `kafkalint check PATH` 참고
     bug: 버그 신고
 
 causes:

@@ -233,4 +233,5 @@ hints:
   alerts: "in .kafkalint.yaml, set `alerts: [DIR]` or `declared: {monitoring: REASON}`"
   against: add --against PATH, or declare it (`kafkalint explain REQUIREMENT`)
   declare: run `kafkalint live`, or declare it (`kafkalint explain REQUIREMENT`)
+  check: the files show this; `kafkalint check PATH` has the details
   bug: report the bug

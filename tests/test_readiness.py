@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from kafkalint.cli import run
+from kafkalint.live import snapshot
 from kafkalint.rules import catalogue, requirements
 
 Edit = tuple[str, str, str]
@@ -271,6 +272,25 @@ def test_suppression_that_cannot_work_gets_a_notice(
     notices = check("vms", edit, options=["--select", "storage"]).report["notices"]
 
     assert [message in notice["message"] for notice in notices] == [True]
+
+
+@pytest.mark.parametrize(("directory", "status"), [("/var/lib", "met"), ("/tmp", "not-met")])
+def test_files_decide_the_storage_of_a_running_cluster(
+    directory: str, status: str, check: Check, capsys: pytest.CaptureFixture[str]
+) -> None:
+    check("vms", everywhere("/var/lib", directory))
+    brokers = [{"id": number, "host": f"kafka-{number}"} for number in (1, 2, 3)]
+    Path("taken.json").write_text(json.dumps({"version": snapshot.VERSION, "brokers": brokers}))
+
+    def storage(*options: str) -> dict[str, Any]:
+        run(["live", "--from-snapshot", "taken.json", "--format", "json", *options])
+        return Result(0, json.loads(capsys.readouterr().out)).requirement("storage")
+
+    assert storage()["status"] == "unknown"
+    assert (storage("--against", ".")["status"], storage("--against", ".")["accepted"]) == (
+        status,
+        False,
+    )
 
 
 def test_requirements_refer_to_existing_rules() -> None:

@@ -105,7 +105,7 @@ def rows(report: Report, cluster: Cluster) -> list[Row]:
                 _text("hints", assessment.hint) if assessment.hint else "",
                 tuple(dict.fromkeys(finding.rule.id for finding in related)),
                 is_required,
-                is_accepted=is_required and is_violated and not is_failing,
+                is_accepted=is_required and is_violated and not (is_failing or assessment.hint),
                 is_declared=assessment.is_declared,
             )
         )

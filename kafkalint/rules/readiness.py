@@ -7,6 +7,7 @@ violation, then for a value that is unknown, and only then reports the requireme
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
 from typing import Any
 
 from kafkalint.checklist import Assessment, Checklist, EvidenceValue, Status
@@ -314,7 +315,9 @@ def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
     """Return the status that the files of a running cluster give to what it does not show."""
     if cluster.described is None:
         return _unknown(otherwise, "against")
-    return _assess(name, cluster.described)
+    assessment = _assess(name, cluster.described)
+    # The rules run only on the running cluster, so no finding explains this status.
+    return replace(assessment, hint="check") if assessment.status is Status.NOT_MET else assessment
 
 
 def _reachable(candidates: Iterable[Listener]) -> list[Listener]:

@@ -25,6 +25,9 @@ fix:
     - '{topic.topics_to_copy_first == "" ? "" : "Raise the replication factor to 3 for " + topic.topics_to_copy_first + ", in the configuration, and with kafka-reassign-partitions for topics that exist already. Otherwise they refuse acks=all writes after the next step."}'
     - '{topic.topics_to_copy_first == "" ? "" : "Set min.insync.replicas to 2."}'
   effect: rolling-restart
+  note: >-
+    First reassign existing topics that have two replicas to three: they would reject acks=all
+    writes during every restart.
 examples:
   - bad: server.properties
     name: Kafka defaults to 1

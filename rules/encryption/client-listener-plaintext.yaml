@@ -8,9 +8,9 @@ escalate:
   - when: listener.exposure == "public"
     severity: {development: medium}
 for: listener
-when: listener.is_client
+when: listener.is_client || listener.has_unknown_purpose
 require: listener.uses_tls
-message: '{listener.node.name}: client traffic on listener {listener.name} is unencrypted{listener.is_advertised_on_loopback ? "" : " and can be read or modified on the network"}'
+message: '{listener.node.name}: {listener.has_unknown_purpose ? "" : "client "}traffic on listener {listener.name} is unencrypted{listener.is_advertised_on_loopback ? "" : " and can be read or modified on the network"}'
 yields-to: [sasl-over-plaintext]
 guide: "6"
 references:

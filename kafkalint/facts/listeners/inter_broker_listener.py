@@ -51,6 +51,13 @@ def is_chosen_for_brokers(listener: Listener) -> bool:
     return any(is_set(listener.node, key) for key in (_NAME, _PROTOCOL))
 
 
+@fact
+def has_unknown_purpose(listener: Listener) -> bool:
+    """Whether it is unknown if clients, brokers or controllers use it."""
+    purposes = (listener.is_client, listener.is_inter_broker, listener.is_controller)
+    return listener.is_client.is_unknown and not any(each.or_else(False) for each in purposes)
+
+
 def _is_written(node: Node, key: str) -> bool:
     value = node.settings.get(key)
     return value is not None and bool(value.is_unknown or value.data.strip())
