@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 from enum import IntEnum
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
@@ -16,6 +16,8 @@ from kafkalint.values import HIDDEN, Origin
 
 if TYPE_CHECKING:
     from kafkalint.model import Cluster
+    from kafkalint.rules.fix_template import FixTemplate
+    from kafkalint.rules.problem_type import ProblemType
     from kafkalint.rules.rule import Rule
 
 
@@ -134,6 +136,38 @@ class Finding(NamedTuple):
     also_in: tuple[Cluster, ...] = ()
     impact: str = "upkeep"
     is_default: bool = False  # something is missing, and nothing written is wrong
+    code: str = ""  # of the check's `Problem`; "" for a rule with `require`
+    item: str = ""  # of the check's `Problem`
+    defaults: str = ""  # the source of the defaults that decided it, as the message shows it
+    language: str = "en"  # of the message and the fix
+
+    @property
+    def problem(self) -> ProblemType:
+        """The title, reason and severity of its problem code."""
+        return self.rule.problem(self.code, self.language)
+
+    @property
+    def problem_key(self) -> str:
+        """The part of its identity that distinguishes problems of one rule and subject."""
+        return f"{self.code} {self.item}".rstrip()
+
+    @property
+    def name(self) -> str:
+        """The shortest selector of its problem: "rule", or "rule/code" if the rule has several."""
+        return (
+            f"{self.rule.id}/{self.code}"
+            if self.code and len(self.rule.codes) > 1
+            else self.rule.id
+        )
+
+    def matches(self, selectors: Container[str]) -> bool:
+        """Return whether `selectors` contain its group, its rule or its `rule/code`."""
+        return any(name in selectors for name in self.rule.selectors(self.code))
+
+    @property
+    def fix_template(self) -> FixTemplate:
+        """The variant of the fix for the platform of its cluster."""
+        return self.problem.fix_for(self.cluster)
 
     @property
     def clusters(self) -> tuple[Cluster, ...]:
@@ -152,13 +186,14 @@ class Finding(NamedTuple):
 
     @property
     def fingerprint(self) -> str:
-        """The rule and the subjects in 32 hexadecimal digits, for programs.
+        """The rule, the problem and the subjects in 32 hexadecimal digits, for programs.
 
         Neither lines nor folders change it, so equal findings of several files have the same.
         """
         from hashlib import sha256  # loads OpenSSL, which people's reports can do without
 
-        return sha256("\n".join((self.rule.id, *self.marks)).encode()).hexdigest()[:32]
+        parts = (self.rule.id, self.problem_key, *self.marks)
+        return sha256("\n".join(filter(None, parts)).encode()).hexdigest()[:32]
 
 
 class Undecided(NamedTuple):

@@ -9,12 +9,11 @@ from typing import NamedTuple
 
 from folders import commit, write
 
-from kafkalint.findings import Report
+from kafkalint.findings import Finding, Report, Severity
 from kafkalint.pipeline import audit
 from kafkalint.pipeline.since import Earlier
 from kafkalint.regex import regex
 from kafkalint.rules.rule import Example, Rule
-from kafkalint.values import Origin
 
 _MARKER = regex(r"^\s*(?:#|//|;)\s*finding:\s*([a-z0-9-]*)\s*$")
 
@@ -31,9 +30,11 @@ class Place(NamedTuple):
 
     path: str
     line: int
+    code: str = ""
 
     def __str__(self) -> str:
-        return f"{self.path}:{self.line}" if self.line else self.path
+        location = f"{self.path}:{self.line}" if self.line else self.path
+        return f"{location} [{self.code}]" if self.code else location
 
 
 class Outcome(NamedTuple):
@@ -78,27 +79,28 @@ def _without(places: list[Place], others: list[Place]) -> list[Place]:
 def expected(rule: Rule, example: Example) -> list[Place]:
     """Where the markers of an example want a finding of `rule`, in order."""
     marked = [
-        Place(path, line)
+        Place(path, line, name if name in rule.codes and rule.check else "")
         for path, text in example.files.items()
-        for line in without_markers(text, rule.id)[1]
+        for line, name in without_markers(text)[1]
+        if name in ("", rule.id, *rule.codes)
     ]
-    return sorted([*marked, *(Place(logical, 0) for logical in example.finds)])
+    logical = (entry.removesuffix("]").partition(" [") for entry in example.finds)
+    return sorted([*marked, *(Place(path, 0, code) for path, _, code in logical)])
 
 
-def without_markers(text: str, rule: str) -> tuple[str, list[int]]:
-    """The text to audit, and the lines of it on which `rule` has to report.
+def without_markers(text: str) -> tuple[str, list[tuple[int, str]]]:
+    """Return the text to audit, and the line and problem code of each expected finding.
 
-    A marker is a comment line `finding:` or `finding: rule-id` above the line that it means.
+    A marker is a comment `finding: code` above the line. A rule with `require` needs no code.
     """
     kept: list[str] = []
-    lines: list[int] = []
+    markers: list[tuple[int, str]] = []
     for line in text.split("\n"):
-        marker = _MARKER.match(line)
-        if marker is None:
+        if marker := _MARKER.match(line):
+            markers.append((len(kept) + 1, marker[1]))
+        else:
             kept.append(line)
-        elif marker.group(1) in ("", rule):
-            lines.append(len(kept) + 1)
-    return "\n".join(kept), lines
+    return "\n".join(kept), markers
 
 
 BEFORE = "before/"
@@ -107,14 +109,15 @@ BEFORE = "before/"
 
 def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outcome:
     """Audit the files of `example` by `rule` and the rules that it yields to."""
+    is_strict = example.verdict == "good" and rule.built_in and "ko" in rule.prose
     options = audit.Options(
         environment=example.environment,
-        select=(rule.id, *rule.yields_to),
+        select=(rule.group if is_strict else rule.id, *rule.yields_to),
         kafka_version=example.kafka_version or None,
         rules_dirs=tuple(str(Path(folder).resolve()) for folder in rules_dirs),
     )
     snapshot = example.files.get(SNAPSHOT)
-    texts = {path: without_markers(text, rule.id)[0] for path, text in example.files.items()}
+    texts = {path: without_markers(text)[0] for path, text in example.files.items()}
     before = {path.removeprefix(BEFORE): texts.pop(path) for path in [*texts] if BEFORE in path}
     files = {path: text for path, text in texts.items() if path != SNAPSHOT}
     with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
@@ -128,7 +131,13 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
             report = audit.audit_paths([example.check or "."], options)
         if before:
             report = Earlier(["."], options).separated(report, "HEAD")
-    return _outcome(rule, report)
+    outcome = _outcome(rule, report)
+    for finding in report.active:
+        if finding.rule.id == rule.id:
+            rule.validate_problem(finding.code, finding.subjects[0])
+        elif is_strict and finding.rule.group == rule.group and finding.severity >= Severity.HIGH:
+            outcome.problems.append(f"a good example has {finding.name}: {finding.message}")
+    return outcome
 
 
 def _of_snapshot(text: str, against: bool, options: audit.Options) -> Report:
@@ -159,15 +168,14 @@ def _outcome(rule: Rule, report: Report) -> Outcome:
     if not report.clusters:
         problems.append("no cluster was found")
     return Outcome(
-        sorted(
-            _place(finding.locations[0]) for finding in report.active if finding.rule.id == rule.id
-        ),
+        sorted(_place(finding) for finding in report.active if finding.rule.id == rule.id),
         [undecided.reason for undecided in report.undecided if undecided.rule.id == rule.id],
         problems,
     )
 
 
-def _place(origin: Origin) -> Place:
+def _place(finding: Finding) -> Place:
+    origin = finding.locations[0]
     if not origin.path:
-        return Place(origin.logical, 0)
-    return Place(origin.path, origin.line or 1)
+        return Place(origin.logical, 0, finding.code)
+    return Place(origin.path, origin.line or 1, finding.code)

@@ -82,7 +82,7 @@ class TestUserRules:
         assert rule.references == ("https://kafka.apache.org/documentation/",)
         assert rule.peers == ("house-rules/names",)
         assert rule.why.startswith("Nobody knows")
-        assert rule.fix == "Give it a name."
+        assert rule.problem().fixes[""].summary([{}]) == "Give it a name."
         assert [example.verdict for example in rule.examples] == ["good", "bad"]
 
     def test_group_is_the_folder(self, tmp_path: Path) -> None:
@@ -217,4 +217,4 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
         with contextlib.suppress(FileError):
             for rule in catalogue.user_rules(folder, {}):
                 assert rule.examples
-                assert rule.fix
+                assert rule.problem().fixes

@@ -141,7 +141,7 @@ def _summary(fixed: Outcome, consent: Consent) -> Iterator[str]:
     edited = {finding.identity for finding in fixed.edited}
     withheld = [f for f in fixed.left.active if not consent.allows(f) and f.solution.edits]
     manual = [finding for finding in fixed.left.active if finding not in withheld]
-    selected = [finding for finding in manual if finding.rule.id in consent.selected]
+    selected = [finding for finding in manual if consent.names(finding)]
     yield f"\nEdits for {plural(len(edited), 'finding')}; {len(fixed.left.active)} left."
     warnings = [(finding, _warning(finding)) for finding in fixed.edited]
     yield from paint.titled("Before you deploy these edits", _with_locations(warnings, paint))

@@ -191,7 +191,7 @@ _TOP = ((1, 1), (1, 1))
 def _is_curable(finding: Finding) -> bool:
     """Whether edits alone cure it, without a secret that would be lost in them."""
     solution = finding.solution
-    is_staged = finding.rule.fix_template.is_staged(finding.subjects)
+    is_staged = finding.fix_template.is_staged(finding.subjects)
     return bool(solution.edits) and solution.is_whole and not is_staged
 
 

@@ -121,7 +121,7 @@ def _text(report: Report, output: Output, how: Arguments) -> str:
     stream = io.StringIO()
     spoken = _language.current() if output.format in reporters.TRANSLATED else "en"
     with _language.spoken(spoken):
-        reporters.load(output.format).write(report, stream, style(output, how))
+        reporters.load(output.format).write(_language.localized(report), stream, style(output, how))
     return stream.getvalue()
 
 

@@ -1,6 +1,6 @@
 """Findings that were accepted in a file.
 
-A finding is known again by its rule, its file and its subjects, never by its line. It counts as
+A finding is known again by its problem, its file and its subjects, never by its line. It counts as
 new if one of these is new, if it is worse than before, or if there are more of its kind. A file
 that has disappeared and a new one with the same findings are one file that was moved.
 """
@@ -23,7 +23,7 @@ from kafkalint.safety.visible import visible_json
 
 VERSION = 1
 
-_Key = tuple[str, str, str]
+_Key = tuple[str, str, str, str]
 
 
 class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
@@ -37,10 +37,11 @@ class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
     subject: str
     severity: str
     opens: tuple[str, ...] = ()
+    problem: str = ""  # `Finding.problem_key`; without one, all problems of the rule are accepted
 
     @property
     def key(self) -> _Key:
-        return (self.place, self.rule, self.subject)
+        return (self.place, self.rule, self.subject, self.problem)
 
 
 class _File(msgspec.Struct):
@@ -77,13 +78,13 @@ class Baseline(Record):
         present = {*_files(report, self.folder), *(cluster.id for cluster in report.clusters)}
         gone = sum(
             len(severities)
-            for (place, rule, _), severities in left.severities.items()
+            for (place, rule, *_), severities in left.severities.items()
             if rule in rules and (place in present or self._is_gone(place))
         )
         return replace(report, notices=[*report.notices, *self.notices, *self._stale(gone)])
 
     def is_mandatory(self, finding: Finding) -> bool:
-        return finding.rule.id in self.mandatory or finding.rule.group in self.mandatory
+        return finding.matches(self.mandatory)
 
     def _stale(self, number: int) -> Iterator[Notice]:
         if number and self.path:
@@ -126,6 +127,7 @@ class _Remaining:
     def __init__(self, baseline: Baseline) -> None:
         self._folder = baseline.folder
         self.severities: defaultdict[_Key, list[Severity]] = defaultdict(list)
+        self._whole_rules: dict[_Key, list[Severity]] = {}
         self._opens: defaultdict[_Key, set[str]] = defaultdict(set)
         for known in baseline.findings:
             self.severities[known.key].append(Severity[known.severity.upper()])
@@ -134,7 +136,10 @@ class _Remaining:
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
         """Whether all subjects of `finding` are here, as badly wrong; they are not any more."""
         place, opened = _place(finding, self._folder), {*openings(finding)}
-        keys = [(moved.get(place, place), finding.rule.id, mark) for mark in finding.marks]
+        place = moved.get(place, place)
+        keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
+        for key in keys if finding.code else ():
+            self._inherit(key)
         for key, number in Counter(keys).items():
             alike = sum(each >= finding.severity for each in self.severities[key])
             if alike < number or not opened <= self._opens[key]:
@@ -142,6 +147,13 @@ class _Remaining:
         for key in keys:
             self.severities[key].remove(max(self.severities[key]))
         return bool(keys)
+
+    def _inherit(self, key: _Key) -> None:
+        """Apply the entries without a problem code to one problem of their rule and subject."""
+        whole = (*key[:3], "")
+        if key not in self.severities:
+            accepted = self._whole_rules.setdefault(whole, self.severities.pop(whole, []))
+            self.severities[key], self._opens[key] = [*accepted], self._opens[whole]
 
 
 def without(report: Report, is_known: Callable[[Finding], bool], source: str) -> Report:
@@ -172,6 +184,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
             mark,
             finding.severity.word,
             openings(finding),
+            finding.problem_key,
         )
         for finding in report.active
         if not empty.is_mandatory(finding)

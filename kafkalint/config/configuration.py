@@ -162,8 +162,10 @@ class Configuration(Record):
 
     def judge_by(self, rules: Sequence[Rule]) -> None:
         """Give `rules` the severities of the file. Raises FileError for an unknown rule."""
-        known = {name for rule in rules for name in (rule.id, rule.group)}
-        for key in ("select", "ignore", "severity", "mandatory"):
+        keys = ("select", "ignore", "severity", "mandatory")
+        used = [name for key in keys for name in self.values.get(key, ())]
+        known = catalogue.selectors(rules, [*used, *(entry.rule for entry in self.suppressions)])
+        for key in keys:
             for at, name in enumerate(names := self.values.get(key, ())):
                 if name not in known:
                     problem = catalogue.no_such(name, known)
@@ -176,10 +178,8 @@ class Configuration(Record):
                 problem = catalogue.no_such(entry.rule, known)
                 where = ("suppress", index, "rule")
                 raise self.error(where, f"{problem.message}; {problem.remedy}")
-        severity = self.values.get("severity", {})
         for rule in rules:
-            if word := severity.get(rule.id) or severity.get(rule.group):
-                rule.set_severity(word)
+            rule.configure_severities(self.values.get("severity", {}))
 
     def _suppression(self, index: int) -> Entry:
         entry = self.values["suppress"][index]

@@ -14,11 +14,15 @@ from kafkalint.findings import Finding
 def excuses(earlier: Finding, finding: Finding, has_grown: bool) -> bool:
     """Whether a finding is no worse; a single broker's may be so for being a single one."""
     is_worse = earlier.severity < finding.severity and (
-        earlier.message != finding.message or finding.impact == "exposure"
+        _values(earlier) != _values(finding) or finding.impact == "exposure"
     )
     if is_worse and not has_grown:
         return False
     return _exposed(earlier) >= _exposed(finding) and not _opens_more(earlier, finding)
+
+
+def _values(finding: Finding) -> set[tuple[str, ...]]:
+    return {finding.problem.message.values(scope) for scope in finding.subjects}
 
 
 def openings(finding: Finding) -> tuple[str, ...]:

@@ -66,12 +66,12 @@ def changes(finding: Finding) -> tuple[Change, ...]:
     None where it takes several stages: those are for people.
     """
     rule = finding.rule
-    if rule.fix_template.is_staged(finding.subjects):
+    if finding.fix_template.is_staged(finding.subjects):
         return ()
     result = [
         change
         for environment in finding.subjects
-        for entry in rule.fix_template.changes(environment)
+        for entry in finding.fix_template.changes(environment)
         for change in _of(entry, environment[rule.variable], finding.cluster)
     ]
     each = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in result)

@@ -51,7 +51,7 @@ def solution(finding: Finding) -> Solution:
 def _written(finding: Finding) -> Iterator[str]:
     """Those that the rule itself gives."""
     for environment in finding.subjects:
-        yield from finding.rule.fix_template.commands_for(environment)
+        yield from finding.fix_template.commands_for(environment)
 
 
 def _connected(command: str, running: Running) -> str:

@@ -58,8 +58,12 @@ class Consent:
         """Return whether the edits of `finding` may be written."""
         level = risk(finding)
         if level is Risk.DESTRUCTIVE:
-            return self.unsafe and finding.rule.id in self.selected
+            return self.unsafe and self.names(finding)
         return self.unsafe or level is Risk.HARMLESS
+
+    def names(self, finding: Finding) -> bool:
+        """Return whether the user selected its rule or problem. Its group is not enough."""
+        return any(name in self.selected for name in finding.rule.selectors(finding.code)[:2])
 
 
 def risk(finding: Finding) -> Risk:

@@ -83,7 +83,7 @@ class Solver:
         fails, only those of the first finding are given.
         """
         first = findings[0]
-        if len(findings) == 1 or first.rule.fix_template.is_text or first.cluster.running:
+        if len(findings) == 1 or first.fix_template.is_text or first.cluster.running:
             return [*dict.fromkeys(map(self.solve, findings))]
         prover = self._prover_of(first)
         ways = prover.ways_for(*findings)
@@ -98,7 +98,7 @@ class Solver:
 
     def _solution(self, findings: Sequence[Finding]) -> Solution:
         finding = findings[0]
-        if finding.rule.fix_template.is_text:
+        if finding.fix_template.is_text:
             return Solution()
         if finding.cluster.running is not None:
             by_command = cluster_commands.solution(finding)
@@ -120,7 +120,9 @@ class Solver:
         for change in left:
             names.setdefault(change.assignment, {})[change.name] = None
         by_hand = [f"{what} on {', '.join(where)}" for what, where in names.items()]
-        if fix_for(finding.cluster.platform, finding.rule.id):
+        if finding.fix_template.shows_configuration or fix_for(
+            finding.cluster.platform, finding.rule
+        ):
             by_hand = []  # which says it in the platform's own words
         return Solution(tuple(shown), manual=self._hidden("", by_hand))
 
@@ -225,7 +227,7 @@ class EditProver:
         wanted = dict.fromkeys(
             change
             for finding in findings
-            if not finding.rule.fix_template.is_text
+            if not finding.fix_template.is_text
             for change in self._solver.changes(finding)
         )
         if not wanted or self._solver.is_spent:

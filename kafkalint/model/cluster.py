@@ -144,6 +144,7 @@ class Cluster(Entity):
 
     id: str = ""
     platform: str = "vm"  # as in the report: "compose", "swarm", "strimzi", "msk", "live"…
+    reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     nodes: tuple[Node, ...] = ()
     declared_topics: tuple[Topic, ...] = ()
     related_services: tuple[RelatedService, ...] = ()

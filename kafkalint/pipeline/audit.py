@@ -238,10 +238,10 @@ def _report(
     return replace(report, findings=solver.take(report.findings))
 
 
-def _rule_names(options: Options) -> set[str]:
+def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
     """Return the ids and groups of all rules, including those that the user deselected."""
     rules = load_rules(replace(options, select=(), ignore=()))
-    return {name for rule in rules for name in (rule.id, rule.group)}
+    return catalogue.selectors(rules, names)
 
 
 def _decided(
@@ -250,6 +250,7 @@ def _decided(
     """Rules and groups all of whose findings are in the report."""
     environments = {each.name for each in judgement.environments.values()} or {options.environment}
     open_rules = {undecided.rule.id for undecided in judgement.undecided}
+    open_rules.update(rule.id for rule in rules if rule.disabled_codes)
     left_out = {rule.group for rule in rules if rule.id in open_rules}
     names = {
         rule.id

@@ -233,7 +233,11 @@ class Comparison(Record):
                 """Whether there is one left with this subject, which it then excuses no more."""
                 for known in [left[*key, sign] for key in keys]:
                     for each in known:
-                        if excuses(each, finding, has_grown):
+                        is_same = (
+                            each.rule.id != finding.rule.id
+                            or each.problem_key == finding.problem_key
+                        )
+                        if is_same and excuses(each, finding, has_grown):
                             if isinstance(sign, str) and sign != DEFAULT_TOPIC:
                                 for cluster in each.clusters:  # which share it
                                     left[cluster, each.rule.id, sign].remove(each)

@@ -112,7 +112,7 @@ def _outcomes(undecided: Undecided) -> Iterator[tuple[int, str]]:
     """Each severity that it may have as a finding in production, with its impact."""
     rule = undecided.rule
     yield rule.severity.get(PRODUCTION) or 0, rule.impact
-    for each in rule.escalations:
+    for each in rule.problem().escalations:
         if any(_may_hold(each.when, subject) for subject in undecided.subjects):
             yield each.severity.get(PRODUCTION) or 0, each.impact or rule.impact
 

@@ -196,7 +196,11 @@ class _Readings:
 
     def clusters(self) -> list[Cluster]:
         """All that was read, asked about or not: what is not may be the rest of what is."""
-        return [cluster for reading in self.readings.values() for cluster in reading.clusters]
+        return [
+            replace(cluster, reader=name)
+            for name, reading in self.readings.items()
+            for cluster in reading.clusters
+        ]
 
     def monitoring(self) -> tuple[list[Alert], list[ScrapeTarget]]:
         """All alerts and scrape targets that no file gives to a cluster."""

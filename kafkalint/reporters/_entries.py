@@ -12,7 +12,7 @@ from kafkalint.reporters import _language
 from kafkalint.reporters._prose import first_sentence, parts
 from kafkalint.rules import requirements
 from kafkalint.rules.causes import Cause, cause_of
-from kafkalint.rules.rule import IMPACTS
+from kafkalint.rules.problem_type import IMPACTS
 
 _DIGITS = regex(r"\d+")
 _DESCRIBES = regex(r" (?:--)?describe\b")
@@ -49,26 +49,24 @@ class Entry:
     @property
     def title(self) -> str:
         """The title of the cause or the rule, in the language of the report."""
-        source = self.cause or self.lead.rule
-        return _language.of(source.id).get("title", source.title)
+        if self.cause is None:
+            return self.lead.problem.title
+        return _language.of(self.cause.id).get("title", self.cause.title)
 
     @property
     def advice(self) -> str:
         """The first step of the fix as one whole sentence; "" if the fix has none."""
-        source = self.cause or self.lead.rule
-        if translated := _language.of(source.id).get("fix"):
-            return translated
         if self.cause is not None:
-            return self.cause.fix
+            return _language.of(self.cause.id).get("fix", self.cause.fix)
         is_code, lines = next(parts(self.lead.fix), (True, []))
         sentence = "" if is_code else first_sentence(lines[0])
         return "" if sentence.endswith(":") else sentence
 
     def by_rule(self) -> list[Entry]:
-        """Return one entry for each of its rules."""
+        """Return one entry for each of its problem codes."""
         groups: dict[str, list[Finding]] = {}
         for finding in self.findings:
-            groups.setdefault(finding.rule.id, []).append(finding)
+            groups.setdefault(finding.name, []).append(finding)
         return [Entry(tuple(group), self.impact) for group in groups.values()]
 
 
@@ -87,7 +85,7 @@ def entries(findings: Iterable[Finding], by_message: bool = False) -> list[Entry
     merged: dict[object, Entry] = {}
     for (_, cause, part), group in groups.items():
         entry = _entry(group, cause)
-        key = (entry.lead.rule.id, entry.severity, entry.cause, part)
+        key = (entry.lead.name, entry.severity, entry.cause, part)
         earlier = merged[key].findings if key in merged else ()
         merged[key] = replace(entry, findings=(*earlier, *entry.findings))
     return sorted(
@@ -101,7 +99,7 @@ def _part(finding: Finding, cause: Cause | None, by_message: bool) -> object:
     if cause is not None:
         return requirements.of_rule(finding.rule.id) if cause.is_split_by_requirement else None
     is_outage = finding.impact == "broken" and finding.cluster.running is not None
-    return finding.rule.id, _without_names(finding) if by_message or is_outage else ""
+    return finding.name, _without_names(finding) if by_message or is_outage else ""
 
 
 def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:
@@ -125,8 +123,7 @@ def distinct_fixes(findings: Iterable[Finding]) -> list[str]:
     """Return the fix texts of the findings, without those that differ only in names."""
     texts: dict[str, str] = {}
     for finding in findings:
-        text = _language.advice(finding.rule, finding.fix)
-        texts.setdefault(_anonymized(finding.fix, finding), text)
+        texts.setdefault(_anonymized(finding.fix, finding), finding.fix)
     return [text for text in texts.values() if text.strip()]
 
 
@@ -154,7 +151,7 @@ def _anonymized(text: str, finding: Finding) -> str:
 
 def safe_command(finding: Finding) -> str:
     """Return the command that fixes a running cluster, if one suffices and needs no warning."""
-    template = finding.rule.fix_template
+    template = finding.fix_template
     commands = [line for line in finding.solution.commands if not _DESCRIBES.search(line)]
     is_plain = len(commands) == 1 and not (
         template.is_staged(finding.subjects) or template.is_unsafe

@@ -10,13 +10,14 @@ import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from kafkalint.files.package_data import read_data
 
 if TYPE_CHECKING:
-    from kafkalint.rules.rule import Rule
+    from kafkalint.findings import Finding, Report
 
 LANGUAGES = ("en", "ko")
 
@@ -87,11 +88,23 @@ def of(name: str) -> Mapping[str, str]:
     return {} if _spoken is None else _spoken.of.get(name, {})
 
 
-def advice(rule: Rule, text: str) -> str:
-    """`text`, which says how to cure a breach of `rule`, its summary in the user's language."""
-    if own := of(rule.id).get("fix"):
-        return f"{own}\n\n{text.removeprefix(rule.fix_template.summary).strip()}"
-    return text
+def localized(report: Report) -> Report:
+    """Return the report with the messages and fixes of its findings in the current language."""
+    if _spoken is None:
+        return report
+    findings = (report.hide_finding(_localized(finding)) for finding in report.findings)
+    return replace(report, findings=tuple(findings))
+
+
+def _localized(finding: Finding) -> Finding:
+    finding = finding._replace(language=current())
+    if not finding.subjects:
+        return finding
+    defaults = "; ".join(map(say, finding.defaults.split("; ")))
+    return finding._replace(
+        message=finding.problem.render_message(finding.subjects, defaults),
+        fix=finding.fix_template.render(finding.subjects),
+    )
 
 
 def readiness_text(section: str, key: str) -> Any:

@@ -157,6 +157,7 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
     by_hand = "".join(f"\n\n    {change}" for change in solution.manual)
     return {
         "rule": finding.rule.id,
+        "problem": finding.problem.code,
         **({"rule_file": source} if (source := finding.rule.written_in) else {}),
         "severity": finding.severity.word,
         "impact": finding.impact,

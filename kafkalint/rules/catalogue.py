@@ -39,13 +39,32 @@ def load(
         rules += user_rules(folder, {rule.id: rule for rule in rules}, base)
     if configuration is not None:
         configuration.judge_by(rules)
-    known = {name for rule in rules for name in (rule.id, rule.group)}
+    known = selectors(rules, (*select, *ignore))
     select, ignore = _current(select, known), _current(ignore, known)
     for name in (*select, *ignore):
         if name not in known:
             raise no_such(name, known)
-    chosen = [rule for rule in rules if not select or {rule.id, rule.group} & {*select}]
-    return [rule for rule in chosen if not {rule.id, rule.group} & {*ignore}]
+    return [rule for rule in rules if _narrow(rule, {*select}, {*ignore})]
+
+
+def selectors(rules: Sequence[Rule], names: Iterable[str]) -> set[str]:
+    """Return all ids and groups, and `rule/code` for the rules that `names` refer to that way."""
+    qualified = {name.partition("/")[0] for name in names if "/" in name}
+    codes = {f"{rule.id}/{code}" for rule in rules if rule.id in qualified for code in rule.codes}
+    return codes.union(*((rule.id, rule.group) for rule in rules))
+
+
+def _narrow(rule: Rule, select: set[str], ignore: set[str]) -> bool:
+    """Disable the codes of a rule that the user excludes, and return whether any are left."""
+
+    def is_enabled(code: str) -> bool:
+        names = rule.selectors(code)
+        return (not select or not select.isdisjoint(names)) and ignore.isdisjoint(names)
+
+    if not any(name.startswith(f"{rule.id}/") for name in select | ignore):
+        return is_enabled(rule.id)
+    rule.disabled_codes = frozenset(code for code in rule.codes if not is_enabled(code))
+    return len(rule.disabled_codes) < len(rule.codes)
 
 
 def _current(names: Sequence[str], known: set[str]) -> list[str]:
@@ -124,7 +143,7 @@ def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
     rule = Rule(str(path), group, text, built_in=False)
     if path.stem != rule.id:
         raise rule.error(("id",), f"the file of rule '{rule.id}' must be named {rule.id}.yaml")
-    rule.check()
+    rule.validate()
     return rule
 
 

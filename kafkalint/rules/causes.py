@@ -12,7 +12,7 @@ from kafkalint.files.package_data import read_data
 from kafkalint.findings import Finding, Severity
 from kafkalint.model import Cluster
 from kafkalint.rules import rule_file
-from kafkalint.rules.rule import IMPACTS
+from kafkalint.rules.problem_type import IMPACTS
 
 _BROADEST = ("cluster", "partition-problem")
 
@@ -85,7 +85,7 @@ def order(finding: Finding) -> tuple[object, ...]:
 
 def urgency(finding: Finding) -> int:
     """The place of its impact among the others. What is minor even in production can wait."""
-    severities = (finding.severity, finding.rule.severity.get("production"))
+    severities = (finding.severity, finding.problem.severity.get("production"))
     is_minor = all(severity is Severity.LOW for severity in severities)
     return IMPACTS.index("upkeep" if is_minor and finding.impact != "broken" else finding.impact)
 

@@ -23,13 +23,14 @@ from kafkalint.findings import (
     Undecided,
 )
 from kafkalint.model import Cluster, Entity
+from kafkalint.problems import Problem
 from kafkalint.rules import causes, environments, subject_names
 from kafkalint.rules.platform_fixes import fix_for
 from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs, processor_time
-from kafkalint.sentences import joined_reasons, smoothed
-from kafkalint.values import Origin, UnknownDefault, Value
+from kafkalint.sentences import joined_reasons
+from kafkalint.values import Origin, UnknownDefault, Value, absent
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 
@@ -80,6 +81,9 @@ class _Outcome(NamedTuple):
     evidence: Evidence
     locations: tuple[Origin, ...]
     severity: Severity | None
+    scope: ExpressionScope  # the subject's, with the values of the problem
+    code: str = ""
+    item: str = ""
     reason: str = ""
     accepted: str | None = None  # why the configuration accepts it
 
@@ -128,7 +132,7 @@ def _with_other(chosen: Environment, judge: _ClusterJudge, rules: Sequence[Rule]
 
 
 def _is_on(rule: Rule, environment_name: str) -> bool:
-    return rule.severity.get(environment_name) is not None or rule.may_escalate
+    return rule.severity.get(environment_name) is not None or rule.has_variable_severity
 
 
 def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
@@ -138,7 +142,7 @@ def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
         place = finding.locations[0]
         key: object = finding.identity
         if place.path:
-            key = (finding.rule.id, place, finding.suppressed)
+            key = (finding.rule.id, finding.problem_key, place, finding.suppressed)
         known = merged.get(key)
         if known is None:
             merged[key] = finding
@@ -166,6 +170,7 @@ class _ClusterJudge:
         self._is_shown = is_shown
         self._things = {cluster.anchor, *(node.anchor for node in cluster.nodes)}
         self._failed: list[_Outcome] = []
+        self._unreported: list[_Outcome] = []  # failures that are off in this environment
         self._undecided: list[_Outcome] = []
         self.passed: list[Passed] = []
 
@@ -173,11 +178,15 @@ class _ClusterJudge:
         """Judge everything in the cluster by those of `rules` that are on."""
         by_kind: dict[str, list[Rule]] = {}
         for rule in rules:
-            if _is_on(rule, self._name) and environments.matters(rule, self._cluster):
+            if _is_on(rule, self._name) and (rule.check or self._matters(rule.impact)):
                 by_kind.setdefault(rule.kind, []).append(rule)
         for kind, concerned in by_kind.items():
             with bugs.contained(self._notices, f"listing each {kind}", self._cluster.anchor.path):
                 self._judge(kind, concerned)
+
+    def _matters(self, impact: str) -> bool:
+        # A cluster that a CI job starts for a few minutes only has to work.
+        return impact == "broken" or not self._cluster.is_job_service
 
     def counts_for(self, other: str, rules: Sequence[Rule]) -> Counter[Severity]:
         """How many findings there would be in another environment, by severity.
@@ -186,8 +195,8 @@ class _ClusterJudge:
         """
         judge = _ClusterJudge(self._cluster, other, [], self._is_shown)
         judge.judge_all(rules)
-        for case in self._failed:
-            severity = judge._severity(case.rule, case.subject.environment)
+        for case in (*self._failed, *self._unreported):
+            severity = case.rule.problem(case.code).severity_on(case.scope, other)
             if severity is not None:
                 judge._failed.append(case._replace(severity=severity))
         return Counter(cases[0].severity for cases in judge._kept() if cases[0].severity)
@@ -202,61 +211,74 @@ class _ClusterJudge:
 
     def _evaluate(self, rules: Sequence[Rule], subject: _Subject) -> None:
         """Judge one subject: most rules hold or do not apply, which has to cost next to nothing."""
-        prepared, passed = subject.environment, self.passed
+        scope = subject.environment
         for rule in rules:
-            allow_work(prepared)
-            when = rule.when
+            allow_work(scope)
             try:
-                applies = True if when is None else when.run(prepared)
-                if applies is False:
-                    continue
-                holds = rule.require.run(prepared)
-                if holds is True:
-                    passed.append(Passed(rule, self._cluster, subject.name))
-                elif applies is True and holds is False:
-                    self._fail(rule, subject)
-                elif rule.severity.get(self._name) is not None:
-                    expression = rule.require if applies is True or when is None else when
-                    self._leave_undecided(
-                        rule, subject, expression, holds if expression is rule.require else applies
-                    )
+                applies = True if rule.when is None else rule.when.run(scope)
+                if applies is not False:
+                    self._apply(rule, subject, applies)
             except UsageError:
                 raise
             except Exception as error:
                 if isinstance(error, ExpressionError):
-                    rule.check()  # raises where the rule itself is wrong
+                    rule.validate()  # raises where the rule itself is wrong
                 place = subject.entity.anchor
                 notice = bugs.notice(error, f"checking {rule.id}", place.path, place.line)
                 self._notices.append(notice)
 
-    def _fail(self, rule: Rule, subject: _Subject) -> None:
-        prepared = subject.environment
-        severity = self._severity(rule, prepared)
-        if severity is None:
-            return
-        evidence = rule.require.evidence(prepared)
-        locations = evidence.origins
-        if not locations and rule.when is not None:
-            locations = rule.when.evidence(prepared).origins
-        locations = locations or (subject.entity.anchor,)
-        self._failed.append(_Outcome(rule, subject, evidence, locations, severity))
+    def _apply(self, rule: Rule, subject: _Subject, applies: object) -> None:
+        """Record the verdict of a rule whose condition gave `applies`: True or an unknown."""
+        scope = subject.environment
+        problems: Sequence[Problem] = ()
+        if rule.check is None:
+            holds = rule.require.run(scope)
+        else:
+            result = rule.check(subject.entity)
+            problems = result.problems
+            holds = False if problems else result.unknown or True
+        if holds is True:
+            if rule.check is None or self._is_expected(rule):
+                self.passed.append(Passed(rule, self._cluster, subject.name))
+        elif applies is not True:
+            self._leave_undecided(rule, subject, rule.when, applies)
+        elif holds is not False:
+            self._leave_undecided(rule, subject, None if rule.check else rule.require, holds)
+        else:
+            for problem in problems or [Problem("")]:
+                self._fail(rule, subject, problem)
 
-    def _severity(self, rule: Rule, prepared: ExpressionScope) -> Severity | None:
-        """How bad it is here that a subject fails `rule`; None where it does not matter."""
-        severity = rule.severity.get(self._name)
-        for escalation in rule.escalations:
-            allow_work(prepared)
-            if escalation.when.run(prepared) is True:
-                return escalation.severity.get(self._name, severity)
-        return severity
+    def _is_expected(self, rule: Rule) -> bool:
+        return rule.severity.get(self._name) is not None and self._matters(rule.impact)
+
+    def _fail(self, rule: Rule, subject: _Subject, problem: Problem) -> None:
+        problem_type = rule.problem(problem.code)
+        if problem.code in rule.disabled_codes or not self._matters(problem_type.impact):
+            return
+        # Keyword arguments, so that a value with the name of the subject is an error.
+        scope = dict(**subject.environment, **problem.values, item=problem.item)
+        severity = problem_type.severity_on(scope, self._name)
+        evidence = _evidence(problem) if rule.check else rule.require.evidence(scope)
+        locations = evidence.origins
+        if not locations and rule.when is not None and rule.check is None:
+            locations = rule.when.evidence(scope).origins
+        locations = locations or (subject.entity.anchor,)
+        outcome = _Outcome(
+            rule, subject, evidence, locations, severity, scope, problem.code, problem.item
+        )
+        (self._failed if severity else self._unreported).append(outcome)
 
     def _leave_undecided(
-        self, rule: Rule, subject: _Subject, expression: Expression, unknown: object
+        self, rule: Rule, subject: _Subject, expression: Expression | None, result: object
     ) -> None:
-        evidence = expression.evidence(subject.environment)
-        reason = unknown.reason if isinstance(unknown, Value) and unknown.reason else "not set"
-        locations = evidence.origins or (subject.entity.anchor,)
-        self._undecided.append(_Outcome(rule, subject, evidence, locations, None, reason))
+        if not self._is_expected(rule):
+            return
+        scope, value = subject.environment, result if isinstance(result, Value) else absent()
+        origins = expression.evidence(scope).origins if expression else value.origins
+        locations, reason = origins or (subject.entity.anchor,), value.reason or "not set"
+        self._undecided.append(
+            _Outcome(rule, subject, Evidence(), locations, None, scope, reason=reason)
+        )
 
     def findings(self, suppressions: Suppressions, implied: bool = False) -> list[Finding]:
         """The failures that no other rule speaks for, or the others; those of one place as one."""
@@ -294,19 +316,18 @@ class _ClusterJudge:
     ) -> Finding:
         first = cases[0]
         rule, place = first.rule, first.locations[0]
-        environments = [case.subject.environment for case in cases]
-        message, fix = rule.title, ""
+        problem, scopes = rule.problem(first.code), [case.scope for case in cases]
+        defaults = joined_reasons(reason for case in cases for reason in case.evidence.reasons)
+        message, fix = problem.title, ""
         with bugs.contained(self._notices, f"writing the message of {rule.id}", place.path):
-            message = smoothed(rule.message.render(environments))
-            template = fix_for(self._cluster.platform, rule.id) or rule.fix_template
-            fix = template.render(environments).strip()
-        if reasons := [reason for case in cases for reason in case.evidence.reasons]:
-            message = f"{message} ({joined_reasons(reasons)})"
+            message = problem.render_message(scopes, defaults)
+            template = fix_for(self._cluster.platform, rule) or problem.fix_for(self._cluster)
+            fix = template.render(scopes).strip()
         mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
         ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
         reason = first.accepted
         if reason is None:
-            reason = suppressions.reason(rule.id, rule.group, place.path, place.line)
+            reason = suppressions.reason(rule.selectors(first.code), place.path, place.line)
         return Finding(
             rule=rule,
             severity=first.severity or Severity.LOW,
@@ -318,12 +339,24 @@ class _ClusterJudge:
             identity=f"{mark}\n{ordinal}",
             suppressed=reason,
             needs_base=reason is not None and not _is_at_home(first, self._cluster, suppressions),
-            subjects=tuple(environments),
+            subjects=tuple(scopes),
+            code=first.code,
+            item=first.item,
+            defaults=defaults,
             marks=tuple(sorted({case.subject.mark for case in cases})),
-            impact=rule.impact_on(environments[0]),
+            impact=problem.impact_on(first.scope),
             is_default=self._cluster.running is None
             and all(self._things.issuperset(case.evidence.written) for case in cases),
         )
+
+
+def _evidence(problem: Problem) -> Evidence:
+    evidence = Evidence()
+    evidence.written = dict.fromkeys(problem.origins)
+    for value in problem.values.values():
+        if isinstance(value, Value) and value.is_known and value.reason:
+            evidence.reasons[value.reason] = None
+    return evidence
 
 
 class _ReportedSubjects:
@@ -358,7 +391,7 @@ def _by_place(cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
         place = case.locations[0]
         key = (case.rule.id, int(case.severity or 0), case.reason, case.accepted, place.path)
         where = (place.span or place.logical) if place.path else _message_values(case)
-        groups.setdefault((*key, where), []).append(case)
+        groups.setdefault((*key, case.code, case.item, where), []).append(case)
     return groups.values()
 
 
@@ -368,13 +401,13 @@ def _message_values(case: _Outcome) -> tuple[str, ...]:
         return ()
     entity = case.subject.entity
     names = (entity.name, getattr(getattr(entity, "node", None), "name", ""))
-    values = case.rule.message.values(case.subject.environment)
+    values = case.rule.problem(case.code).message.values(case.scope)
     return tuple(text for text in values if text not in names)
 
 
 def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
     rule, path = case.rule, case.locations[0].path
-    reason = suppressions.reason_for(rule.id, rule.group, case.subject.name, path)
+    reason = suppressions.reason_for(rule.selectors(case.code), case.subject.name, path)
     return case._replace(accepted=reason)
 
 
@@ -385,7 +418,7 @@ def _is_at_home(case: _Outcome, cluster: Cluster, suppressions: Suppressions) ->
     rule, name, path = case.rule, case.subject.name, case.subject.entity.anchor.path
     is_part = any(each.anchor.path == path for each in (cluster, *cluster.nodes))
     homes = (cluster.own_files, cluster.entry_files) if is_part and cluster.files else ([path],)
-    reason_for = partial(suppressions.reason_for, rule.id, rule.group, name)
+    reason_for = partial(suppressions.reason_for, rule.selectors(case.code), name)
     return all(any(map(reason_for, files)) for files in homes)
 
 

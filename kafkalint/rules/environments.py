@@ -9,7 +9,6 @@ from kafkalint.files.environment_files import PRODUCTION, telling_word
 from kafkalint.findings import Environment
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.hosts import DOCKER_HOST, is_loopback
-from kafkalint.rules.rule import Rule
 
 
 def choose(cluster: Cluster) -> Environment:
@@ -23,11 +22,6 @@ def of_workflow(cluster: Cluster) -> Environment | None:
     """Development for what a workflow starts, whatever the user says of the others."""
     reason = "a workflow starts it for its tests"
     return Environment("development", reason) if cluster.is_job_service else None
-
-
-def matters(rule: Rule, cluster: Cluster) -> bool:
-    """Whether it may: what a workflow starts for a few minutes only has to work."""
-    return rule.impact == "broken" or not cluster.is_job_service
 
 
 def _by_path(cluster: Cluster) -> Environment | None:

@@ -1,44 +1,28 @@
-"""The `fix:` of a rule: a text, or a change of the model that `fixes` writes into the files."""
+"""The `fix` of a problem: instructions, and the changes that `fixes` writes into the files."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from functools import cached_property
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import NamedTuple
 
-from kafkalint.expression import ExpressionError, Template
+from kafkalint.expression import Expression, Template
 from kafkalint.expression.expression import allow_work
-from kafkalint.expression.expression_tree import Environment, Index, Select
-from kafkalint.facts.listeners.listener_migration import ONE_BY_ONE, WAIT
+from kafkalint.expression.expression_tree import Environment
 from kafkalint.facts.nodes.node_roles import broker_count
 from kafkalint.facts.nodes.platform_names import PLATFORMS
+from kafkalint.files.package_data import read_data
 from kafkalint.formats import checked_yaml
-from kafkalint.model import Cluster
-from kafkalint.rules import rule_file
+from kafkalint.model import Cluster, Node
+from kafkalint.rules import platforms, rule_file
+from kafkalint.rules.rule_file import Field
 from kafkalint.safety import shell_words
+from kafkalint.safety.visible import visible
 from kafkalint.values import Value
-
-EFFECTS = {
-    "now": "This takes effect at once.",
-    "restart": "This takes effect after a restart.",
-    "rolling-restart": f"{ONE_BY_ONE}.",
-    "replaces-resource": "This replaces the resource and deletes its data: copy the data first.",
-    "new-clusters-only": "This can only be chosen when the cluster is created.",
-}
-"""How a change takes effect, mapped to its description."""
-
-_RECREATED = {
-    "restart": "Apply this with `docker compose up -d`, which recreates the container.",
-    "rolling-restart": (
-        f"Recreate the brokers one at a time with `docker compose up -d SERVICE`, {WAIT}."
-    ),
-}
-"""The same in a Compose project, where a restart keeps the old settings."""
 
 _ROLLING = ("strimzi", "cfk", "koperator")
 """Operators that apply a change to one broker after the other."""
-
-_ELSEWHERE = "This needs several stages: `kafkalint check --full` shows them for your cluster."
 
 CHANGES = ("set", "override", "service", "argument")
 """The keys of `fix:` that hold settings, a topic's own, attributes of a service, arguments."""
@@ -60,96 +44,152 @@ class _Pattern(NamedTuple):
     """An entry before its expressions are filled in."""
 
     target: str
-    path: checked_yaml.Path
     key: Template
     new: Template | None
     old: Template | None = None
 
 
-class FixTemplate:
-    """What a rule says about curing what it finds.
+@dataclass(frozen=True)
+class _Paragraph:
+    """A text followed by Kafka settings and a block of code, shown only if `when` holds."""
 
-    Raises MisplacedError for a template with a mistake in it.
+    text: Template
+    settings: Template
+    code: Template
+    when: Expression | None = None
+
+    def subjects(self, scopes: Sequence[Environment]) -> Sequence[Environment]:
+        """Return the scopes to which it may apply: an unknown must not hide a warning."""
+        if self.when is None:
+            return scopes
+        for scope in scopes:
+            allow_work(scope)
+        return [scope for scope in scopes if self.when.run(scope) is not False]
+
+    def render(self, scopes: Sequence[Environment]) -> str:
+        if not (scopes := self.subjects(scopes)):
+            return ""
+        return _joined(self.text.render(scopes).strip(), self.block(scopes))
+
+    def block(self, scopes: Sequence[Environment]) -> str:
+        """Return the indented settings and code of the first subject."""
+        scope = scopes[0]
+        if lines := _known_lines(self.settings, scope):
+            owners = (getattr(value, "node", value) for value in scope.values())
+            node = next((owner for owner in owners if isinstance(owner, Node)), None)
+            lines = platforms.format_settings(lines, scope["cluster"], node)
+        lines += _known_lines(self.code, scope)
+        return "\n".join(f"    {visible(line)}" for line in lines)
+
+
+class FixTemplate:
+    """The fix of a problem on one platform.
+
+    Args:
+        variant: The platform's variant. It inherits every key of `general` that it omits, except
+            that a variant with `settings` or `code` replaces both, and `code` is never inherited.
+        general: The `fix` field.
+
+    Attributes:
+        templates: The fields that contain a template.
+        conditions: The fields that contain a boolean expression.
+
+    Raises:
+        FileError: If a template or condition is invalid.
     """
 
-    def __init__(self, written: str | checked_yaml.Mapping) -> None:
-        self.is_text = isinstance(written, str)
-        fix = {"summary": written} if isinstance(written, str) else written
-        self.effect = rule_file.text(fix, "effect")
-        self.is_unsafe = rule_file.text(fix, "unsafe") == "true"
-        self.commands = _texts(fix, "command")
-        self.entries = tuple(_patterns(fix))
-        self._lines = tuple(_lines(fix))
-        self.stages = _texts(fix, "stages")
-        self.by_hand = rule_file.text(fix, "by-hand")
-        self._note = _texts(fix, "note")
-        summary = rule_file.text(fix, "summary").strip()
-        if not self.is_text:
-            summary += "" if summary.endswith(".") else "."
-        self._summary = _template(("summary",), summary)
+    def __init__(self, variant: Field, general: Field, language: str) -> None:
+        self.templates: list[Field] = []
+        self.conditions: list[Field] = []
+        self._variant, self._general, self._language = variant, general, language
+        self.effect = self._field("effect").text
+        self.is_unsafe = self._field("unsafe").text == "true"
+        self.commands = tuple(map(self._template, self._field("command")))
+        self.entries = tuple(self._patterns())
+        self.stages = tuple(map(self._paragraph, self._field("stages")))
+        self._notes = tuple(map(self._paragraph, self._field("note")))
+        self._head = _Paragraph(
+            self._template(variant if variant.text else self._field("summary")),
+            self._template(variant["settings"] if variant["code"] else self._field("settings")),
+            self._template(variant["code"]),
+        )
 
     @property
-    def summary(self) -> str:
-        """The sentence before all else that is to be said; "" where that is one text with it."""
-        return "" if self.is_text else self._summary.text
+    def is_text(self) -> bool:
+        """Whether it has neither changes nor commands."""
+        return not (self.entries or self.commands)
 
-    def is_staged(self, environments: Sequence[Environment]) -> bool:
-        """Whether the last state must not be written at once for the subjects of a finding."""
-        return any(stage.render(environments).strip() for stage in self.stages)
+    @property
+    def shows_configuration(self) -> bool:
+        """Whether its text states the change in the syntax of the platform."""
+        head = self._head
+        return bool(head.settings.text or head.code.text) or self._variant is not self._general
 
-    def render(self, environments: Sequence[Environment]) -> str:
-        """The instructions shown beside the edits, for the subjects of one finding."""
-        effect = self._effect(environments[0]["cluster"])
-        return self._text(lambda template: template.render(environments), effect, ())
+    def _field(self, key: str) -> Field:
+        return self._variant[key] or self._general[key]
 
-    @cached_property
-    def text(self) -> str:
-        """The same with the changes, its expressions not filled in: for a page about the rule."""
-        has_steps = any(_is_worked_out(stage) for stage in self.stages)
-        text = self._text(
-            lambda template: "" if _is_worked_out(template) else template.text,
-            "" if has_steps else EFFECTS.get(self.effect, ""),
-            self._lines,
+    def _template(self, field: Field) -> Template:
+        self.templates.append(field)
+        return field.template()
+
+    def _paragraph(self, field: Field) -> _Paragraph:
+        self.conditions.extend(field["when"])
+        return _Paragraph(
+            self._template(field if field.text else field["text"]),
+            self._template(field["settings"]),
+            self._template(field["code"]),
+            field["when"].expression() if field["when"] else None,
         )
-        if has_steps:
-            text += f"\n\n{_ELSEWHERE}"
-        return f"{text}\n\nThis is done by hand: {self.by_hand}." if self.by_hand else text
 
-    def _effect(self, cluster: Cluster) -> str:
-        """How the change takes effect: platforms restart brokers, and commands need no restart."""
+    def _patterns(self) -> Iterator[_Pattern]:
+        for target in CHANGES:
+            for _, value in self._field(target).items():
+                key = self._template(value.key)
+                if not isinstance(value.value, dict):
+                    yield _Pattern(target, key, self._template(value))
+                for _, new in value.items():
+                    yield _Pattern(target, key, self._template(new), self._template(new.key))
+        for target, name in (("alert", "alert"), ("set", "unset")):
+            for field in self._field(name):
+                yield _Pattern(target, self._template(field), None)
+
+    def is_staged(self, scopes: Sequence[Environment]) -> bool:
+        """Return whether the final state must not be written in one step for these subjects."""
+        return any(stage.render(scopes) for stage in self.stages)
+
+    def summary(self, scopes: Sequence[Environment]) -> str:
+        """Return the opening sentence for the subjects of a finding."""
+        text = self._head.text.render(scopes).strip()
+        return text if text.endswith((".", ":")) or "\n" in text else f"{text}."
+
+    def render(self, scopes: Sequence[Environment]) -> str:
+        """Return the instructions: the final configuration, then the migration, then notes."""
+        cluster = scopes[0]["cluster"]
+        stages = [text for stage in self.stages if (text := stage.render(scopes))]
+        key = "staged" if stages else self._effect_on(cluster)
+        effect = _effects()[key][self._language] if key else ""
+        effect = effect.format(platform=PLATFORMS.get(cluster.platform))
+        summary, block = self.summary(scopes), self._head.block(scopes)
+        return _joined(
+            *((summary, block, effect) if block else (f"{summary} {effect}".rstrip(),)),
+            *(f"{number}. {stage}" for number, stage in enumerate(stages, 1)),
+            *(note.render(scopes) for note in self._notes),
+        )
+
+    def _effect_on(self, cluster: Cluster) -> str:
+        """Return a key of `effects.yaml`: platforms restart brokers, and commands need none."""
+        if self.effect not in ("restart", "rolling-restart"):
+            return self.effect
         is_single = broker_count(cluster).or_else(0) == 1
-        if cluster.platform == "compose" and self.effect in _RECREATED:
-            return _RECREATED["restart" if is_single else self.effect]
-        if self.effect == "rolling-restart" and is_single:
-            return EFFECTS["restart"]
-        if "restart" in self.effect and self.entries:
+        effect = "restart" if is_single else self.effect
+        if cluster.platform == "compose":
+            return f"compose-{effect}"
+        if self.entries and effect == self.effect:
             if cluster.running is not None:
                 return ""
             if cluster.managed is not None or cluster.platform in _ROLLING:
-                return f"{PLATFORMS[cluster.platform]} restarts the brokers one at a time."
-        return EFFECTS.get(self.effect, "")
-
-    def _text(self, render: Callable[[Template], str], effect: str, lines: Sequence[str]) -> str:
-        stages = [text for stage in self.stages if (text := render(stage).strip())]
-        effect = "This needs several stages:" if stages else effect
-        parts = [
-            f"{render(self._summary)} {effect}".rstrip(" "),
-            *(f"{number}. {stage}" for number, stage in enumerate(stages, 1)),
-            "\n".join(f"    {line}" for line in lines),
-            *(render(note) for note in self._note),
-        ]
-        return "\n\n".join(part.strip("\n") for part in parts if part.strip())
-
-    def templates(self) -> Iterator[tuple[checked_yaml.Path, Template]]:
-        """Every template with its place below `fix:`."""
-        yield (() if self.is_text else ("summary",)), self._summary
-        lists = {"command": self.commands, "stages": self.stages, "note": self._note}
-        for key, templates in lists.items():
-            yield from (((key, number), each) for number, each in enumerate(templates))
-        for pattern in self.entries:
-            for template in (pattern.key, pattern.old, pattern.new):
-                if template is not None:
-                    yield pattern.path, template
+                return "managed-restart"
+        return effect
 
     def changes(self, environment: Environment) -> tuple[Entry, ...]:
         """What is to be changed for one subject, without what comes out empty."""
@@ -179,37 +219,18 @@ class FixTemplate:
         return tuple(lines)
 
 
-class MisplacedError(ExpressionError):
-    """A mistake in a template of `fix:`; `path` leads to it."""
-
-    def __init__(self, path: checked_yaml.Path, mistake: ExpressionError) -> None:
-        super().__init__(mistake.message, mistake.start, mistake.end)
-        self.path = path
+@cache
+def _effects() -> checked_yaml.Mapping:
+    return rule_file.ours(read_data("schemas", "effects.yaml").decode())
 
 
-def _patterns(fix: checked_yaml.Mapping) -> Iterator[_Pattern]:
-    for target in CHANGES:
-        for key, value in rule_file.mapping(fix, target).items():
-            path = (target, key)
-            name = _template(path, key)
-            if isinstance(value, dict):
-                for old, new in value.items():
-                    place = (*path, old)
-                    yield _Pattern(target, place, name, _template(place, new), _template(path, old))
-            else:
-                yield _Pattern(target, path, name, _template(path, value))
-    if signals := rule_file.text(fix, "alert"):
-        yield _Pattern("alert", ("alert",), _template(("alert",), signals), None)
-    for number, key in enumerate(rule_file.texts(fix, "unset")):
-        yield _Pattern("set", ("unset", number), _template(("unset", number), key), None)
+def _joined(*paragraphs: str) -> str:
+    return "\n\n".join(filter(None, paragraphs))
 
 
-def _is_worked_out(template: Template) -> bool:
-    """Whether it is nothing but a fact, which has no text where no cluster is spoken of."""
-    expressions = template.expressions
-    return not any(piece for piece in template.pieces if isinstance(piece, str)) and all(
-        isinstance(expression.tree, (Select, Index)) for expression, _ in expressions
-    )
+def _known_lines(template: Template, scope: Environment) -> list[str]:
+    """Return the non-empty lines of a block, or none if one of its values is not known."""
+    return [line for line in _text(template, scope).split("\n") if line.strip()]
 
 
 def _fill(pattern: _Pattern, environment: Environment) -> Entry | None:
@@ -239,25 +260,3 @@ def _quoted(command: Template, environment: Environment) -> str:
         piece if isinstance(piece, str) else shell_words.quote(piece(environment))
         for piece in command.pieces
     )
-
-
-def _lines(fix: checked_yaml.Mapping) -> Iterator[str]:
-    """The changes as a properties file, a Compose file or Terraform would hold them."""
-    separators = {"set": "=", "override": "=", "service": ": ", "argument": " = "}
-    for target, separator in separators.items():
-        for key, value in rule_file.mapping(fix, target).items():
-            values: Sequence[Any] = [*value.values()] if isinstance(value, dict) else [value]
-            yield from (f"{key}{separator}{each}" for each in values)
-
-
-def _texts(fix: checked_yaml.Mapping, key: str) -> tuple[Template, ...]:
-    one = rule_file.text(fix, key)
-    texts = (one,) if one else rule_file.texts(fix, key)
-    return tuple(_template((key, number), text) for number, text in enumerate(texts))
-
-
-def _template(path: checked_yaml.Path, text: str) -> Template:
-    try:
-        return Template(text)
-    except ExpressionError as mistake:
-        raise MisplacedError(path, mistake) from None

@@ -9,13 +9,16 @@ from kafkalint.expression import Template
 from kafkalint.facts.nodes.node_roles import OPERATORS
 from kafkalint.files.package_data import read_data
 from kafkalint.rules import rule_file
+from kafkalint.rules.rule import Rule
 
 _PLATFORMS = (*OPERATORS, "kubernetes")
 
 
-def fix_for(platform: str, rule: str) -> Template | None:
+def fix_for(platform: str, rule: Rule) -> Template | None:
     """What to change on `platform` to satisfy a rule; None where the rule's own fix holds."""
-    return fixes(platform).get(rule) if platform in _PLATFORMS else None
+    return (
+        fixes(platform).get(rule.id) if platform in _PLATFORMS and "ko" not in rule._body else None
+    )
 
 
 @cache

@@ -1,33 +1,27 @@
-"""One rule: what is required of which subjects, how bad its breach is, and what to say.
+"""A rule file: the subjects that it applies to, how it checks them, and its problem types.
 
-Only the head of a rule file (everything before `why:`) is read to judge; the prose and
-the examples are read on demand.
+The head of a built-in rule, which ends before `why:`, is enough to run it. The rest is parsed
+when the rule finds a problem.
 """
 
 from __future__ import annotations
 
 import re
-from functools import cache, cached_property
-from typing import NamedTuple
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from typing import Any, NamedTuple
 
-from kafkalint import __version__
+from kafkalint import __version__, checks
 from kafkalint.errors import FileError
-from kafkalint.expression import Expression, ExpressionError, Template
-from kafkalint.expression.expression_tree import Environment
-from kafkalint.findings import ENVIRONMENTS, Severity
+from kafkalint.expression import Expression, ExpressionError
+from kafkalint.findings import ENVIRONMENTS
 from kafkalint.formats import checked_yaml
 from kafkalint.rules import rule_file
-from kafkalint.rules.fix_template import FixTemplate, MisplacedError
+from kafkalint.rules.problem_type import IMPACTS, SEVERITIES, ProblemType, severities
+from kafkalint.rules.rule_file import Field
 from kafkalint.safety.visible import visible
 
-SEVERITIES: dict[str, Severity | None] = {
-    **{severity.word: severity for severity in Severity},
-    "off": None,
-}
-
-
-IMPACTS = ("broken", "data-loss", "exposure", "outage", "upkeep")
-"""What a fault does, in the order in which findings are read: what does not work now is first."""
+LANGUAGES = ("en", "ko")
 
 
 class Example(NamedTuple):
@@ -49,17 +43,6 @@ class Example(NamedTuple):
     by_hand: str = ""
 
 
-class Escalation(NamedTuple):
-    """Other severities, of some environments, for the findings for which `when` holds.
-
-    `impact` is theirs where it is another one than the rule's, else "".
-    """
-
-    when: Expression
-    severity: dict[str, Severity | None]
-    impact: str = ""
-
-
 class Rule:
     """A rule file. Expressions are compiled when they are first asked for.
 
@@ -78,16 +61,58 @@ class Rule:
         self.id = rule_file.text(head, "id")
         self.kind = rule_file.text(head, "for")
         self.impact = rule_file.text(head, "impact") or IMPACTS[-1]
-        self.severity = severities(rule_file.mapping(head, "severity"))
+        self.severity = severities(self._field("severity"))
         self.yields_to = rule_file.texts(head, "yields-to")
+        self.has_variable_severity = "escalate" in head or "check" in head
+        self.disabled_codes: frozenset[str] = frozenset()
+        self._configured_severities: Mapping[str, str] = {}
+        self._problems: dict[tuple[str, str], ProblemType] = {}
 
     def __repr__(self) -> str:
         return f"Rule({self.id})"
 
-    def set_severity(self, word: str) -> None:
-        """Have the severity `word` in every environment, whatever the rule says."""
-        self.severity = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
-        self.escalations, self.may_escalate = (), False
+    def _field(self, key: str) -> Field:
+        return Field(self._head, self.error)[key]
+
+    def selectors(self, code: str = "") -> tuple[str, ...]:
+        """Return the names by which users refer to one of its problems, the most specific first."""
+        return (f"{self.id}/{code or self.id}", self.id, self.group)
+
+    def configure_severities(self, words: Mapping[str, str]) -> None:
+        """Apply the user's severities, keyed by selector, to every environment."""
+        self._configured_severities = words
+        self._problems.clear()
+        if word := self._configured_severity(self.id):
+            self.severity = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
+
+    def _configured_severity(self, code: str) -> str:
+        return next(filter(None, map(self._configured_severities.get, self.selectors(code))), "")
+
+    @property
+    def codes(self) -> tuple[str, ...]:
+        """Its problem codes. A rule with `require` has one, which is its id."""
+        return tuple(self._body["problems"]) if "check" in self._head else (self.id,)
+
+    def problem(self, code: str = "", language: str = "en") -> ProblemType:
+        """Return the problem type for a code; without a code, the rule's own texts and severity.
+
+        Raises:
+            KeyError: If the rule file does not define the code.
+        """
+        code = code or self.id
+        if (code, language) not in self._problems:
+            body = rule_file.translated(self._body, self._body.get(language))
+            own = {} if code == self.id else body["problems"][code]
+            if word := self._configured_severity(code):
+                own = {**own, "severity": dict.fromkeys(ENVIRONMENTS, word), "escalate": []}
+            root = () if language == "en" else (language,)
+            self._problems[code, language] = ProblemType(
+                code,
+                language,
+                Field(own, self.error, (*root, "problems", code)),
+                Field(body, self.error, root),
+            )
+        return self._problems[code, language]
 
     @cached_property
     def variable(self) -> str:
@@ -110,49 +135,24 @@ class Rule:
 
     @cached_property
     def when(self) -> Expression | None:
-        return self._expression(("when",)) if rule_file.text(self._head, "when") else None
+        return self._field("when").expression() if "when" in self._head else None
 
     @cached_property
     def require(self) -> Expression:
-        return self._expression(("require",))
+        return self._field("require").expression()
 
     @cached_property
-    def message(self) -> Template:
-        text = rule_file.text(self._head, "message")
-        try:
-            return Template(text, is_message=True)
-        except ExpressionError as mistake:
-            raise self.error(("message",), mistake.message, mistake.start, mistake.end) from None
+    def check(self) -> checks.Check[Any] | None:
+        """The check that finds its problems, or None for a rule with `require`."""
+        field = self._field("check")
+        check = checks.find(field.text) if field else None
+        if field and check is None:
+            raise field.error(f"unknown check '{field.text}'")
+        return check
 
-    @cached_property
-    def escalations(self) -> tuple[Escalation, ...]:
-        return tuple(
-            Escalation(
-                self._expression(("escalate", index, "when"), entry["when"]),
-                severities(entry["severity"]),
-                entry.get("impact", ""),
-            )
-            for index, entry in enumerate(rule_file.entries(self._head, "escalate"))
-        )
-
-    @cached_property
-    def may_escalate(self) -> bool:
-        return bool(rule_file.entries(self._head, "escalate"))
-
-    def impact_on(self, environment: Environment) -> str:
-        """What the fault does to the subject in `environment`."""
-        others = (each for each in self.escalations if each.impact)
-        own = (each.impact for each in others if each.when.run(environment) is True)
-        return next(own, self.impact)
-
-    @cached_property
-    def fix_template(self) -> FixTemplate:
-        written = self.prose.get("fix", "")
-        try:
-            return FixTemplate(written)
-        except MisplacedError as mistake:
-            path = () if isinstance(written, str) else mistake.path
-            raise self.error(("fix", *path), mistake.message, mistake.start, mistake.end) from None
+    @property
+    def _body(self) -> checked_yaml.Mapping:
+        return rule_file.body(self._text) if self.built_in else self.prose
 
     @cached_property
     def prose(self) -> checked_yaml.Mapping:
@@ -163,30 +163,25 @@ class Rule:
             else checked_yaml.whole(self.path, self._text)
         )
 
-    @cached_property
+    @property
     def why(self) -> str:
-        return rule_file.text(self.prose, "why")
-
-    @cached_property
-    def fix(self) -> str:
-        """What to change, its placeholders not yet filled in."""
-        return self.fix_template.text
+        return self.problem().why
 
     @cached_property
     def fix_in_general(self) -> str:
         """`fix` for a page that speaks of no deployment: placeholders are named, not filled in."""
         from kafkalint.expression.general import in_general
 
-        return in_general(Template(self.fix))
+        return in_general(self.problem(self.codes[0]).fixes[""]._head.text)
 
     @property
     def guide(self) -> str:
         """The section of the guide that asks for it, "" where none does."""
-        return rule_file.text(self.prose, "guide")
+        return rule_file.text(self._head, "guide")
 
     @property
     def references(self) -> tuple[str, ...]:
-        return rule_file.texts(self.prose, "references")
+        return rule_file.texts(self._body, "references")
 
     @property
     def peers(self) -> tuple[str, ...]:
@@ -202,68 +197,51 @@ class Rule:
         text = self._text.partition("\nexamples:")[0]
         return re.search(rf"(?<![A-Za-z\d.]){re.escape(setting)}(?!\.?\w)", text) is not None
 
-    def check(self) -> None:
-        """Check names, fields and types of every expression. Raises FileError."""
+    def validate(self) -> None:
+        """Check the names, fields and types of its expressions. Raises FileError.
+
+        The variables of a check's problems are only known when it runs, so their templates are
+        only compiled here: see `validate_problem`.
+        """
+        self._type_check([*self._field("when"), *self._field("require")], (), ())
+        if self.check is None:
+            self.validate_problem(self.id)
+        for code in self.codes:
+            for field in self.problem(code).templates():
+                field.template()
+
+    def validate_problem(self, code: str, variables: Iterable[str] = ()) -> None:
+        """Check all variants and translations of a problem with these values. Raises FileError."""
+        for language in LANGUAGES:
+            problem = self.problem(code, language)
+            self._type_check(problem.conditions(), problem.templates(), variables)
+
+    def _type_check(
+        self, conditions: Iterable[Field], templates: Iterable[Field], variables: Iterable[str]
+    ) -> None:
         from kafkalint import facts
-        from kafkalint.expression import checker
+        from kafkalint.expression import checker, expression_types
 
         facts.load()
         scope = checker.scope(self.kind, self.variable)
         if scope is None:
             known = ", ".join(checker.kinds())
             raise self.error(("for",), f"unknown kind '{self.kind}'; choose from: {known}")
-        if self.when is not None:
-            self._check(("when",), self.when, scope, "bool")
-        self._check(("require",), self.require, scope, "bool")
-        for index, escalation in enumerate(self.escalations):
-            self._check(("escalate", index, "when"), escalation.when, scope, "bool")
-        fixes = [(("fix", *path), template) for path, template in self.fix_template.templates()]
-        for place, template in ((("message",), self.message), *fixes):
-            for expression, offset in template.expressions:
-                self._check(place, expression, scope, "any", offset)
+        scope = {**dict.fromkeys(variables, expression_types.ANY), **scope}
+        expressions = [(field, field.expression(), 0, "bool") for field in conditions]
+        for field in templates:
+            expressions += [(field, *part, "any") for part in field.template().expressions]
+        for field, expression, offset, expected in expressions:
+            try:
+                checker.check(expression.tree, scope, expected)
+            except ExpressionError as error:
+                raise field.error(error.message, error.start + offset, error.end + offset) from None
 
     def error(
         self, path: checked_yaml.Path, message: str, start: int = 0, end: int = 0
     ) -> FileError:
         """A mistake at offsets of the value at `path` in the file, shown there."""
         return checked_yaml.error(self.path, self._text, path, message, start, end)
-
-    def _check(
-        self,
-        path: checked_yaml.Path,
-        expression: Expression,
-        scope: object,
-        wanted: str,
-        offset: int = 0,
-    ) -> None:
-        from kafkalint.expression import checker
-
-        try:
-            checker.check(expression.tree, scope, wanted)  # type: ignore[arg-type]
-        except ExpressionError as mistake:
-            shifted = mistake.shifted(offset)
-            raise self.error(path, shifted.message, shifted.start, shifted.end) from None
-
-    def _expression(self, path: checked_yaml.Path, text: str | None = None) -> Expression:
-        written = rule_file.text(self._head, str(path[0])) if text is None else text
-        try:
-            return _compiled(written)
-        except ExpressionError as mistake:
-            raise self.error(path, mistake.message, mistake.start, mistake.end) from None
-
-
-@cache
-def _compiled(text: str) -> Expression:
-    """Many rules apply under the same condition."""
-    return Expression(text)
-
-
-def severities(written: checked_yaml.Mapping) -> dict[str, Severity | None]:
-    """For the environments that are named; `large-scale` is as bad as production unless it is."""
-    by_environment = {name: SEVERITIES.get(str(word)) for name, word in written.items()}
-    if "large-scale" not in by_environment and "production" in by_environment:
-        by_environment["large-scale"] = by_environment["production"]
-    return by_environment
 
 
 _FILE_NAMES = {

@@ -25,12 +25,12 @@ class Entry(NamedTuple):
     files: PathPatterns | None
     reason: str
 
-    def accepts(self, rule: str, group: str, subject: str, path: str) -> bool:
-        """Whether it is for a rule of a group, a subject ("topic orders") and a file."""
+    def accepts(self, selectors: Sequence[str], subject: str, path: str) -> bool:
+        """Whether it is for one of `selectors`, a subject ("topic orders") and a file."""
         from fnmatch import fnmatchcase
 
         return (
-            self.rule in (rule, group)
+            self.rule in selectors
             and fnmatchcase(subject, self.subject)
             and (self.files is None or (bool(path) and self.files.match(path)))
         )
@@ -59,26 +59,26 @@ class Suppressions:
         self._files: dict[str, list[tuple[Comment, str]]] = {}
         self._used: set[tuple[str, Comment] | Entry] = set()
 
-    def reason_for(self, rule: str, group: str, subject: str, path: str) -> str | None:
+    def reason_for(self, selectors: Sequence[str], subject: str, path: str) -> str | None:
         """Why the configuration accepts what is wrong with a subject; None where it does not."""
         for entry in self.entries:
-            if entry.accepts(rule, group, subject, path):
+            if entry.accepts(selectors, subject, path):
                 self._used.add(entry)
-                wrong = self._mandatory_rule(rule, group) or problem(entry.reason)
+                wrong = self._mandatory_rule(selectors) or problem(entry.reason)
                 if not wrong:
                     return entry.reason
                 self._ignore(self._configuration, entry.number, wrong)
         return None
 
-    def reason(self, rule: str, group: str, path: str, line: int) -> str | None:
-        """Why the finding of `rule` at a place is accepted; None where it counts."""
-        names = {rule, group, "*"}
+    def reason(self, selectors: Sequence[str], path: str, line: int) -> str | None:
+        """Why a finding at a place is accepted; None where it counts."""
+        names = {*selectors, "*"}
         ignored = []
         for comment, wrong in self._comments(path):
             if not (comment.first <= line <= comment.last) or names.isdisjoint(comment.names):
                 continue
             self._used.add((path, comment))
-            wrong = wrong or self._mandatory_rule(rule, group)
+            wrong = wrong or self._mandatory_rule(selectors)
             if not wrong:
                 return comment.reason
             ignored.append((comment.number, wrong))
@@ -86,8 +86,8 @@ class Suppressions:
             self._ignore(path, number, wrong)
         return None
 
-    def _mandatory_rule(self, rule: str, group: str) -> str:
-        return f"{rule} is mandatory" if {rule, group} & {*self._mandatory} else ""
+    def _mandatory_rule(self, selectors: Sequence[str]) -> str:
+        return f"{selectors[1]} is mandatory" if {*selectors} & {*self._mandatory} else ""
 
     def _ignore(self, path: str, line: int, why: str) -> None:
         self.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
@@ -96,17 +96,23 @@ class Suppressions:
         """Comments in `paths` that accept nothing, where all rules that they name were `judged`."""
         for path in paths:
             for comment, _ in self._comments(path):
-                if (path, comment) not in self._used and all(n in judged for n in comment.names):
+                if (path, comment) not in self._used and all(
+                    name.partition("/")[0] in judged for name in comment.names
+                ):
                     message = "suppression without effect: there is no such finding here"
                     yield Notice("suppression", path, comment.number, message)
 
-    def invalid(self, paths: Iterable[str], names: Callable[[], set[str]]) -> Iterator[Notice]:
+    def invalid(
+        self, paths: Iterable[str], names: Callable[[Iterable[str]], set[str]]
+    ) -> Iterator[Notice]:
         """Yield a notice for each comment in `paths` that is misplaced or names no rule.
 
-        `names` returns the ids and groups of all rules. It is called only if there is a comment.
+        `names` is `catalogue.selectors` for all rules. It is called only if there is a comment.
         """
         located = [(path, comment) for path in paths for comment, _ in self._comments(path)]
-        valid = names() if located else set()
+        valid = (
+            names(name for _, comment in located for name in comment.names) if located else set()
+        )
         for path, comment in located:
             reasons = [_misplacement(comment, path, self._text_of(path) or "")]
             for name in comment.names - valid - {"*"}:
@@ -118,7 +124,7 @@ class Suppressions:
     def unused_entries(self, judged: Container[str]) -> Iterator[Notice]:
         """Entries of the configuration that accept nothing, though their rules were `judged`."""
         for entry in self.entries:
-            if entry not in self._used and entry.rule in judged:
+            if entry not in self._used and entry.rule.partition("/")[0] in judged:
                 message = "suppression without effect: there is no such finding"
                 yield Notice("suppression", self._configuration, entry.number, message)
 

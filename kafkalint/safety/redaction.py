@@ -236,6 +236,7 @@ class Redaction:
             message=self._sentence(finding.message),
             fix=self._sentence(_COMMAND.sub(self._whole_command, finding.fix)),
             suppressed=finding.suppressed and self._sentence(finding.suppressed),
+            item=self._sentence(finding.item),
             marks=tuple(map(self._sentence, finding.marks)),
         )
 

@@ -1,32 +1,184 @@
 id: zk-ensemble-config-invalid
-title: A ZooKeeper server cannot join its ensemble
+title: ZooKeeper server cannot join its ensemble
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: zookeeper
-require: zookeeper.ensemble_problem == ""
-message: "{zookeeper.name}: {zookeeper.ensemble_problem}"
+check: zookeeper.ensemble.ensemble_config
 references:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_clusterOptions
-why: |
-  A server finds its own ports by looking up its myid in the server.N lines, and needs initLimit and
-  syncLimit to follow a leader. If one of them is missing or wrong, the server exits or never joins
-  the ensemble.
-fix:
-  summary: '{is_absent(zookeeper["initLimit"]) || is_absent(zookeeper["syncLimit"]) ? "Give the followers time to connect and to catch up" : zookeeper.ensemble_problem.contains("listens for peers") ? "Set quorumListenOnAllIPs=true (in ZOO_CFG_EXTRA of the official image)" : zookeeper.ensemble_problem.contains("0.0.0.0") ? "Write the name or address of the server itself instead of 0.0.0.0" : zookeeper.ensemble_problem.contains("client port") ? "Write the client port at the end of each server in ZOO_SERVERS: server.1=zk1:2888:3888;2181" : "List each server once, the same on all, under the number that is its myid"}'
-  set:
-    initLimit: '{is_absent(zookeeper["initLimit"]) ? "10" : ""}'
-    syncLimit: '{is_absent(zookeeper["syncLimit"]) ? "5" : ""}'
-  service:
-    environment:
-      ZOO_SERVERS: "{zookeeper.repaired_server_list}"
-  effect: restart
+why: >-
+  A server that cannot join the ensemble does not count towards its majority. Without a majority,
+  brokers cannot start and partition leaders cannot be elected.
+problems:
+  client-port-missing:
+    title: ZooKeeper has no client port
+    message: "{zookeeper.name} does not set clientPort."
+    why: &no-port ZooKeeper has no default client port, so brokers cannot connect to this server.
+    fix:
+      summary: Set clientPort to the port in the brokers' zookeeper.connect
+      set: {clientPort: 2181}
+      effect: restart
+  client-port-not-listed:
+    title: ZOO_SERVERS has no client port
+    message: No entry in ZOO_SERVERS of {zookeeper.name} ends in a client port.
+    why: *no-port
+    fix:
+      summary: Append ";2181" to each entry in ZOO_SERVERS
+      service: &server-list
+        environment: {ZOO_SERVERS: "{zookeeper.repaired_server_list}"}
+      effect: restart
+  servers-not-separated:
+    title: ZooKeeper server list has the wrong separator
+    message: "{zookeeper.name} has several servers in one server.N entry."
+    fix:
+      summary: Give each server its own entry
+      service: *server-list
+      effect: restart
+      note:
+        - when: family == "zookeeper"
+          text: Separate the entries of ZOO_SERVERS with spaces.
+        - when: family == "cp-zookeeper"
+          text: ZOOKEEPER_SERVERS has the form zk1:2888:3888;zk2:2888:3888.
+  time-limit-missing:
+    title: ZooKeeper ensemble has no time limit for followers
+    message: "{zookeeper.name} does not set {item}."
+    why: initLimit and syncLimit have no default. A member of an ensemble fails to start without them.
+    fix:
+      summary: Set {item} to {ticks}
+      set: {"{item}": "{ticks}"}
+      effect: restart
+  address-duplicate:
+    title: ZooKeeper servers share an address
+    message: "{zookeeper.name} lists {count} servers with the same address {item}."
+    fix:
+      summary: List each server once, with its own host or ports
+      service: *server-list
+      effect: restart
+  id-missing:
+    title: ZooKeeper server has no ID
+    message: "{zookeeper.name} sets no server ID, so all {count} servers get the default ID {id}."
+    fix: On each host, set the server ID to the number of that host's server.N entry.
+  id-not-listed:
+    title: ZooKeeper server is not in its own server list
+    message: "{zookeeper.name} has myid {id}, but no server.{id} entry."
+    fix: &renumber
+      summary: List each server under the number in its myid, identically on all servers
+      service: *server-list
+      effect: restart
+  id-mismatch:
+    title: ZooKeeper server is listed under the wrong ID
+    message: "{zookeeper.name} lists {item} as server {listed}, but its ID is {actual}."
+    fix: *renumber
+  peer-address-not-local:
+    title: ZooKeeper cannot bind its peer address
+    message: "{zookeeper.name} listens for peers on {host}, which is not an address of its container."
+    fix:
+      summary: Set quorumListenOnAllIPs=true (in ZOO_CFG_EXTRA of the official image)
+      effect: restart
+      platforms:
+        swarm:
+          summary: Give the container the host name {host}
+          code: "hostname: {host}"
+  wildcard-blocks-rejoin:
+    title: ZooKeeper servers cannot rejoin after a restart
+    message: "{zookeeper.name} lists itself as 0.0.0.0, so other servers cannot rejoin it after a restart."
+    why: >-
+      Before 3.5.8 and 3.6.1, servers reply to the address that a peer gives for itself, even if it
+      is 0.0.0.0 (ZOOKEEPER-2164).
+    fix: &own-address
+      summary: Replace 0.0.0.0 with the server's own name or address
+      service: *server-list
+      effect: restart
+  wildcard-blocks-leader:
+    title: ZooKeeper rejects clients once it is the leader
+    message: "{zookeeper.name} lists itself as 0.0.0.0, so it rejects clients once it is the leader."
+    why: >-
+      A new leader compares its address with the one that the other servers list for it, and commits
+      nothing if they differ (ZOOKEEPER-3829).
+    fix: *own-address
+  standalone:
+    title: Standalone ZooKeeper servers are used as an ensemble
+    message: "{zookeeper.name} runs standalone, but {broker.name} uses {count} servers as one ensemble."
+    why: Each server has its own data, so a broker sees different metadata after it reconnects.
+    fix:
+      summary: Give each server an ID, and list all servers on each of them
+      note: Back up the data directories first. The ensemble keeps the data of only one server.
+ko:
+  title: ZooKeeper 서버가 앙상블에 참여할 수 없습니다
+  why: >-
+    앙상블에 참여하지 못한 서버는 과반수에 포함되지 않습니다. 과반수가 없으면 브로커가 시작되지 않고
+    파티션 리더도 선출할 수 없습니다.
+  problems:
+    client-port-missing:
+      title: ZooKeeper에 클라이언트 포트가 없습니다
+      message: "{zookeeper.name}에 clientPort가 설정되어 있지 않습니다."
+      why: &ko-no-port ZooKeeper에는 기본 클라이언트 포트가 없으므로 브로커가 이 서버에 연결할 수 없습니다.
+      fix: clientPort를 브로커의 zookeeper.connect에 있는 포트로 설정합니다
+    client-port-not-listed:
+      title: ZOO_SERVERS에 클라이언트 포트가 없습니다
+      message: "{zookeeper.name}의 ZOO_SERVERS에 클라이언트 포트로 끝나는 항목이 없습니다."
+      why: *ko-no-port
+      fix: ZOO_SERVERS의 각 항목 끝에 ";2181"을 붙입니다
+    servers-not-separated:
+      title: ZooKeeper 서버 목록의 구분자가 잘못되었습니다
+      message: "{zookeeper.name}의 server.N 항목 하나에 여러 서버가 들어 있습니다."
+      fix:
+        summary: 서버마다 항목을 따로 적습니다
+        note:
+          - ZOO_SERVERS의 항목은 공백으로 구분합니다.
+          - ZOOKEEPER_SERVERS의 형식은 zk1:2888:3888;zk2:2888:3888입니다.
+    time-limit-missing:
+      title: ZooKeeper 앙상블에 팔로워 제한 시간이 없습니다
+      message: "{zookeeper.name}에 {item} 설정이 없습니다."
+      why: initLimit과 syncLimit에는 기본값이 없습니다. 이 설정이 없으면 앙상블의 서버가 시작되지 않습니다.
+      fix: "{item}={ticks} 설정을 추가합니다"
+    address-duplicate:
+      title: 여러 ZooKeeper 서버의 주소가 같습니다
+      message: "{zookeeper.name}의 목록에서 서버 {count}대가 같은 주소({item})를 사용합니다."
+      fix: 각 서버를 고유한 호스트나 포트로 한 번씩만 적습니다
+    id-missing:
+      title: ZooKeeper 서버에 ID가 없습니다
+      message: "{zookeeper.name}에 서버 ID가 없어 서버 {count}대가 모두 기본 ID({id})를 사용합니다."
+      fix: 호스트마다 서버 ID를 그 호스트의 server.N 번호로 설정합니다.
+    id-not-listed:
+      title: ZooKeeper 서버가 자신의 서버 목록에 없습니다
+      message: "{zookeeper.name}의 myid는 {id}이지만 server.{id} 항목이 없습니다."
+      fix: &ko-renumber 각 서버를 myid와 같은 번호로, 모든 서버에 동일하게 적습니다
+    id-mismatch:
+      title: ZooKeeper 서버가 잘못된 ID로 적혀 있습니다
+      message: "{zookeeper.name}의 목록에는 {item} 서버가 {listed}번이지만 실제 ID는 {actual}입니다."
+      fix: *ko-renumber
+    peer-address-not-local:
+      title: ZooKeeper가 피어 주소에 바인딩할 수 없습니다
+      message: "{zookeeper.name} 서버가 컨테이너의 주소가 아닌 {host}에서 피어 연결을 기다립니다."
+      fix:
+        summary: quorumListenOnAllIPs=true를 설정합니다(공식 이미지에서는 ZOO_CFG_EXTRA)
+        platforms:
+          swarm: 컨테이너에 호스트 이름({host})을 지정합니다
+    wildcard-blocks-rejoin:
+      title: 재시작한 ZooKeeper 서버가 다시 참여할 수 없습니다
+      message: "{zookeeper.name} 서버가 자신을 0.0.0.0으로 적어, 다른 서버가 재시작 후 다시 참여할 수 없습니다."
+      why: 3.5.8과 3.6.1 이전에는 피어가 알려 준 주소가 0.0.0.0이어도 그 주소로 응답합니다(ZOOKEEPER-2164).
+      fix: &ko-own-address 0.0.0.0을 서버 자신의 이름이나 주소로 바꿉니다
+    wildcard-blocks-leader:
+      title: ZooKeeper가 리더가 되면 클라이언트를 거부합니다
+      message: "{zookeeper.name} 서버가 자신을 0.0.0.0으로 적어, 리더가 되면 클라이언트를 거부합니다."
+      why: 새 리더는 자신의 주소가 다른 서버의 목록에 있는 주소와 다르면 아무것도 커밋하지 않습니다(ZOOKEEPER-3829).
+      fix: *ko-own-address
+    standalone:
+      title: 단독 실행 ZooKeeper 서버들을 앙상블로 사용합니다
+      message: "{zookeeper.name} 서버는 단독으로 실행되지만 {broker.name}에서는 서버 {count}대를 한 앙상블로 사용합니다."
+      why: 서버마다 데이터가 따로 있으므로 브로커가 다시 연결하면 다른 메타데이터를 보게 됩니다.
+      fix:
+        summary: 서버마다 ID를 지정하고 각 서버에 모든 서버를 적습니다
+        note: 먼저 데이터 디렉터리를 백업하십시오. 앙상블에는 서버 한 대의 데이터만 남습니다.
 examples:
   - bad: compose
     name: one file for all servers
     by-hand: each server needs an ID of its own
     text: |
       services:
-        # finding:
+        # finding: id-missing
         zk:
           image: zookeeper:3.9
           network_mode: host
@@ -34,12 +186,11 @@ examples:
             ZOO_SERVERS: server.1=192.0.2.1:2888:3888;2181 server.2=192.0.2.2:2888:3888;2181 server.3=192.0.2.3:2888:3888;2181
   - bad: zoo.cfg
     name: no port for clients
-    by-hand: the port may be at the end of the servers' lines
     text: |
       dataDir=/var/lib/zookeeper
       initLimit=10
       syncLimit=5
-      # finding:
+      # finding: client-port-missing
       server.1=zk1.example.com:2888:3888
       server.2=zk2.example.com:2888:3888
       server.3=zk3.example.com:2888:3888
@@ -52,7 +203,7 @@ examples:
           image: zookeeper:3.9
           environment:
             ZOO_MY_ID: 1
-            # finding:
+            # finding: peer-address-not-local
             ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181
           deploy: {placement: {constraints: [node.hostname == one]}}
         zk2:
@@ -75,7 +226,7 @@ examples:
         zk1:
           image: zookeeper:3.9
           environment:
-            # finding:
+            # finding: client-port-not-listed
             ZOO_SERVERS: server.1=0.0.0.0:2888:3888
   - bad: compose
     name: IDs with gaps, which the image does not guess
@@ -86,20 +237,20 @@ examples:
           environment:
             ALLOW_ANONYMOUS_LOGIN: "yes"
             ZOO_SERVER_ID: 1
-            # finding:
+            # finding: id-mismatch
             ZOO_SERVERS: zk1:2888:3888,zk2:2888:3888,zk5:2888:3888
         zk2:
           image: bitnamilegacy/zookeeper:3.8.4
           environment:
             ALLOW_ANONYMOUS_LOGIN: "yes"
             ZOO_SERVER_ID: 2
-            # finding:
+            # finding: id-mismatch
             ZOO_SERVERS: zk1:2888:3888,zk2:2888:3888,zk5:2888:3888
         zk5:
           image: bitnamilegacy/zookeeper:3.8.4
           environment:
             ALLOW_ANONYMOUS_LOGIN: "yes"
-            # finding:
+            # finding: id-not-listed
             ZOO_SERVER_ID: 5
             ZOO_SERVERS: zk1:2888:3888,zk2:2888:3888,zk5:2888:3888
   - bad: compose
@@ -112,17 +263,17 @@ examples:
           ports: ["2181:2181", "2888:2888", "3888:3888"]
           environment:
             ZOO_MY_ID: 1
-            # finding:
+            # finding: peer-address-not-local
             ZOO_SERVERS: server.1=192.0.2.1:2888:3888;2181 server.2=192.0.2.2:2888:3888;2181 server.3=192.0.2.3:2888:3888;2181
   - bad: compose
     name: servers that know nothing of each other
     by-hand: the servers have to be listed on each of them
     text: |
       services:
-        # finding:
+        # finding: standalone
         zk1:
           image: wurstmeister/zookeeper:3.4.6
-        # finding:
+        # finding: standalone
         zk2:
           image: wurstmeister/zookeeper:3.4.6
         kafka:
@@ -138,7 +289,7 @@ examples:
         zk1:
           image: zookeeper:3.9
           environment:
-            # finding:
+            # finding: servers-not-separated
             ZOO_SERVERS: server.1=zk1:2888:3888;2181,server.2=zk2:2888:3888;2181
   - bad: compose
     name: no address for itself, before ZooKeeper 3.5.8
@@ -148,7 +299,7 @@ examples:
         zk1:
           image: zookeeper:3.5.6
           environment:
-            # finding:
+            # finding: wildcard-blocks-rejoin
             ZOO_SERVERS: server.1=0.0.0.0:2888:3888;2181 server.2=zk2:2888:3888;2181
   - bad: compose
     name: dynamic reconfiguration, and no address for itself
@@ -159,7 +310,7 @@ examples:
           image: zookeeper:3.9
           environment:
             ZOO_CFG_EXTRA: reconfigEnabled=true
-            # finding:
+            # finding: wildcard-blocks-leader
             ZOO_SERVERS: server.1=0.0.0.0:2888:3888;2181 server.2=zk2:2888:3888;2181
   - good: compose
     name: the official image with a client port
@@ -175,7 +326,8 @@ examples:
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
-      # finding:
+      # finding: time-limit-missing
+      # finding: time-limit-missing
       server.1=zk1:2888:3888
       server.2=zk2:2888:3888
       server.3=zk3:2888:3888
@@ -187,9 +339,21 @@ examples:
         zk1:
           image: zookeeper:3.9
           environment:
-            # finding:
+            # finding: id-not-listed
             ZOO_MY_ID: 4
             ZOO_SERVERS: server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181
+  - bad: zoo.cfg
+    name: one server is listed twice
+    by-hand: the file does not show the third server
+    text: |
+      dataDir=/var/lib/zookeeper
+      clientPort=2181
+      initLimit=10
+      syncLimit=5
+      # finding: address-duplicate
+      server.1=zk1:2888:3888
+      server.2=zk1:2888:3888
+      server.3=zk3:2888:3888
   - good: zoo.cfg
     text: |
       tickTime=2000

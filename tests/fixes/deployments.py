@@ -61,18 +61,17 @@ class Deployment(NamedTuple):
 def deployments(rules: Iterable[Rule]) -> Iterator[Deployment]:
     """Everything that the fixes of some rules are tried on."""
     for rule in rules:
-        if rule.fix_template.entries:
-            for number, example in enumerate(rule.examples, 1):
-                if example.verdict == "bad" and examples.SNAPSHOT not in example.files:
-                    for name, files in variants(rule, example):
-                        yield Deployment(rule, example, files, f"{rule.id}-{number}-{name}")
+        for number, example in enumerate(rule.examples, 1):
+            codes = {place.code for place in examples.expected(rule, example)}
+            fixes = [fix for code in codes for fix in rule.problem(code).fixes.values()]
+            if any(fix.entries for fix in fixes) and examples.SNAPSHOT not in example.files:
+                for name, files in variants(rule, example):
+                    yield Deployment(rule, example, files, f"{rule.id}-{number}-{name}")
 
 
 def variants(rule: Rule, example: Example) -> Iterator[tuple[str, Files]]:
     """The example as it is, and one server.properties as Compose writes its settings."""
-    files = {
-        path: examples.without_markers(text, rule.id)[0] for path, text in example.files.items()
-    }
+    files = {path: examples.without_markers(text)[0] for path, text in example.files.items()}
     yield AS_WRITTEN, files
     if list(files) != ["server.properties"]:
         return

@@ -36,7 +36,7 @@ def test_fix_cures_the_example_and_breaks_nothing(
 
     fixed = rounds.fix(lambda contents: deployment.check(contents, rule.id), EVERYTHING)
 
-    is_staged = all(rule.fix_template.is_staged(finding.subjects) for finding in concerned)
+    is_staged = all(finding.fix_template.is_staged(finding.subjects) for finding in concerned)
     is_as_written = files.keys() == example.files.keys()
     if is_staged or (example.by_hand and (is_as_written or not fixed.contents)):
         assert fixed.contents == {}
@@ -51,13 +51,6 @@ def test_fix_cures_the_example_and_breaks_nothing(
     for path, content in fixed.contents.items():
         assert {*comments(content.decode())} <= {*comments(files[path])}
         assert (b"\r\n" in content) == ("\r\n" in files[path])
-
-
-def test_rules_make_a_change_or_say_why_people_have_to() -> None:
-    for rule in RULES:
-        fix = rule.fix_template
-        is_written = bool(fix.is_text or fix.entries or fix.commands or fix.stages)
-        assert is_written != bool(fix.by_hand), rule.id
 
 
 def comments(text: str) -> list[str]:

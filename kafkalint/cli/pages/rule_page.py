@@ -23,7 +23,7 @@ def lines(rule: Rule, paint: Paint) -> Iterator[str]:
     yield ""
     yield from _facts(rule, paint)
     yield from paint.titled("Why", paint.prose(own.get("why", rule.why), 2))
-    yield from paint.titled("Fix", paint.prose(_language.advice(rule, rule.fix_in_general), 2))
+    yield from paint.titled("Fix", paint.prose(rule.fix_in_general, 2))
     yield from _examples(rule, paint)
     if rule.references:
         yield from paint.titled("References", [f"  {visible(link)}" for link in rule.references])

@@ -110,11 +110,11 @@ def variable_of(node: Node, key: str) -> str:
 
 def line_for(node: Node, key: str, value: str) -> str:
     """The setting as the node's file writes it: "KAFKA_LISTENERS: …" or "listeners=…"."""
-    variable = "" if _has_own_file(node) else variable_of(node, key)
+    variable = "" if has_own_file(node) else variable_of(node, key)
     return f"{variable}: {value}" if variable else f"{key}={value}"
 
 
-def _has_own_file(node: Node) -> bool:
+def has_own_file(node: Node) -> bool:
     """Whether a container reads its listeners from a mounted file, which beats its variables."""
     written = node.settings.get("listeners")
     if node.container is None or written is None or written.provenance is not Provenance.EXPLICIT:

@@ -8,7 +8,6 @@ from kafkalint.facts.listeners.host_listeners import host_name
 from kafkalint.facts.nodes.node_roles import brokers, zookeepers
 from kafkalint.facts.quorum.node_ids import node_id
 from kafkalint.facts.settings.effective_settings import text_of
-from kafkalint.facts.zookeeper.ensemble_members import ensemble_problem
 from kafkalint.facts.zookeeper.zookeeper_servers import (
     chroots,
     unreached,
@@ -76,7 +75,7 @@ def repaired_server_list(node: Node) -> str:
     members = {node_id(each).or_else("") or "": host_name(each) for each in servers_here}
     is_whole = all(members) and all(members.values()) and len(members) == len(servers_here)
     is_usual = listed.count(_PORTS) == len(members) and family in _SERVERS
-    if not is_whole or not is_usual or not ensemble_problem(node).or_else(""):
+    if not is_whole or not is_usual:
         return ""
     between, form = _SERVERS[family]
     return between.join(form.format(number=number, host=host) for number, host in members.items())

@@ -33,7 +33,6 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     environment.finalize = partial(_shown, report.hide)
     environment.filters |= {"paragraphs": parts, "location": location, "plural": plural, "say": say}
     environment.globals |= {
-        "own": _language.of,
         "fixes": _entries.distinct_fixes,
         "marks": _readiness.MARKS,
     }

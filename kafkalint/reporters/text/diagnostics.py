@@ -9,7 +9,7 @@ from rich.text import Text
 
 from kafkalint.findings import Finding, Report
 from kafkalint.model import Cluster
-from kafkalint.reporters import _entries, _language
+from kafkalint.reporters import _entries
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._lines import Lines, secrets, shown
@@ -91,7 +91,7 @@ class Diagnostics:
     def _short_advice(self, entry: Entry) -> list[str]:
         """Return the whole fix if it is short; otherwise its first step and a pointer."""
         paint, indent, finding = self._paint, 2 + self._label_width, entry.lead
-        whole = paint.prose(_language.advice(finding.rule, finding.fix), indent)
+        whole = paint.prose(finding.fix, indent)
         if len(whole) <= _MAX_SHORT_FIX and entry.cause is None:
             return whole
         if not entry.advice:
@@ -99,7 +99,7 @@ class Diagnostics:
         return paint.wrap(paint.text(entry.advice) + paint.note(say("see --full")), indent)
 
     def _full(self, entry: Entry, heading: Sequence[str], indent: int) -> Iterator[str]:
-        paint, rule, inner = self._paint, entry.lead.rule, indent + self._label_width
+        paint, why, inner = self._paint, entry.lead.problem.why, indent + self._label_width
         yield from heading
         for first, *others in _entries.alike(entry.findings):
             yield self._pointer(first.locations[0], indent)
@@ -113,9 +113,8 @@ class Diagnostics:
                 origin, subject = other.locations[0], f" ({other.subject})"
                 text = say(f"same for {location(origin)}{subject if origin.path else ''}")
                 yield from paint.wrap(paint.text(text, "dim"), indent, inner)
-        if rule.id not in self._explained:
-            self._explained.add(rule.id)
-            why = _language.of(rule.id).get("why", rule.why)
+        if why not in self._explained:
+            self._explained.add(why)
             yield from self._labelled("why", "dim", paint.prose(why, inner), indent)
         for text in _entries.distinct_fixes(entry.findings):
             yield from self._labelled("fix", "good", paint.prose(text, inner), indent)

@@ -1,0 +1,74 @@
+"""Checks: functions that yield every problem of one subject, in the same groups as `rules/`.
+
+A rule file refers to a check by its path below this package, for example
+`check: zookeeper.ensemble.ensemble_config`.
+"""
+
+from __future__ import annotations
+
+import importlib
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any, Generic, TypeVar
+
+from kafkalint.model import Entity
+from kafkalint.problems import Problem
+from kafkalint.values import Undecided, Value
+
+__all__ = ["Check", "CheckResult", "Problem", "Problems", "check", "find"]
+
+E = TypeVar("E", bound=Entity)
+
+Problems = Iterator[Problem | Value[Any]]
+"""The output of a check: problems, and an unknown value for each part that it cannot decide."""
+
+
+@dataclass(frozen=True)
+class CheckResult:
+    """The distinct problems of a subject, and the first unknown value that the check needed."""
+
+    problems: tuple[Problem, ...] = ()
+    unknown: Value[Any] | None = None
+
+    @property
+    def codes(self) -> list[str]:
+        """The codes of the problems, in order."""
+        return [problem.code for problem in self.problems]
+
+
+@dataclass(frozen=True)
+class Check(Generic[E]):
+    """A function that rule files may refer to."""
+
+    function: Callable[[E], Problems]
+
+    def __call__(self, subject: E) -> CheckResult:
+        """Run the check. `Undecided` ends it, and keeps the problems that it has yielded."""
+        problems: dict[tuple[str, str], Problem] = {}
+        unknown = None
+        try:
+            for result in self.function(subject):
+                if isinstance(result, Problem):
+                    problems.setdefault((result.code, result.item), result)
+                elif result.is_known:
+                    raise TypeError("a check must yield problems and unknown values only")
+                else:
+                    unknown = unknown or result
+        except Undecided as undecided:
+            unknown = unknown or undecided.value
+        return CheckResult(tuple(problems.values()), unknown)
+
+
+def check(function: Callable[[E], Problems]) -> Check[E]:
+    """Mark a generator of problems as a check."""
+    return Check(function)
+
+
+def find(path: str) -> Check[Any] | None:
+    """Return the check at `group.module.function`, or None if there is none."""
+    module, _, name = path.rpartition(".")
+    try:
+        member = getattr(importlib.import_module(f"{__name__}.{module}"), name, None)
+    except ModuleNotFoundError:
+        return None
+    return member if isinstance(member, Check) else None

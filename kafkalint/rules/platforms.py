@@ -1,0 +1,68 @@
+"""The platforms for which a fix can have a variant, and their syntax for broker settings."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+
+from kafkalint.facts.nodes.node_roles import brokers
+from kafkalint.facts.nodes.platform_names import PLATFORMS
+from kafkalint.facts.settings.effective_settings import has_own_file, variable_of
+from kafkalint.model import Cluster, Node
+
+_FAMILIES = {"swarm": "compose", "msk-express": "msk", "msk-serverless": "msk"}
+_TOOLS = {
+    "terraform": "terraform",
+    "terraform-json": "terraform",
+    "cloudformation": "cloudformation",
+    "pulumi": "pulumi",
+}
+TAGS = frozenset({*PLATFORMS, *_TOOLS.values()})
+
+_SETTINGS_FIELDS = {
+    "strimzi": (("spec:", "kafka:", "config:"), "{key}: {quoted}"),
+    "cfk": (("spec:", "configOverrides:", "server:"), "- {key}={value}"),
+    "koperator": (("spec:", "readOnlyConfig: |"), "{key}={value}"),
+    "helm": (("overrideConfiguration:  # chart 24 to 31: extraConfig",), "{key}: {quoted}"),
+}
+
+
+def tags(cluster: Cluster) -> frozenset[str]:
+    """Return the cluster's platform, its family, its provisioning tool, and "live" if it runs."""
+    platform = cluster.managed.service if cluster.managed else cluster.platform
+    live = "live" if cluster.running else None
+    names = (platform, _FAMILIES.get(platform), _TOOLS.get(cluster.reader), live)
+    return frozenset(filter(None, names))
+
+
+def parse_selector(selector: str) -> list[frozenset[str]]:
+    """Parse "msk terraform, strimzi" into alternatives, each with the tags that it requires."""
+    return [frozenset(alternative.split()) for alternative in selector.split(",")]
+
+
+def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -> list[str]:
+    """Convert `key=value` lines to the syntax in which a node, or else the brokers, are configured.
+
+    Lines that start with "#" are kept.
+    """
+    node = node or next(iter(brokers(cluster)), None)
+    names = {line.partition("=")[0]: "" for line in lines if not line.startswith("#")}
+    if node is not None and not (node.ignores_environment or has_own_file(node)):
+        names = {key: variable_of(node, key) for key in names}
+    parents: Sequence[str]
+    if cluster.platform in _SETTINGS_FIELDS:
+        parents, form = _SETTINGS_FIELDS[cluster.platform]
+    elif not all(names.values()):
+        return list(lines)
+    elif cluster.platform == "kubernetes":
+        parents, form = ("env:",), "- {{name: {variable}, value: {quoted}}}"
+    else:
+        parents, form = ("environment:",), "{variable}: {quoted}"
+    result = ["  " * depth + parent for depth, parent in enumerate(parents)]
+    for line in lines:
+        key, _, value = line.partition("=")
+        if key in names:
+            quoted = json.dumps(value, ensure_ascii=False)
+            line = form.format(key=key, value=value, quoted=quoted, variable=names[key])
+        result.append("  " * len(parents) + line)
+    return result

@@ -1,0 +1,35 @@
+# How a change takes effect: the sentence that the `effect` of a rule's fix adds, by language.
+
+now:
+  en: This takes effect at once.
+  ko: 즉시 적용됩니다.
+restart:
+  en: This takes effect after a restart.
+  ko: 재시작한 뒤에 적용됩니다.
+rolling-restart:
+  en: Restart the brokers one at a time, and wait each time until no partition is under-replicated.
+  ko: 브로커를 한 대씩 재시작하고, 매번 복제 부족 파티션이 없어질 때까지 기다립니다.
+replaces-resource:
+  en: "This replaces the resource and deletes its data: copy the data first."
+  ko: 리소스가 교체되고 데이터가 삭제됩니다. 먼저 데이터를 복사하십시오.
+new-clusters-only:
+  en: This can only be chosen when the cluster is created.
+  ko: 클러스터를 만들 때만 선택할 수 있습니다.
+
+# `docker compose restart` keeps the old settings.
+compose-restart:
+  en: Apply this with `docker compose up -d`, which recreates the container.
+  ko: "`docker compose up -d`로 적용합니다. 이때 컨테이너가 다시 만들어집니다."
+compose-rolling-restart:
+  en: >-
+    Recreate the brokers one at a time with `docker compose up -d SERVICE`, and wait each time until
+    no partition is under-replicated.
+  ko: >-
+    `docker compose up -d SERVICE`로 브로커를 한 대씩 다시 만들고, 매번 복제 부족 파티션이 없어질
+    때까지 기다립니다.
+managed-restart:
+  en: "{platform} restarts the brokers one at a time."
+  ko: "{platform}에서 브로커를 한 대씩 재시작합니다."
+staged:
+  en: "On a running cluster, proceed in this order:"
+  ko: "운영 중인 클러스터에서는 다음 순서로 진행합니다:"

@@ -1,0 +1,83 @@
+"""Rule files contain all wording, in every language, and no logic that depends on it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+import rule_examples as examples
+
+from kafkalint.expression import Template
+from kafkalint.rules import catalogue, rule_file
+from kafkalint.rules.rule import Rule
+
+RULES = [rule for rule in catalogue.built_in() if "ko" in rule.prose]
+TEXT_KEYS = {"title", "message", "why", "fix", "summary", "text", "note", "stages"}
+
+pytestmark = pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.group}/{rule.id}")
+
+
+def texts(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
+    """Yield the path and content of every text for users in a rule."""
+    if isinstance(value, str):
+        yield path, value
+    elif isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from texts(item, f"{path}.{index}")
+    else:
+        for key, item in value.items():
+            if key in {*TEXT_KEYS, "problems", "platforms"} or path.endswith(
+                (".problems", ".platforms")
+            ):
+                yield from texts(item, f"{path}.{key}")
+
+
+def placeholders(text: str) -> set[str]:
+    return {expression.text for expression, _ in Template(text).expressions}
+
+
+def test_every_problem_code_has_a_failing_example(rule: Rule) -> None:
+    marked = {
+        place.code or rule.id
+        for example in rule.examples
+        for place in examples.expected(rule, example)
+    }
+    assert marked == set(rule.codes)
+
+
+def test_every_problem_has_a_short_title_a_sentence_and_a_fix(rule: Rule) -> None:
+    problems = [rule.problem(code) for code in rule.codes]
+    assert len({problem.title for problem in problems}) == len(problems)
+    assert len(rule.title) <= 60
+    for problem in problems:
+        assert len(problem.title) <= 60
+        assert problem.message.text.endswith(".")
+        assert any(field.text for field in problem.fixes[""].templates), problem.code
+
+
+def test_korean_is_complete_and_keeps_the_values(rule: Rule) -> None:
+    korean = dict(texts(rule_file.translated(rule.prose, rule.prose["ko"])))
+    for path, english in texts(rule.prose):
+        assert re.search("[가-힣]", korean[path]), path
+        assert placeholders(korean[path]) == placeholders(english), path
+
+
+def test_expressions_contain_no_wording(rule: Rule) -> None:
+    problems = [rule.problem(code) for code in rule.codes]
+    expressions = [
+        *(rule.prose.get(key, "") for key in ("when", "require")),
+        *(field.text for problem in problems for field in problem.conditions()),
+        *(expression for _, text in texts(rule.prose) for expression in placeholders(text)),
+    ]
+    for expression in expressions:
+        for _, literal in re.findall(r"""(["'])(.*?)\1""", expression):
+            assert not re.search(r"[A-Za-z] | [A-Za-z]", literal), expression
+    assert not re.search(r"""== (""|'')""", rule.prose.get("require", ""))
+
+
+def test_commands_in_sentences_have_no_names_from_files(rule: Rule) -> None:
+    """Nothing quotes them for the shell."""
+    for _, text in texts(rule.prose):
+        assert not [code for code in re.findall(r"`[^`]*`", text) if placeholders(code)]
