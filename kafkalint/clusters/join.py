@@ -132,7 +132,13 @@ def _join_visitors(clusters: Sequence[Cluster]) -> list[Cluster]:
             services = (*own.related_services, *visitors.related_services)
             files = tuple(dict.fromkeys((*own.files, *visitors.files)))
             ingress = (*own.ingress, *visitors.ingress)
-            result[near[0]] = replace(own, related_services=services, files=files, ingress=ingress)
+            result[near[0]] = replace(
+                own,
+                related_services=services,
+                files=files,
+                ingress=ingress,
+                resources=(*own.resources, *visitors.resources),
+            )
         elif visitors.unknown_nodes_reason == UNSEEN_BROKERS or any(
             each.container and DOCKER_HOST.isdisjoint(each.container.other_hosts)
             for each in visitors.related_services
@@ -272,6 +278,7 @@ def _joined(parts: Sequence[Cluster]) -> Cluster:
         nodes=_with_distinct_names([node for part in parts for node in part.nodes]),
         declared_topics=tuple(topic for part in parts for topic in part.declared_topics),
         related_services=tuple(service for part in parts for service in part.related_services),
+        resources=tuple(resource for part in parts for resource in part.resources),
         unknown_nodes_reason=first.unknown_nodes_reason if len(brokers) == 1 else _MAYBE_MORE,
         files=tuple(dict.fromkeys(path for part in parts for path in part.files)),
         metadata={key: value for part in reversed(parts) for key, value in part.metadata.items()},

@@ -46,6 +46,7 @@ _WRITTEN = {
         "Every part of a resource that an operator or a cloud does not take as it is written.",
     ),
     "related-service": ("RelatedService", "related_services", "Services next to the Kafka nodes."),
+    "resource": ("DeclaredResource", "resources", "Resources of a cloud, Kubernetes or a chart."),
 }
 """Subjects that are a field of the cluster: their class, the field and what they are."""
 

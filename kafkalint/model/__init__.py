@@ -11,6 +11,7 @@ from kafkalint.model.cluster import (
     UNSEEN_BROKERS,
     Acl,
     Cluster,
+    DeclaredResource,
     Mirror,
     OperatorCheck,
     Quorum,

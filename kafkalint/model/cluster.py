@@ -114,6 +114,18 @@ class Quorum(Entity):
     voters: tuple[Voter, ...] = ()
 
 
+class DeclaredResource(Entity):
+    """A declaration that an operator, a chart or a cloud applies; subclasses hold its content.
+
+    `name` includes the kind of resource: "Kafka orders", "aws_msk_cluster.orders".
+    """
+
+    @property
+    def described(self) -> str:
+        """Its name as the subject of a finding."""
+        return self.name
+
+
 class OperatorCheck(Entity):
     """One condition that an operator or a cloud checks; `name` is the resource ("Kafka orders").
 
@@ -169,6 +181,7 @@ class Cluster(Entity):
     mirrors: tuple[Mirror, ...] = ()  # what is copied here from other clusters of these files
     is_job_service: bool = False  # a job of a GitHub workflow starts it, and ends it
     operator_checks: tuple[OperatorCheck, ...] = ()  # of the operator or cloud that runs it
+    resources: tuple[DeclaredResource, ...] = ()
     running: Running | None = None  # what it tells by running, where it was asked
     described: Cluster | None = None  # the same cluster, as files that it is held against say
     earlier: Cluster | None = None  # the same one before a change that is checked
