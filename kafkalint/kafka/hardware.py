@@ -13,9 +13,9 @@ _BURSTS = [
 
 
 def burst(kind: str, size: int = 0) -> str:
-    """What such hardware is called: "t3.large", "gp2 below 1,000 GB"; "" if it is always fast."""
+    """Return the burstable type within `kind` ("t3.large", "gp2"), or "" if there is none."""
     for word in (kind, *kind.split("-")):
         for pattern, limit in _BURSTS:
             if pattern.fullmatch(word) and size < limit * 1000**3:
-                return word if limit == _ANY else f"{word} below {limit:,} GB"
+                return word
     return ""

@@ -21,6 +21,7 @@ from kafkalint.model.cluster import (
 )
 from kafkalint.model.container import Container, Image, Mount, Pod, Port, Variable
 from kafkalint.model.entity import Entity, Part
+from kafkalint.model.machine import Machine
 from kafkalint.model.managed import Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import (

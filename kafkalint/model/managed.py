@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.model.entity import Entity
 from kafkalint.record import Record, field
-from kafkalint.values import Value, absent
+from kafkalint.values import Origin, Value, absent
 
 
 class Ingress(Entity):
@@ -49,9 +49,11 @@ class Credential(Entity):
     owner: Value[str] = absent()
     encryption_key: Value[str] = absent()
     secret: Value[str] = absent()  # what is written in the clear
-    missing: Value[str] = absent()  # the first key that it has to have and has not
-    refusal: Value[str] = absent()  # why the cluster does not accept it
-    rival: Value[str] = absent()  # a resource that sets the same list of secrets without this one
+    json_keys: Value[tuple[str, ...]] = absent()  # of a SCRAM secret's content
+    omitted_by: Value[str] = absent()  # an association that sets the list of secrets without it
+    scope: Value[str] | None = None
+    """The address of an API key's managed resource; None if the key is declared elsewhere."""
+    target: Value[str] = absent()  # the address of the cluster for which the key is used
 
 
 class Connector(Entity):
@@ -93,14 +95,16 @@ class Managed(Record):
     storage_size: Value[int] = absent()  # bytes a broker
     storage_throughput: Value[bool] = absent()  # it asks for more of it than others get
     storage_autoscaling: Value[bool] = absent()
-    reset_size: Value[int] = absent()  # bytes a broker, to which Terraform returns after growth
-    empty_address: Value[str] = absent()  # an attribute that is read, but has no value
+    enforces_storage_size: bool = False  # Terraform applies the declared size again
+    storage_arguments: dict[str, tuple[Origin, ...]] = field(default_factory=dict)
+    bootstrap_references: dict[str, tuple[Origin, ...]] = field(default_factory=dict)
+    """The locations that read each `bootstrap_brokers*` attribute of the cluster."""
     tiered_storage: Value[bool] = absent()
     deletion_protection: Value[bool] = absent()
     fixed: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """Arguments that the platform replaces the cluster for; references begin with "$"."""
-    written: dict[str, Value[str]] = field(default_factory=dict)
-    """What is written for it that this platform has no use for, by a few words for it."""
+    configured_settings: dict[str, Value[str]] = field(default_factory=dict)
+    """The settings in its configuration, including those that the platform overrides."""
     open_ports: Value[tuple[tuple[int, int], ...]] = absent()
     """The first and the last port of every ingress rule, whatever its source."""
     grants: tuple[Grant, ...] = ()

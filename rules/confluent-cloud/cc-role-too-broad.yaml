@@ -1,27 +1,30 @@
 id: cc-role-too-broad
-title: A service has an administrator role
+title: Service has an administrator role
 impact: exposure
 severity: {production: high, test: medium, development: off}
-escalate:
-  - when: '"CloudClusterAdmin" in grant.actions'
-    severity: {production: medium, test: low}
 for: grant
 when: grant.kind == "role-binding"
-require: grant.broad_role == ""
-message: "role {grant.broad_role} gives {grant.shown_principals} more access than a service needs"
+check: confluent_cloud.resources.role_binding
 guide: "6"
 references:
   - https://docs.confluent.io/cloud/current/security/access-control/rbac/predefined-rbac-roles.html
-why: |
+why: >-
   With a leaked key of this account, an attacker can delete the cluster, read every topic and create
-  more keys. A service needs only DeveloperRead or DeveloperWrite on its own topics and consumer
-  group.
-fix:
-  summary: |
-    Bind DeveloperRead or DeveloperWrite for the topics and groups that this service uses, and then
-    remove the administrator role
-  note: Which topics these are is not in the files.
-  by-hand: which topics the service needs is not in the file
+  more keys.
+problems:
+  admin-role:
+    escalate:
+      - when: role == "CloudClusterAdmin"
+        severity: {production: medium, test: low}
+    message: "{grant.name} grants {role} to {grant.principals}."
+    fix: Bind DeveloperRead or DeveloperWrite on the service's topics and groups, then remove {role}.
+ko:
+  title: 서비스에 관리자 역할이 있습니다
+  why: 이 계정의 키가 유출되면 공격자가 클러스터를 삭제하고 모든 토픽을 읽고 키를 더 만들 수 있습니다.
+  problems:
+    admin-role:
+      message: "{grant.name}에서 {grant.principals}에 {role} 역할을 부여합니다."
+      fix: 서비스의 토픽과 그룹에 DeveloperRead나 DeveloperWrite를 부여한 뒤 {role} 역할을 제거합니다.
 examples:
   - bad: main.tf
     text: |
@@ -30,7 +33,7 @@ examples:
       }
       resource "confluent_role_binding" "orders" {
         principal   = "User:${confluent_service_account.orders.id}"
-        # finding:
+        # finding: admin-role
         role_name   = "EnvironmentAdmin"
         crn_pattern = "crn://confluent.cloud/organization=1/environment=env-1"
       }

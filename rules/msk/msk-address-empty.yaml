@@ -1,23 +1,35 @@
 id: msk-address-empty
-title: The address that clients of MSK get is empty
+title: MSK bootstrap address is empty
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: cluster
 when: has(cluster.managed)
-require: "!has(cluster.managed.empty_address)"
-message: "{cluster.managed.empty_address} of {cluster.name} is empty: this type of client access is not enabled on the cluster"
+check: msk.connections.bootstrap_address
 references:
   - https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/msk_cluster#attribute-reference
   - https://docs.aws.amazon.com/msk/latest/developerguide/port-info.html
-why: |
-  Terraform has an attribute for each way to connect, and only those of ways that the cluster allows have
-  a value. bootstrap_brokers is for clients without TLS, which MSK does not accept unless client_broker is
-  PLAINTEXT or TLS_PLAINTEXT. bootstrap_brokers_sasl_iam and bootstrap_brokers_sasl_scram need their login
-  in client_authentication, and bootstrap_brokers_tls needs client certificates or unauthenticated access.
-fix:
-  summary: Read the attribute for the login that the cluster accepts, or let it accept this one
-  effect: now
-  by-hand: how the clients log in is not in the file
+why: >-
+  Clients that are configured from this attribute get no broker address. MSK only fills the attributes
+  of the connection types that the cluster enables.
+problems:
+  attribute-empty:
+    message: "{item} of cluster {cluster.name} is empty because that connection type is disabled."
+    fix:
+      summary: Read the attribute of an authentication method that the cluster enables
+      note: >-
+        Use bootstrap_brokers_sasl_iam for IAM, bootstrap_brokers_sasl_scram for SCRAM, and bootstrap_brokers_tls
+        for client certificates or unauthenticated TLS.
+ko:
+  title: MSK 부트스트랩 주소가 비어 있습니다
+  why: 이 속성으로 설정한 클라이언트는 브로커 주소를 받지 못합니다. MSK는 클러스터에서 활성화한 연결 방식의 속성만 채웁니다.
+  problems:
+    attribute-empty:
+      message: 클러스터 {cluster.name}에서 해당 연결 방식이 꺼져 있어 {item} 값이 비어 있습니다.
+      fix:
+        summary: 클러스터에서 활성화한 인증 방식의 속성을 사용합니다
+        note: >-
+          IAM은 bootstrap_brokers_sasl_iam, SCRAM은 bootstrap_brokers_sasl_scram, 클라이언트 인증서나 인증 없는 TLS는
+          bootstrap_brokers_tls를 사용합니다.
 examples:
   - bad: main.tf
     text: |
@@ -26,7 +38,7 @@ examples:
         number_of_broker_nodes = 3
       }
       output "kafka" {
-        # finding:
+        # finding: attribute-empty
         value = aws_msk_cluster.this.bootstrap_brokers
       }
   - bad: main.tf
@@ -37,7 +49,7 @@ examples:
         number_of_broker_nodes = 3
       }
       provider "kafka" {
-        # finding:
+        # finding: attribute-empty
         bootstrap_servers = split(",", aws_msk_cluster.this.bootstrap_brokers)
       }
   - bad: main.tf
@@ -51,7 +63,7 @@ examples:
         }
       }
       output "kafka" {
-        # finding:
+        # finding: attribute-empty
         value = aws_msk_cluster.this.bootstrap_brokers_sasl_iam
       }
   - good: main.tf
@@ -60,6 +72,7 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        broker_node_group_info { instance_type = "express.m7g.large" }
       }
       output "plaintext" {
         value = aws_msk_cluster.this.bootstrap_brokers

@@ -1,28 +1,54 @@
 id: msk-broker-count-invalid
-title: MSK refuses the number of subnets, or of brokers in them
+title: MSK rejects the number of brokers or subnets
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: cluster
 when: cluster.platform == "msk" && cluster.is_msk
-require: cluster.is_evenly_spread
-message: '{cluster.broker_count} broker{cluster.broker_count == 1 ? "" : "s"} in {cluster.zone_count} subnet{cluster.zone_count == 1 ? "" : "s"}: MSK requires {cluster.zone_count == 1 ? "subnets in two or three zones" : "the same number of brokers in each"}'
+check: msk.provisioning.broker_distribution
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-create-cluster.html
   - https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/msk_cluster
-why: |
-  MSK runs the same number of brokers in each client subnet, and wants subnets in two or three
-  Availability Zones. It refuses to create or expand any other cluster.
-fix:
-  summary: '{cluster.zone_count == 1 ? "List subnets in two or three Availability Zones, with the same number of brokers in each" : "Run the same number of brokers in each subnet"}'
-  argument:
-    number_of_broker_nodes: "{cluster.balanced_broker_count}"
-  note: '{cluster.zone_count == 1 ? "" : "New brokers are empty until kafka-reassign-partitions.sh moves partitions to them."}'
+why: >-
+  Creating or expanding the cluster fails. MSK requires subnets in two or three Availability Zones,
+  with the same number of brokers in each.
+problems:
+  brokers-uneven:
+    title: Brokers do not divide evenly among the subnets
+    message: >-
+      Cluster {cluster.name} has a broker count of {count}, which is not a multiple of {zones} subnets.
+    fix:
+      summary: Run {balanced} brokers
+      argument:
+        number_of_broker_nodes: "{balanced}"
+      note: New brokers are empty until kafka-reassign-partitions.sh moves partitions to them.
+  single-subnet:
+    title: MSK cluster has only one Availability Zone
+    message: Cluster {cluster.name} has client subnets in only one Availability Zone.
+    fix:
+      summary: List one subnet in each of three Availability Zones, and run a multiple of three brokers
+      note: Changing the subnets of an existing cluster replaces it and deletes its data.
+ko:
+  title: MSK가 브로커 수나 서브넷 수를 거부합니다
+  why: 클러스터 생성이나 확장이 실패합니다. MSK에는 가용 영역 두세 곳의 서브넷이 필요하며 서브넷마다 브로커 수가 같아야 합니다.
+  problems:
+    brokers-uneven:
+      title: 브로커를 서브넷에 균등하게 나눌 수 없습니다
+      message: 클러스터 {cluster.name}의 브로커 수({count})가 서브넷 수({zones})의 배수가 아닙니다.
+      fix:
+        summary: 브로커를 {balanced}대로 설정합니다
+        note: kafka-reassign-partitions.sh로 파티션을 옮기기 전까지 새 브로커는 비어 있습니다.
+    single-subnet:
+      title: MSK 클러스터의 가용 영역이 하나뿐입니다
+      message: 클러스터 {cluster.name}의 클라이언트 서브넷이 가용 영역 한 곳에만 있습니다.
+      fix:
+        summary: 가용 영역 세 곳의 서브넷을 하나씩 지정하고 브로커 수를 3의 배수로 설정합니다
+        note: 기존 클러스터의 서브넷을 바꾸면 클러스터가 교체되고 데이터가 삭제됩니다.
 examples:
   - bad: main.tf
     text: |
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
-        # finding:
+        # finding: brokers-uneven
         number_of_broker_nodes = 4
         broker_node_group_info {
           client_subnets = ["subnet-1", "subnet-2", "subnet-3"]
@@ -36,7 +62,7 @@ examples:
         cluster_name           = "orders"
         number_of_broker_nodes = 2
         broker_node_group_info {
-          # finding:
+          # finding: single-subnet
           client_subnets = ["subnet-1"]
         }
       }
@@ -45,9 +71,19 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 4
+        storage_mode           = "TIERED"
         broker_node_group_info {
           client_subnets = ["subnet-1", "subnet-2"]
         }
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }
   - undecided: main.tf
     text: |

@@ -5,25 +5,32 @@ severity: {production: high, test: off, development: off}
 for: cluster
 when: cluster.is_msk
 require: "!cluster.is_burstable"
-message: "the brokers use burstable {cluster.managed.tier} instances: {cluster.burstable_limit}"
+message: Cluster {cluster.name} runs on burstable {cluster.managed.tier} instances.
 guide: "7"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/broker-instance-sizes.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/bestpractices.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/limits.html
-why: |
-  A burstable instance guarantees only a fifth of its CPU and needs credits for the rest. Without
-  credits, the broker falls behind and drops out of the in-sync replicas, and its load moves to
-  brokers of the same size. With IAM, such a broker accepts only 4 new connections a second, others
-  100: when many clients start or reconnect together, most of them have to try again.
+why: >-
+  Under sustained load, brokers run out of CPU credits and drop out of the in-sync replicas. They
+  also accept only 4 new IAM connections per second, so clients that reconnect together are throttled.
 fix:
-  summary: Use a broker size without CPU credits, such as kafka.m5.large
+  summary: Use an instance type without CPU credits, such as kafka.m5.large
   argument:
     broker_node_group_info.instance_type: kafka.m5.large
   unsafe: true
-  note: |
-    MSK changes the size of one broker at a time while the cluster runs. The new size costs more, and
-    a cluster cannot return to kafka.t3.small. Since Kafka 3.3.2, kafka.m7g.large is faster for less.
+  note: >-
+    MSK resizes one broker at a time while the cluster runs. The new type costs more, and a cluster
+    cannot return to kafka.t3.small. From Kafka 3.3.2, kafka.m7g.large is a cheaper alternative.
+ko:
+  title: MSK 브로커가 버스트형 인스턴스를 사용합니다
+  message: 클러스터 {cluster.name}의 브로커가 버스트형 {cluster.managed.tier} 인스턴스에서 실행됩니다.
+  why: 부하가 계속되면 브로커의 CPU 크레딧이 소진되어 ISR에서 빠집니다. 새 IAM 연결도 초당 4개만 받으므로 한꺼번에 재연결하는 클라이언트가 제한됩니다.
+  fix:
+    summary: kafka.m5.large처럼 CPU 크레딧이 없는 인스턴스 유형을 사용합니다
+    note: >-
+      MSK는 운영 중에 브로커를 한 대씩 변경합니다. 비용이 늘어나며 kafka.t3.small로 되돌릴 수 없습니다. Kafka 3.3.2부터는 더 저렴한 kafka.m7g.large도
+      사용할 수 있습니다.
 examples:
   - bad: main.tf
     text: |
@@ -40,9 +47,19 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        storage_mode           = "TIERED"
         broker_node_group_info {
           instance_type = "kafka.m7g.large"
         }
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }
   - good: main.tf
     name: a small cluster is normal for tests

@@ -1,28 +1,47 @@
 id: msk-iam-permission-missing
-title: IAM policies for MSK lack a permission that clients need
+title: IAM policies lack a permission that MSK clients need
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: cluster
 when: has(cluster.managed)
-require: cluster.missing_permission == ""
-message: "clients that log in with IAM are refused: {cluster.missing_permission}"
+check: msk.access.permissions
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/kafka-actions.html
   - https://docs.aws.amazon.com/service-authorization/latest/reference/list_apachekafkaapisforamazonmskclusters.html
-why: |
-  Topics, consumer groups and transactional IDs have ARNs of their own. The ARN of the cluster covers
-  connections, and none of its topics: clients log in and then get TopicAuthorizationException. Consumers
-  also need a right to their group, and get GroupAuthorizationException without.
-fix: |
-  Name the topics and groups beside the cluster, and let consumers use their group:
-
-      Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeTopic", "kafka-cluster:ReadData",
-                "kafka-cluster:DescribeGroup", "kafka-cluster:AlterGroup"]
-      Resource = [
-        "arn:aws:kafka:REGION:ACCOUNT:cluster/CLUSTER/*",
-        "arn:aws:kafka:REGION:ACCOUNT:topic/CLUSTER/*/TOPIC",
-        "arn:aws:kafka:REGION:ACCOUNT:group/CLUSTER/*/GROUP",
-      ]
+why: >-
+  Clusters, topics, groups and transactional IDs have separate ARNs. An action on the wrong type of
+  ARN allows nothing, and clients get errors such as TopicAuthorizationException.
+problems:
+  resource-type-missing:
+    title: IAM action is allowed on the wrong type of resource
+    message: IAM policies allow {action}, but not on any {item}.
+    fix:
+      summary: Add the ARN of the {item} to the statement's resources
+      code: 'arn:aws:kafka:REGION:ACCOUNT:{item}/CLUSTER/*{item == "cluster" ? "" : "/NAME"}'
+      effect: now
+  group-action-missing:
+    title: IAM policies do not let consumers join a group
+    message: IAM policies allow kafka-cluster:ReadData, but none allows kafka-cluster:AlterGroup.
+    why: Consumers fail with GroupAuthorizationException when they subscribe.
+    fix:
+      summary: Allow kafka-cluster:DescribeGroup and kafka-cluster:AlterGroup on the consumer group
+      code: arn:aws:kafka:REGION:ACCOUNT:group/CLUSTER/*/GROUP
+      effect: now
+ko:
+  title: MSK 클라이언트에 필요한 권한이 IAM 정책에 없습니다
+  why: >-
+    클러스터, 토픽, 그룹, 트랜잭션 ID의 ARN은 서로 다릅니다. 다른 유형의 ARN에 지정한 작업은 효력이 없어 클라이언트에 TopicAuthorizationException
+    같은 오류가 발생합니다.
+  problems:
+    resource-type-missing:
+      title: IAM 작업이 잘못된 유형의 리소스에 허용되어 있습니다
+      message: IAM 정책이 {action} 작업을 허용하지만 대상에 {item} 리소스가 없습니다.
+      fix: 정책 문의 리소스에 {item} ARN을 추가합니다
+    group-action-missing:
+      title: IAM 정책이 컨슈머의 그룹 참여를 허용하지 않습니다
+      message: IAM 정책이 kafka-cluster:ReadData는 허용하지만 kafka-cluster:AlterGroup은 허용하지 않습니다.
+      why: 컨슈머가 구독할 때 GroupAuthorizationException으로 실패합니다.
+      fix: 컨슈머 그룹에 kafka-cluster:DescribeGroup과 kafka-cluster:AlterGroup을 허용합니다
 examples:
   - bad: main.tf
     text: |
@@ -38,7 +57,7 @@ examples:
           Statement = [{
             Effect   = "Allow"
             Action   = ["kafka-cluster:Connect", "kafka-cluster:DescribeTopic", "kafka-cluster:ReadData"]
-            # finding:
+            # finding: resource-type-missing
             Resource = aws_msk_cluster.this.arn
           }]
         })
@@ -57,7 +76,7 @@ examples:
         policy = jsonencode({
           Statement = [{
             Effect   = "Allow"
-            # finding:
+            # finding: group-action-missing
             Action   = ["kafka-cluster:Connect", "kafka-cluster:ReadData"]
             Resource = "*"
           }]
@@ -68,6 +87,7 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        broker_node_group_info { instance_type = "express.m7g.large" }
         client_authentication {
           sasl { iam = true }
         }

@@ -1,29 +1,51 @@
 id: msk-iam-policy-wildcard
-title: A policy uses wildcard actions, resources or principals
+title: Policy uses wildcard actions, resources or principals
 impact: exposure
 severity: {production: high, test: medium, development: off}
-escalate:
-  - when: grant.is_broad_within_a_cluster
-    severity: {production: medium, test: low}
 for: grant
 when: grant.kind != "role-binding"
-require: grant.excessive_access == ""
-message: "{grant.name} {grant.excessive_access}"
+check: msk.access.wildcards
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/iam-access-control.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/aws-access-mult-vpc.html
-why: |
-  Clients with this access may be able to delete topics, read the records of other services and
-  change the cluster's settings. IAM permissions can be limited to single topics and groups: a
-  client needs Connect on the cluster, and ReadData or WriteData on its own topics.
-fix:
-  summary: Name the actions, the topics and the groups that this client needs, and the roles that may use them
-  note: |
-    A consumer needs kafka-cluster:Connect, DescribeTopic, ReadData, DescribeGroup and AlterGroup; a
-    producer Connect, DescribeTopic, WriteData and, if it is idempotent, WriteDataIdempotently. Which
-    topics these are is not in the files.
-  by-hand: which topics the client needs is not in the file
+why: >-
+  A compromised client with this policy may be able to read or write other services' records, delete
+  topics or change settings.
+problems:
+  broad-access:
+    title: IAM policy grants broad access to MSK
+    escalate:
+      - when: "!spans_clusters"
+        severity: {production: medium, test: low}
+    message: Policy {grant.name} allows {actions} on "{resources}".
+    fix:
+      summary: List only the actions, topics and groups that the client needs
+      note: >-
+        A consumer needs kafka-cluster:Connect, DescribeTopic, ReadData, DescribeGroup and AlterGroup.
+        A producer needs Connect, DescribeTopic, WriteData and, if it is idempotent, WriteDataIdempotently.
+  any-principal:
+    title: Cluster policy admits any AWS account
+    message: Policy {grant.name} allows the principal "*" without a condition on the caller.
+    why: Any AWS account that knows the cluster's ARN gets the actions of this statement.
+    fix: List the accounts or roles that need access, or add a condition on aws:PrincipalOrgID.
+ko:
+  title: 정책이 작업, 리소스 또는 주체에 와일드카드를 사용합니다
+  why: 이 정책을 가진 클라이언트가 침해되면 다른 서비스의 레코드를 읽고 쓰거나 토픽을 삭제하고 설정을 바꿀 수 있습니다.
+  problems:
+    broad-access:
+      title: IAM 정책이 MSK에 광범위한 접근을 허용합니다
+      message: 정책({grant.name})이 "{resources}"에 {actions} 작업을 허용합니다.
+      fix:
+        summary: 클라이언트에 필요한 작업, 토픽, 그룹만 지정합니다
+        note: >-
+          컨슈머에는 kafka-cluster:Connect, DescribeTopic, ReadData, DescribeGroup, AlterGroup이 필요합니다.
+          프로듀서에는 Connect, DescribeTopic, WriteData가 필요하며 멱등 프로듀서에는 WriteDataIdempotently도 필요합니다.
+    any-principal:
+      title: 클러스터 정책이 모든 AWS 계정을 허용합니다
+      message: 정책({grant.name})이 호출자 조건 없이 주체 "*"를 허용합니다.
+      why: 클러스터 ARN을 아는 모든 AWS 계정이 이 정책 문의 작업을 수행할 수 있습니다.
+      fix: 접근이 필요한 계정이나 역할을 지정하거나 aws:PrincipalOrgID 조건을 추가합니다.
 examples:
   - bad: main.tf
     text: |
@@ -33,7 +55,7 @@ examples:
           Version = "2012-10-17"
           Statement = [{
             Effect   = "Allow"
-            # finding:
+            # finding: broad-access
             Action   = "kafka-cluster:*"
             Resource = "*"
           }]
@@ -44,7 +66,7 @@ examples:
     text: |
       data "aws_iam_policy_document" "app" {
         statement {
-          # finding:
+          # finding: broad-access
           actions   = ["kafka-cluster:WriteData", "kafka-cluster:Connect"]
           resources = ["*"]
         }
@@ -52,6 +74,20 @@ examples:
       resource "aws_iam_policy" "app" {
         name   = "app"
         policy = data.aws_iam_policy_document.app.json
+      }
+  - bad: main.tf
+    name: a cluster policy for every account
+    text: |
+      resource "aws_msk_cluster_policy" "orders" {
+        cluster_arn = "arn:aws:kafka:eu-central-1:123456789012:cluster/orders/a-1"
+        policy = jsonencode({
+          Statement = [{
+            Effect    = "Allow"
+            # finding: any-principal
+            Principal = "*"
+            Action    = "kafka:CreateVpcConnection"
+          }]
+        })
       }
   - good: main.tf
     name: actions of the MSK control plane need the resource *
@@ -73,7 +109,7 @@ examples:
             },
             {
               Effect   = "Allow"
-              Action   = ["kafka-cluster:ReadData"]
+              Action   = ["kafka-cluster:WriteData"]
               Resource = "arn:aws:kafka:eu-central-1:123456789012:topic/orders/*/orders-*"
             },
           ]

@@ -1,29 +1,48 @@
 id: msk-implicit-default-config
-title: The cluster uses unsafe defaults of MSK
+title: Cluster uses unsafe MSK defaults
 impact: data-loss
 severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.platform == "msk" && cluster.is_msk
 require: size(cluster.risky_msk_defaults) == 0
-message: >-
-  {join(cluster.msk_default_risks, "; ")}
+message: Cluster {cluster.name} inherits {cluster.risky_msk_defaults} from the MSK defaults.
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-default-configuration.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-configuration-properties.html
-why: |
-  The defaults of MSK differ from those of Kafka. With unclean.leader.election.enable=true, an
-  out-of-sync replica can become leader after a failure, and acknowledged records are lost. With
-  allow.everyone.if.no.acl.found=true, every SCRAM or TLS client can use topics without ACLs.
+why: >-
+  With unclean.leader.election.enable=true, an out-of-sync replica can become leader and acknowledged
+  records are lost. With allow.everyone.if.no.acl.found=true, every SCRAM or TLS client can use topics
+  that have no ACLs.
 fix:
-  summary: Give the cluster its own configuration, and override the unsafe defaults in it
+  summary: Override the unsafe defaults in a custom MSK configuration
   set:
     unclean.leader.election.enable: false
   stages:
-    - '{"allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults ? "Set unclean.leader.election.enable=false." : ""}'
-    - '{"allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults ? "Create ACLs for every client that does not use IAM and for the brokers: without them, they lose access." : ""}'
-    - '{"allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults ? "Set allow.everyone.if.no.acl.found=false." : ""}'
-  note: MSK restarts one broker at a time when the cluster names the new revision.
+    - when: >-
+        "allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults && size(cluster.risky_msk_defaults)
+        > 1
+      text: Set unclean.leader.election.enable=false.
+    - when: '"allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults'
+      text: >-
+        Create ACLs for the brokers and for every client that does not use IAM. Without them, they
+        lose access.
+    - when: '"allow.everyone.if.no.acl.found=true" in cluster.risky_msk_defaults'
+      text: Set allow.everyone.if.no.acl.found=false.
+  note: MSK restarts one broker at a time once the cluster refers to the new revision.
+ko:
+  title: 클러스터가 안전하지 않은 MSK 기본값을 사용합니다
+  message: 클러스터 {cluster.name}에 MSK 기본값({cluster.risky_msk_defaults})이 적용됩니다.
+  why: >-
+    unclean.leader.election.enable=true이면 동기화되지 않은 복제본이 리더가 되어 확인된 레코드가 유실됩니다. allow.everyone.if.no.acl.found=true이면
+    모든 SCRAM 및 TLS 클라이언트가 ACL이 없는 토픽을 사용할 수 있습니다.
+  fix:
+    summary: 사용자 지정 MSK 구성에서 안전하지 않은 기본값을 재정의합니다
+    stages:
+      - unclean.leader.election.enable=false를 설정합니다.
+      - 브로커와 IAM을 사용하지 않는 모든 클라이언트의 ACL을 만듭니다. ACL이 없으면 접근이 차단됩니다.
+      - allow.everyone.if.no.acl.found=false를 설정합니다.
+    note: 클러스터가 새 리비전을 참조하면 MSK가 브로커를 한 대씩 재시작합니다.
 examples:
   - bad: main.tf
     name: no configuration
@@ -77,6 +96,15 @@ examples:
           unclean.leader.election.enable = false
         EOT
       }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
+      }
   - good: main.tf
     name: without authentication, ACLs cannot tell clients apart
     text: |
@@ -93,6 +121,15 @@ examples:
         server_properties = <<-EOT
           unclean.leader.election.enable = false
         EOT
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }
   - bad: main.tf
     name: clients that log in with SCRAM
@@ -140,6 +177,15 @@ examples:
         client_authentication {
           sasl { iam = true }
         }
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }
   - undecided: main.tf
     text: |
@@ -191,3 +237,12 @@ examples:
             Name: orders
             ServerProperties: |
               unclean.leader.election.enable=false
+        Target:
+          Type: AWS::ApplicationAutoScaling::ScalableTarget
+          Properties:
+            ScalableDimension: kafka:broker-storage:VolumeSize
+            ResourceId: !Ref Cluster
+            MaxCapacity: 4000
+        Policy:
+          Type: AWS::ApplicationAutoScaling::ScalingPolicy
+          Properties: {PolicyType: TargetTrackingScaling, ScalingTargetId: !Ref Target}

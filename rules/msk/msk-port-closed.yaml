@@ -1,24 +1,60 @@
 id: msk-port-closed
-title: The security group opens another port than the one that MSK serves
+title: Security group does not open a port that MSK serves
 impact: broken
 severity: {production: critical, test: critical, development: high}
-escalate:
-  - when: cluster.is_partly_open && !cluster.closed_port.contains("internet")
-    severity: {production: medium, test: medium, development: low}
 for: cluster
-when: cluster.platform in ["msk", "msk-serverless"] && is_known(cluster.closed_port)
-require: cluster.closed_port == ""
-message: "{cluster.closed_port}, which the security group does not open"
+when: cluster.platform in ["msk", "msk-serverless"] && is_known(cluster.managed.open_ports)
+check: msk.connections.ports
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/port-info.html
-why: |
-  Amazon MSK has one port for each way to log in: 9092 without TLS, 9094 with TLS, 9096 for SASL/SCRAM
-  and 9098 for IAM; from the internet they are 9194, 9196 and 9198. A client that connects to a port that
-  the security group does not open gets no answer and runs into a timeout.
+why: >-
+  Connections to a closed port time out. MSK uses 9092 for plaintext, 9094 for TLS, 9096 for SASL/SCRAM
+  and 9098 for IAM, and 9194, 9196 and 9198 for public access.
 fix:
-  summary: Open this port in the security group, and close the ports that are not in use
+  summary: Open TCP port {ports} to the clients in the security group, and close unused ports
   effect: now
-  by-hand: the rule belongs to the security group, which other resources may use
+problems:
+  client-ports-closed:
+    title: Security group blocks all MSK clients
+    message: Cluster {cluster.name} serves clients on port {ports}, which its security group does not open.
+  public-ports-closed:
+    title: Security group blocks public access to MSK
+    message: >-
+      Cluster {cluster.name} serves internet clients on port {ports}, which its security group does
+      not open.
+  mechanism-port-closed:
+    title: Security group blocks an authentication method
+    severity: {production: medium, test: medium, development: low}
+    message: >-
+      Cluster {cluster.name} serves {item} clients on port {ports}, which its security group does
+      not open.
+  zookeeper-tls-port-closed:
+    title: Security group blocks TLS to ZooKeeper
+    severity: {production: medium, test: medium, development: low}
+    message: >-
+      Cluster {cluster.name} serves ZooKeeper with TLS on port {ports}, which its security group does
+      not open.
+    why: Tools can reach ZooKeeper only on the unencrypted port 2181.
+ko:
+  title: 보안 그룹이 MSK가 사용하는 포트를 열지 않습니다
+  why: >-
+    닫힌 포트로의 연결은 시간 초과됩니다. MSK는 평문에 9092, TLS에 9094, SASL/SCRAM에 9096, IAM에 9098, 퍼블릭 액세스에 9194, 9196,
+    9198 포트를 사용합니다.
+  fix: 보안 그룹에서 클라이언트에 TCP {ports} 포트를 열고 사용하지 않는 포트는 닫습니다
+  problems:
+    client-ports-closed:
+      title: 보안 그룹이 모든 MSK 클라이언트를 차단합니다
+      message: 클러스터 {cluster.name}의 클라이언트 포트({ports})가 보안 그룹에서 열려 있지 않습니다.
+    public-ports-closed:
+      title: 보안 그룹이 MSK 퍼블릭 액세스를 차단합니다
+      message: 클러스터 {cluster.name}의 인터넷 클라이언트 포트({ports})가 보안 그룹에서 열려 있지 않습니다.
+    mechanism-port-closed:
+      title: 보안 그룹이 인증 방식 하나를 차단합니다
+      message: 클러스터 {cluster.name}의 {item} 클라이언트 포트({ports})가 보안 그룹에서 열려 있지 않습니다.
+    zookeeper-tls-port-closed:
+      title: 보안 그룹이 ZooKeeper TLS 연결을 차단합니다
+      message: 클러스터 {cluster.name}의 ZooKeeper TLS 포트({ports})가 보안 그룹에서 열려 있지 않습니다.
+      why: 도구가 암호화되지 않은 2181 포트로만 ZooKeeper에 연결할 수 있습니다.
 examples:
   - bad: main.tf
     name: MSK Serverless has only the port for IAM
@@ -32,7 +68,7 @@ examples:
       }
       resource "aws_security_group" "this" {
         ingress {
-          # finding:
+          # finding: client-ports-closed
           from_port   = 9092
           to_port     = 9094
           protocol    = "tcp"
@@ -56,7 +92,7 @@ examples:
       resource "aws_vpc_security_group_ingress_rule" "kafka" {
         security_group_id = aws_security_group.this.id
         cidr_ipv4         = "10.0.0.0/16"
-        # finding:
+        # finding: client-ports-closed
         from_port         = 9092
         to_port           = 9092
         ip_protocol       = "tcp"
@@ -78,7 +114,7 @@ examples:
       }
       resource "aws_security_group" "this" {
         ingress {
-          # finding:
+          # finding: client-ports-closed
           from_port   = 9094
           to_port     = 9094
           protocol    = "tcp"
@@ -108,7 +144,7 @@ examples:
       }
       resource "aws_security_group" "this" {
         ingress {
-          # finding:
+          # finding: public-ports-closed
           from_port   = 9096
           to_port     = 9096
           protocol    = "tcp"
@@ -134,9 +170,33 @@ examples:
       }
       resource "aws_security_group" "this" {
         ingress {
-          # finding:
+          # finding: mechanism-port-closed
           from_port   = 9096
           to_port     = 9096
+          protocol    = "tcp"
+          cidr_blocks = ["10.0.0.0/16"]
+        }
+      }
+  - bad: main.tf
+    name: ZooKeeper is only reachable without TLS
+    text: |
+      resource "aws_msk_cluster" "this" {
+        cluster_name           = "orders"
+        number_of_broker_nodes = 3
+        kafka_version          = "3.9.x"
+        broker_node_group_info { security_groups = [aws_security_group.this.id] }
+      }
+      resource "aws_security_group" "this" {
+        ingress {
+          # finding: zookeeper-tls-port-closed
+          from_port   = 9094
+          to_port     = 9094
+          protocol    = "tcp"
+          cidr_blocks = ["10.0.0.0/16"]
+        }
+        ingress {
+          from_port   = 2181
+          to_port     = 2181
           protocol    = "tcp"
           cidr_blocks = ["10.0.0.0/16"]
         }
@@ -146,6 +206,10 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        configuration_info {
+          arn      = aws_msk_configuration.this.arn
+          revision = aws_msk_configuration.this.latest_revision
+        }
         broker_node_group_info {
           client_subnets  = ["subnet-1", "subnet-2", "subnet-3"]
           security_groups = [aws_security_group.this.id]
@@ -164,6 +228,22 @@ examples:
           cidr_blocks = ["10.0.0.0/16"]
         }
       }
+      resource "aws_msk_configuration" "this" {
+        name              = "orders"
+        server_properties = <<-EOT
+          unclean.leader.election.enable=false
+          allow.everyone.if.no.acl.found=false
+        EOT
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
+      }
   - good: main.tf
     name: a security group of another stack
     text: |
@@ -171,8 +251,18 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        storage_mode           = "TIERED"
         broker_node_group_info {
           client_subnets  = ["subnet-1", "subnet-2", "subnet-3"]
           security_groups = [var.group]
         }
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }

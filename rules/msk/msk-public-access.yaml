@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.is_msk
 require: "!cluster.is_public"
-message: "MSK cluster {cluster.name} has public_access on: {cluster.is_running ? 'it is reachable from the internet' : 'this opens an existing cluster to the internet, and MSK refuses it for a new one'}"
+message: Cluster {cluster.name} has public access enabled.
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/public-access.html
@@ -20,18 +20,26 @@ peers:
   - prowler/kafka_cluster_is_public
   - cloudsploit/mskClusterPublicAccess
   - securityhub/MSK.4
-why: |
-  A single leaked credential or open security group can expose all records. Before MSK enables
-  public access, it requires authentication, TLS, and ACLs for SCRAM and mTLS clients, and rejects
-  clusters without them.
+why: >-
+  One leaked credential can expose the records to the internet. MSK also rejects public access for
+  a new cluster, and for one that lacks authentication, TLS, or ACLs for SCRAM and mTLS clients.
 fix:
-  summary: Turn public access off
+  summary: Disable public access
   argument:
     broker_node_group_info.connectivity_info.public_access.type: DISABLED
   unsafe: true
-  note: |
-    Clients outside the VPC lose their connection. Connect them first through PrivateLink
-    (multi-VPC connectivity), VPC peering or a VPN.
+  note: >-
+    Clients outside the VPC lose their connection. First connect them through PrivateLink (multi-VPC
+    connectivity), VPC peering or a VPN.
+ko:
+  title: 인터넷에서 MSK 브로커에 접근할 수 있습니다
+  message: 클러스터 {cluster.name}의 퍼블릭 액세스가 켜져 있습니다.
+  why: >-
+    자격 증명 하나만 유출되어도 레코드가 인터넷에 노출될 수 있습니다. 또한 MSK는 새 클러스터이거나 인증, TLS, SCRAM 및 mTLS 클라이언트용 ACL이 없으면
+    퍼블릭 액세스를 거부합니다.
+  fix:
+    summary: 퍼블릭 액세스를 끕니다
+    note: VPC 밖의 클라이언트는 연결이 끊깁니다. 먼저 PrivateLink(다중 VPC 연결), VPC 피어링 또는 VPN으로 연결하십시오.
 examples:
   - bad: main.tf
     text: |
@@ -53,17 +61,28 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        broker_node_group_info { instance_type = "express.m7g.large" }
       }
   - good: main.tf
     text: |
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        storage_mode           = "TIERED"
         broker_node_group_info {
           connectivity_info {
             public_access { type = "DISABLED" }
           }
         }
+      }
+      resource "aws_appautoscaling_target" "msk" {
+        scalable_dimension = "kafka:broker-storage:VolumeSize"
+        resource_id        = aws_msk_cluster.this.arn
+        max_capacity       = 4000
+      }
+      resource "aws_appautoscaling_policy" "msk" {
+        policy_type = "TargetTrackingScaling"
+        resource_id = aws_appautoscaling_target.msk.resource_id
       }
   - undecided: main.tf
     text: |

@@ -1,5 +1,5 @@
 id: msk-storage-autoscaling-missing
-title: The storage of MSK brokers does not grow automatically
+title: MSK broker storage does not grow automatically
 impact: outage
 severity: {production: high, test: off, development: off}
 escalate:
@@ -8,22 +8,45 @@ escalate:
 for: cluster
 when: cluster.platform == "msk" && cluster.is_msk
 require: cluster.managed.storage_autoscaling
-message: "{cluster.name}: storage autoscaling is off, so a broker stops when its disk is full"
+message: Cluster {cluster.name} has no autoscaling policy that can expand its storage.
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/bestpractices.html#bestpractices-monitor-disk-space
-why: |
-  A broker with a full disk stops. The disks usually fill up at the same rate, so all brokers stop
-  at about the same time. Storage can be expanded while the cluster is running, but without
-  autoscaling an operator has to notice in time.
+why: >-
+  A broker stops when its disk is full. Disks usually fill at the same rate, so all brokers stop at
+  about the same time.
 fix:
-  summary: |
-    Add an Application Auto Scaling target for kafka:broker-storage:VolumeSize of this cluster, and a
-    policy that follows KafkaBrokerStorageUtilization
-  note: |
-    AWS recommends a target of 50 to 60 percent. Storage grows at most once in six hours and never
-    shrinks. How large it may become decides what it can cost.
-  by-hand: the largest size to pay for has to be chosen
+  summary: >-
+    Add an Application Auto Scaling target for kafka:broker-storage:VolumeSize with a maximum above
+    the current size, and a policy that tracks KafkaBrokerStorageUtilization
+  note: >-
+    AWS recommends a target utilization of 50 to 60 percent. Storage grows at most once in six hours
+    and never shrinks, so the maximum limits the cost.
+  platforms:
+    terraform:
+      summary: >-
+        Add an aws_appautoscaling_target for kafka:broker-storage:VolumeSize with a maximum above
+        the current size, and an aws_appautoscaling_policy that tracks KafkaBrokerStorageUtilization
+    cloudformation:
+      summary: >-
+        Add an AWS::ApplicationAutoScaling::ScalableTarget for kafka:broker-storage:VolumeSize with
+        a maximum above the current size, and a ScalingPolicy that tracks KafkaBrokerStorageUtilization
+ko:
+  title: MSK 브로커 스토리지가 자동으로 늘어나지 않습니다
+  message: 클러스터 {cluster.name}에 스토리지를 확장할 수 있는 자동 조정 정책이 없습니다.
+  why: 디스크가 가득 차면 브로커가 멈춥니다. 디스크는 보통 같은 속도로 차므로 모든 브로커가 거의 동시에 멈춥니다.
+  fix:
+    summary: >-
+      최댓값이 현재 크기보다 큰 kafka:broker-storage:VolumeSize용 Application Auto Scaling target 리소스와 KafkaBrokerStorageUtilization을
+      추적하는 policy 리소스를 추가합니다
+    note: AWS는 목표 사용률로 50~60%를 권장합니다. 스토리지는 6시간에 한 번까지 늘어나고 줄어들지 않으므로 최댓값이 비용의 상한이 됩니다.
+    platforms:
+      terraform: >-
+        최댓값이 현재 크기보다 큰 kafka:broker-storage:VolumeSize용 aws_appautoscaling_target 리소스와 KafkaBrokerStorageUtilization을
+        추적하는 aws_appautoscaling_policy 리소스를 추가합니다
+      cloudformation: >-
+        최댓값이 현재 크기보다 큰 kafka:broker-storage:VolumeSize용 AWS::ApplicationAutoScaling::ScalableTarget
+        리소스와 KafkaBrokerStorageUtilization을 추적하는 ScalingPolicy 리소스를 추가합니다
 examples:
   - bad: main.tf
     text: |
@@ -62,6 +85,7 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        storage_mode           = "TIERED"
       }
       resource "aws_appautoscaling_target" "msk" {
         service_namespace  = "kafka"
@@ -97,7 +121,7 @@ examples:
       Resources:
         Cluster:
           Type: AWS::MSK::Cluster
-          Properties: {ClusterName: orders, NumberOfBrokerNodes: 3}
+          Properties: {ClusterName: orders, NumberOfBrokerNodes: 3, StorageMode: TIERED}
         Target:
           Type: AWS::ApplicationAutoScaling::ScalableTarget
           Properties:

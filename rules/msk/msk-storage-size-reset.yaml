@@ -1,21 +1,29 @@
 id: msk-storage-size-reset
-title: Terraform undoes the growth of MSK storage
+title: Terraform tries to undo MSK storage autoscaling
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: cluster
-when: has(cluster.managed)
-require: "!has(cluster.managed.reset_size)"
-message: "{cluster.name}: after autoscaling has enlarged the storage, terraform apply requests the original size again, and MSK refuses to shrink it"
+when: >-
+  is_known(cluster.managed.storage_autoscaling) && cluster.managed.storage_autoscaling && cluster.managed.enforces_storage_size
+require: "!has(cluster.managed.storage_size)"
+message: Cluster {cluster.name} has storage autoscaling, but volume_size is not in ignore_changes.
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/msk-autoexpand.html
   - https://developer.hashicorp.com/terraform/language/meta-arguments/lifecycle#ignore_changes
-why: |
-  MSK storage can only grow. Once autoscaling has enlarged it, volume_size in the configuration is
-  smaller than the real size, and every later terraform apply fails, whatever else it was to change.
+why: >-
+  MSK storage cannot shrink. Once autoscaling has expanded it, every terraform apply requests the
+  original size and fails.
 fix:
-  summary: Ignore changes of volume_size in a lifecycle block of the cluster
-  effect: now
-  by-hand: a lifecycle block may not be written by a module's caller
+  summary: Ignore changes to volume_size in the cluster resource
+  code: |
+    lifecycle {
+      ignore_changes = [broker_node_group_info[0].storage_info[0].ebs_storage_info[0].volume_size]
+    }
+ko:
+  title: Terraform이 MSK 스토리지 자동 확장을 되돌리려 합니다
+  message: 클러스터 {cluster.name}에 스토리지 자동 조정이 있지만 ignore_changes에 volume_size가 없습니다.
+  why: MSK 스토리지는 줄일 수 없습니다. 자동 확장된 뒤에는 terraform apply가 매번 원래 크기를 요청하여 실패합니다.
+  fix: 클러스터 리소스에서 volume_size 변경을 무시합니다
 examples:
   - bad: main.tf
     text: |
@@ -49,6 +57,7 @@ examples:
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
+        storage_mode           = "TIERED"
         broker_node_group_info {
           storage_info {
             ebs_storage_info {

@@ -1,22 +1,38 @@
 id: no-deletion-protection
-title: The cluster is not protected against deletion
+title: Cluster is not protected against deletion
 impact: data-loss
 severity: {production: medium, test: off, development: off}
 for: cluster
 when: has(cluster.managed) && size(cluster.nodes) > 0
 require: cluster.managed.deletion_protection
-message: "{cluster.name} has no deletion protection: one wrong deployment can delete it with all its records"
+message: Cluster {cluster.name} has no deletion protection.
 references:
   - https://developer.hashicorp.com/terraform/language/meta-arguments/lifecycle
   - https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/aws-attribute-deletionpolicy.html
-why: |
-  Renaming a resource, changing an argument that forces a replacement, or deleting a stack destroys
-  the cluster and creates an empty one or none. There is no backup of the records to restore.
+why: >-
+  Renaming the resource, changing an argument that forces a replacement or deleting the stack destroys
+  the cluster with all its records.
 fix:
   summary: Protect the cluster against deletion
   argument:
     lifecycle.prevent_destroy: true
-  note: In CloudFormation, set DeletionPolicy and UpdateReplacePolicy to Retain. In Pulumi, set the option protect.
+  platforms:
+    terraform:
+      summary: Set prevent_destroy = true in the cluster's lifecycle block
+    cloudformation:
+      summary: Set the cluster's DeletionPolicy and UpdateReplacePolicy to Retain
+    pulumi:
+      summary: Set the cluster's resource option protect to true
+ko:
+  title: 클러스터에 삭제 보호가 없습니다
+  message: 클러스터 {cluster.name}에 삭제 보호가 없습니다.
+  why: 리소스 이름을 바꾸거나 교체가 필요한 인수를 변경하거나 스택을 삭제하면 클러스터와 모든 레코드가 삭제됩니다.
+  fix:
+    summary: 클러스터에 삭제 보호를 설정합니다
+    platforms:
+      terraform: 클러스터의 lifecycle 블록에 prevent_destroy = true를 설정합니다
+      cloudformation: 클러스터의 DeletionPolicy와 UpdateReplacePolicy를 Retain으로 설정합니다
+      pulumi: 클러스터의 리소스 옵션 protect를 true로 설정합니다
 examples:
   - bad: main.tf
     text: |

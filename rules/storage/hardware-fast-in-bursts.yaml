@@ -1,21 +1,34 @@
 id: hardware-fast-in-bursts
-title: Disks or machines are fast only for a while
+title: Disk or machine depends on burst credits
 impact: outage
 severity: {production: medium, test: off, development: off}
 for: hardware
-require: hardware.burst == ""
-message: "{hardware.name}: {hardware.burst} is fast only until its burst credits are used up; after that, followers and clients fall behind"
+require: is_absent(hardware.burst)
+message: The type {hardware.burst}, used for {hardware.name}, slows down when its burst credits run out.
 references:
   - https://docs.aws.amazon.com/ebs/latest/userguide/general-purpose.html
   - https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/burstable-performance-instances.html
-why: |
-  A broker that comes back, or gets more partitions, copies records for hours. That uses up the credits
-  of its disk or machine, on all brokers at about the same time. Followers then leave the in-sync
-  replicas, and producers time out.
+why: >-
+  Replication after a restart or reassignment can use up the credits on all brokers at once. Followers
+  then leave the in-sync replicas, and producers time out.
 fix:
-  summary: Use gp3 volumes with the IOPS and throughput that the brokers need, and machines without CPU credits
-  by-hand: the load decides on the size
-  note: AWS changes the type of a volume while it is in use.
+  summary: Replace {hardware.burst} with a type that has constant performance
+  note:
+    - when: hardware.burst in ["gp2", "st1", "sc1"]
+      text: >-
+        Use gp3 with the IOPS and throughput that the brokers need. AWS can change the type of a volume
+        while it is in use.
+    - when: '!(hardware.burst in ["gp2", "st1", "sc1"])'
+      text: Replace one machine at a time, and wait each time until no partition is under-replicated.
+ko:
+  title: 디스크나 머신이 버스트 크레딧에 의존합니다
+  message: "{hardware.name}에 사용하는 {hardware.burst} 유형은 버스트 크레딧이 소진되면 느려집니다."
+  why: 재시작이나 재할당 뒤의 복제로 모든 브로커의 크레딧이 동시에 소진될 수 있습니다. 그러면 팔로워가 ISR에서 빠지고 프로듀서가 시간 초과됩니다.
+  fix:
+    summary: "{hardware.burst} 대신 성능이 일정한 유형을 사용합니다"
+    note:
+      - 브로커에 필요한 IOPS와 처리량을 갖춘 gp3를 사용하십시오. AWS에서는 사용 중인 볼륨의 유형을 바꿀 수 있습니다.
+      - 머신을 한 대씩 교체하고 매번 복제 부족 파티션이 없어질 때까지 기다립니다.
 examples:
   - bad: main.tf
     text: |

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.msk.access import scram_secret, wildcards
 from kafkalint.facts import load
 from kafkalint.facts.managed.cloud_access import (
-    excessive_access,
     exposes_brokers,
-    is_broad_within_a_cluster,
-    scram_problem,
     shown_ports,
 )
 from kafkalint.model.managed import Credential, Grant, Ingress
@@ -27,37 +26,34 @@ def grant(*actions: str, resources: tuple[str, ...] = ("*",), **other: object) -
 class TestPolicies:
     @pytest.mark.parametrize("action", ["*", "kafka-cluster:*", "kafka-cluster:WriteData"])
     def test_on_everything(self, action: str) -> None:
-        assert excessive_access(grant(action)).data == f"allows {action} on all resources"
+        assert wildcards(grant(action)).codes == ["broad-access"]
 
     @pytest.mark.parametrize("action", ["kafka-cluster:Connect", "kafka-cluster:DescribeTopic"])
     def test_what_gives_nothing_away(self, action: str) -> None:
-        assert excessive_access(grant(action)).data == ""
+        assert wildcards(grant(action)) == CheckResult()
 
     def test_the_control_plane_has_no_other_resource(self) -> None:
-        assert excessive_access(grant("kafka:GetBootstrapBrokers")).data == ""
+        assert wildcards(grant("kafka:GetBootstrapBrokers")) == CheckResult()
 
     def test_a_prefix_of_topics_is_narrow(self) -> None:
         assert (
-            excessive_access(grant("kafka-cluster:ReadData", resources=(f"{TOPIC}orders-*",))).data
-            == ""
+            wildcards(grant("kafka-cluster:ReadData", resources=(f"{TOPIC}orders-*",)))
+            == CheckResult()
         )
 
     def test_every_topic_of_a_cluster_is_wide(self) -> None:
         made = grant("kafka-cluster:ReadData", resources=(f"{TOPIC}*",))
-        assert (
-            excessive_access(made).data
-            == "allows kafka-cluster:ReadData on all topics of a cluster"
-        )
-        assert is_broad_within_a_cluster(made)
+        assert wildcards(made).codes == ["broad-access"]
+        assert not wildcards(made).problems[0].values["spans_clusters"]
 
     def test_every_topic_of_every_cluster_is_wider(self) -> None:
         made = grant("kafka-cluster:ReadData", resources=("arn:aws:kafka:eu-central-1:1:topic/*",))
-        assert excessive_access(made).data.endswith("on all topics of all clusters")
-        assert not is_broad_within_a_cluster(made)
+        assert wildcards(made).codes == ["broad-access"]
+        assert wildcards(made).problems[0].values["spans_clusters"]
 
     def test_unknown_resources_are_undecided(self) -> None:
         made = Grant("s", HERE, actions=known(("kafka-cluster:*",)), resources=unknown("var.x"))
-        assert excessive_access(made).is_unknown
+        assert wildcards(made).unknown
 
 
 class TestClusterPolicies:
@@ -72,16 +68,13 @@ class TestClusterPolicies:
         )
 
     def test_everybody(self) -> None:
-        assert (
-            excessive_access(self.policy("*")).data
-            == "allows access from any AWS account: no condition limits who calls"
-        )
+        assert wildcards(self.policy("*")).codes == ["any-principal"]
 
     def test_everybody_of_an_organisation(self) -> None:
-        assert excessive_access(self.policy("*", condition=True)).data == ""
+        assert wildcards(self.policy("*", condition=True)) == CheckResult()
 
     def test_one_account(self) -> None:
-        assert excessive_access(self.policy("arn:aws:iam::123456789012:root")).data == ""
+        assert wildcards(self.policy("arn:aws:iam::123456789012:root")) == CheckResult()
 
 
 class TestFirewalls:
@@ -146,16 +139,18 @@ class TestSecrets:
         return Credential("s", HERE, label=name, encryption_key=key)
 
     def test_fine(self) -> None:
-        assert scram_problem(self.secret(known("AmazonMSK_app"), known("key"))).data == ""
+        assert scram_secret(self.secret(known("AmazonMSK_app"), known("key"))) == CheckResult()
 
     def test_a_name_of_another_kind(self) -> None:
-        problem = scram_problem(self.secret(known("app"), unknown("var.key")))
-        assert problem.data == "the name does not start with AmazonMSK_"
+        problem = scram_secret(self.secret(known("app"), unknown("var.key")))
+        assert problem.codes == ["name-prefix-missing"]
 
     def test_no_key_of_ones_own(self) -> None:
-        assert (
-            "customer managed key" in scram_problem(self.secret(unknown("var.name"), absent())).data
-        )
+        assert scram_secret(self.secret(unknown("var.name"), absent())).codes == ["default-kms-key"]
+
+    def test_independent_problems_are_all_reported(self) -> None:
+        result = scram_secret(self.secret(known("app"), absent()))
+        assert result.codes == ["name-prefix-missing", "default-kms-key"]
 
     def test_neither_is_known(self) -> None:
-        assert scram_problem(self.secret(unknown("var.name"), known("key"))).is_unknown
+        assert scram_secret(self.secret(unknown("var.name"), known("key"))).unknown

@@ -176,23 +176,23 @@ def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
                         (secret.origins or block.origins or (each.anchor,))[0],
                         kind="inline",
                         label=name(label),
-                        refusal=_refusal(key, each) if key else absent(),
+                        scope=_scope(key) if key else None,
+                        target=_address(each.value("kafka_cluster", "id")).at((each.anchor,)),
                         secret=text(secret).as_secret(),
                     )
                 )
     return tuple(credentials)
 
 
-def _refusal(key: Resource, part: Resource) -> Value[str]:
-    """Why the cluster of a topic or an ACL does not accept an API key; absent where it may."""
-    scope, cluster = key.value("managed_resource", "id"), part.value("kafka_cluster", "id")
-    if scope.is_absent:
-        text = "it has no managed_resource, so it is a Cloud API key"
-        return known(text, key.anchor, part.anchor)
-    both = scope.data, cluster.data
-    if all(isinstance(each, Reference) for each in both) and name(scope).data != name(cluster).data:
-        return known(f"it is for {name(scope).data}", *scope.origins, part.anchor)
-    return absent(part.anchor)
+def _scope(key: Resource) -> Value[str]:
+    managed = key.value("managed_resource", "id")
+    return absent(key.anchor) if managed.is_absent else _address(managed)
+
+
+def _address(value: Value[Any]) -> Value[str]:
+    if isinstance(value.data, Reference):
+        return name(value)
+    return unknown(_kafka.ELSEWHERE, *value.origins)
 
 
 def _owner_kind(key: Resource) -> Value[str]:

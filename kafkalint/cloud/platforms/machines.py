@@ -1,6 +1,6 @@
-"""Cloud machines that run self-managed Kafka: what makes them lose their records.
+"""Cloud machines that run self-managed Kafka.
 
-Only what is wrong with them makes a cluster: the brokers themselves are configured elsewhere.
+The brokers are configured elsewhere, so a resource without any property of `Machine` is skipped.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from kafkalint.cloud.resource import Resource, Stack, inside
 from kafkalint.cloud.typed_arguments import integer, items, name, refers_to, text
 from kafkalint.files.package_data import json_table
 from kafkalint.kafka import hardware
-from kafkalint.model import UNSEEN_BROKERS, Cluster, RelatedService
+from kafkalint.model import UNSEEN_BROKERS, Cluster, Machine
 from kafkalint.regex import regex
 from kafkalint.values import Provenance, Value, absent, known
 
@@ -28,7 +28,12 @@ _BROKERS = regex(
     r"(?:[_-]?(?:sg|nsg|security[_-]?group|firewall|launch[_-]?template|instance|vm|asg|data|disks?"
     r"|volumes?|ebs|storage|logs?))?"
 )
-_LOSSES = [(regex(x["argument"]), x["effect"], x["remedy"]) for x in _KNOWN["losses"]]
+_SPOT_VALUES = {
+    **dict.fromkeys(("capacity_type", "market_type", "provisioning_model", "priority"), "spot"),
+    **dict.fromkeys(("spot", "preemptible"), "true"),
+    "on_demand_percentage_above_base_capacity": "0",
+}
+_SPOT_ARGUMENTS = ("spot_price", "spot_type")
 _KEPT = "delete_on_termination"
 _DISKS = ("ebs_block_device", "block_device_mappings")
 """Those of an instance, and those of a launch template or of CloudFormation."""
@@ -37,23 +42,24 @@ _PLACES = ("availability_zone", "zone", "subnet_id")
 
 
 def clusters(stack: Stack) -> Iterable[Cluster]:
-    """One for what is called after Kafka, where it can lose records or lets in address ranges."""
+    """Yield one cluster for the machines and firewalls that are named after Kafka."""
     if next(stack.of_type("aws_msk_cluster", "aws_msk_serverless_cluster"), None):
         return
     own = [each for each in stack.of_type(*TYPES) if _is_brokers(each)]
     own += _scaling(stack, own) or _pools_of_release(stack, own)
-    risky = [(each, risks) for each in own if (risks := dict(reversed([*_risks(each, own)])))]
+    machines = tuple(
+        Machine(resource.address, resource.anchor, role="host", **properties)
+        for resource in own
+        if (properties := _properties(resource, own))
+    )
     groups = [each for each in own if each.type == _GROUP]
     firewalls = [each for each in own if each.type in _firewalls.TYPES]
     ingress = (*network.of_groups(stack, groups, known(True)), *_firewalls.ingress(firewalls))
-    if risky or ingress:
+    if machines or ingress:
         named = _kafka.elsewhere(stack, "the machines of Kafka", "machines", own)
         yield Cluster(
             **{**named, "unknown_nodes_reason": UNSEEN_BROKERS},
-            related_services=tuple(
-                RelatedService(each.address, each.anchor, role="host", settings=risks)
-                for each, risks in risky
-            ),
+            related_services=machines,
             ingress=ingress,
         )
 
@@ -79,30 +85,33 @@ def _pools_of_release(stack: Stack, own: Iterable[Resource]) -> list[Resource]:
     """The machines of a Kubernetes cluster with a chart of Kafka, where it has no others."""
     pools = list(stack.of_type(*_POOLS))
     has_kafka = any(_is_brokers(release) for release in stack.of_type("helm_release"))
-    is_alike = all(any(key == "loss" for key, _ in _risks(pool, pools)) for pool in pools)
+    is_alike = all(_properties(pool, pools).keys() - {"burstable_type"} for pool in pools)
     return pools if has_kafka and is_alike and not _POOLS & {each.type for each in own} else []
 
 
-def _risks(machine: Resource, others: Iterable[Resource]) -> Iterator[tuple[str, Value[str]]]:
-    """What of its arguments takes the machine away, or its disks, and what slows it down."""
-    for key, argument, size in _arguments(machine, others):
-        places = argument.origins or (machine.anchor,)
-        for pattern, effect, remedy in _LOSSES:
-            if pattern.fullmatch(f"{key}={argument.data}"):
-                yield "loss", known(effect, *places)
-                yield "remedy", known(remedy, *places)
-        if kind := hardware.burst(argument.data, size * 1000**3):
-            yield "burst", known(kind, *places)
-
-
-def _arguments(
-    machine: Resource, others: Iterable[Resource]
-) -> Iterator[tuple[str, Value[str], int]]:
-    """Texts at any depth with the gigabytes beside them, and what several arguments come to."""
+def _properties(machine: Resource, others: Iterable[Resource]) -> dict[str, Any]:
+    """Return the fields of `Machine` that the resource sets, each from its first argument."""
     if machine.type in _SCALING:
-        yield "autoscaling_group_name", name(machine.value("autoscaling_group_name")), 0
+        return {"scaled_group": name(machine.value("autoscaling_group_name"))}
     if machine.type not in _MACHINES | _POOLS:
-        return
+        return {}
+    return dict(reversed([*_explicit_properties(machine), *_derived_properties(machine, others)]))
+
+
+def _explicit_properties(machine: Resource) -> Iterator[tuple[str, Value[Any]]]:
+    for key, argument, gigabytes in _arguments(machine):
+        if key in _SPOT_ARGUMENTS or _SPOT_VALUES.get(key) == argument.data.lower():
+            yield "is_spot", known(True, *argument.origins)
+        elif key == "min_healthy_percentage":
+            yield key, integer(argument)
+        elif key == "user_data_replace_on_change" and argument.data == "true":
+            yield "replaced_on_user_data", known(True, *argument.origins)
+        elif kind := hardware.burst(argument.data, gigabytes * 1000**3):
+            yield "burstable_type", known(kind, *(argument.origins or (machine.anchor,)))
+
+
+def _arguments(machine: Resource) -> Iterator[tuple[str, Value[str], int]]:
+    """Yield each text argument at any depth, with the disk size in its block in gigabytes."""
     system = {id(block.data) for block in machine.blocks("root_block_device")}
     for held in inside(known(machine.arguments, machine.anchor)):
         if isinstance(held.data, dict) and id(held.data) not in system:
@@ -111,16 +120,21 @@ def _arguments(
             for key, argument in held.data.items():
                 texts = map(text, items(argument) or ())
                 yield from ((key, each, size) for each in texts if each.is_known and each.data)
+
+
+def _derived_properties(
+    machine: Resource, others: Iterable[Resource]
+) -> Iterator[tuple[str, Value[Any]]]:
     for disk in (disk for kind in _DISKS for disk in machine.blocks(kind)):
-        if kept := _is_deleted(machine, disk):
-            yield "data_disk_ends_with_machine", kept, 0
+        if deleted := _is_deleted(machine, disk):
+            yield "deletes_data_disk", deleted
     image, ignored = machine.value("ami"), machine.ignored_changes or ""
     is_left = machine.type != "aws_instance" or "ami" in ignored or "all" in ignored
     if image.is_unknown and "data.aws_ami." in image.reason and not is_left:
-        yield "newest_image", Value("true", image.origins), 0
+        yield "follows_latest_image", known(True, *image.origins)
     zones = [_zone(each) for each in others if each.type == machine.type]
     if len(zones) > 2 and all(zone.is_known and zone.data == zones[0].data for zone in zones):
-        yield "only_zone", zones[0], 0
+        yield "common_zone", zones[0]
 
 
 def _zone(machine: Resource) -> Value[str]:
@@ -129,8 +143,8 @@ def _zone(machine: Resource) -> Value[str]:
     return next((place for place in places if not place.is_absent), absent())
 
 
-def _is_deleted(machine: Resource, disk: Value[dict[str, Value[Any]]]) -> Value[str] | None:
-    """Whether AWS deletes a data disk together with its machine: "true"; None where it does not.
+def _is_deleted(machine: Resource, disk: Value[dict[str, Value[Any]]]) -> Value[bool] | None:
+    """Return True if AWS deletes a data disk together with its machine, otherwise None.
 
     Terraform's provider does so with those of an instance unless configured otherwise.
     """
@@ -143,7 +157,7 @@ def _is_deleted(machine: Resource, disk: Value[dict[str, Value[Any]]]) -> Value[
     is_of_instance = machine.type == "aws_instance" and inner is None
     if written is None and is_of_instance and disk.is_known:
         reason = "Terraform defaults to delete_on_termination=true"
-        return Value("true", disk.origins, Provenance.PLATFORM, reason)
+        return Value(True, disk.origins, Provenance.PLATFORM, reason)
     if written is None or not written.is_known or str(written.data).lower() != "true":
         return None
-    return Value("true", written.origins)
+    return Value(True, written.origins)

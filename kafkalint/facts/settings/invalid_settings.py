@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from kafkalint.facts import fact, once, subject
 from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.msk.msk_clusters import msk_problem
+from kafkalint.facts.msk.msk_clusters import is_rejected_by_msk
 from kafkalint.facts.nodes.node_roles import is_kraft
 from kafkalint.facts.nodes.possible_versions import agree, possible_versions
 from kafkalint.facts.settings.conflicting_settings import conflict, has_checks
@@ -135,7 +135,7 @@ def missing_reason(setting: Setting) -> Value[str]:
         or not (came or history.removed_in(key))
         # a node that cannot start without ZooKeeper is reported itself
         or (key.startswith("zookeeper.") and is_kraft(node).or_else(False) is False)
-        or (is_of_msk(node) and msk_problem(setting).data)  # MSK rejects it
+        or (is_of_msk(node) and is_rejected_by_msk(setting))
         # Cluster Linking encrypts with it
         or (key.startswith("password.encoder.") and is_of_confluent(node))
     ):

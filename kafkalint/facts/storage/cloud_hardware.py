@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from kafkalint.facts import fact, subject
 from kafkalint.facts.storage.data_directories import all_directories, mount_of
 from kafkalint.kafka.hardware import burst
-from kafkalint.model import Cluster, Directory, Entity
+from kafkalint.model import Cluster, Directory, Entity, Machine
 from kafkalint.record import field
 from kafkalint.regex import regex
 from kafkalint.values import Value, absent, known
@@ -25,12 +25,13 @@ class Hardware(Entity):
 def hardware(cluster: Cluster) -> Iterable[Hardware]:
     """Disks and machines of a cloud whose type is known."""
     for service in cluster.related_services:
-        if kind := service.settings.get("burst"):
+        if isinstance(service, Machine) and (kind := service.burstable_type).is_known:
             yield Hardware(service.name, kind.origins[0], burst=kind)
     for directory in all_directories(cluster):
         kind, size = _disk(directory)
         if kind.is_known and directory.node.software == "kafka":
-            kind = known(burst(str(kind.data), size.or_else(0) or 0), *kind.origins)
+            burstable = burst(str(kind.data), size.or_else(0) or 0)
+            kind = known(burstable, *kind.origins) if burstable else absent(*kind.origins)
             yield Hardware(f"data of {directory.node.name}", directory.anchor, burst=kind)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import permutations
 from typing import Any, NamedTuple
 
@@ -169,19 +169,17 @@ def _credential(stack: Stack, secret: Resource, rival: Value[str]) -> Credential
         secret.anchor,
         label=label,
         encryption_key=name(secret.value("kms_key_id")),
-        missing=_missing(stack, secret),
-        rival=rival,
+        json_keys=_json_keys(stack, secret),
+        omitted_by=rival,
     )
 
 
-def _missing(stack: Stack, secret: Resource) -> Value[str]:
-    """The key without which MSK does not find the login in the secret's text."""
+def _json_keys(stack: Stack, secret: Resource) -> Value[tuple[str, ...]]:
     for version in stack.of_type("aws_secretsmanager_secret_version"):
         written = version.value("secret_string")
         held = read_json(written).data
         if isinstance(held, dict) and stack.find(version.value("secret_id"), secret.type) is secret:
-            absent_keys = (key for key in ("username", "password") if key not in held)
-            return known(next(absent_keys, ""), *(written.origins or (version.anchor,)))
+            return known(tuple(held), *(written.origins or (version.anchor,)))
     return absent()
 
 
@@ -204,10 +202,8 @@ def delivered(resource: Resource, *path: str) -> Value[bool]:
     return any_of([switch(resource.value(*path, place, "enabled")) for place in places])
 
 
-def empty_address(
-    stack: Stack, cluster: Resource, client_broker: Value[str], logins: Mapping[str, Value[bool]]
-) -> Value[str]:
-    """The only address that the stack reads, where the cluster does not accept clients that way."""
+def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Origin, ...]]:
+    """Return the locations that read each `bootstrap_brokers*` attribute of the cluster."""
     places: dict[str, list[Origin]] = {}
     for reader in (*stack.resources, *stack.outputs):
         for value in inside(Value(reader.arguments, (reader.anchor,))):
@@ -215,24 +211,13 @@ def empty_address(
             if read.startswith(f"{cluster.address}.{_ADDRESSES}"):
                 attribute = read.removeprefix(f"{cluster.address}.").partition(" ")[0]
                 places.setdefault(attribute, []).extend(value.origins or (reader.anchor,))
-    by_certificate = any_of([logins["mtls"], logins["unauthenticated"]])
-    is_empty = {
-        f"{_ADDRESSES}_tls": by_certificate.or_else(True) is False,
-        _ADDRESSES: client_broker.or_else("") == "TLS",
-        f"{_ADDRESSES}_sasl_iam": logins["iam"].or_else(True) is False,
-        f"{_ADDRESSES}_sasl_scram": logins["scram"].or_else(True) is False,
-    }
-    [*names] = places
-    if len(names) != 1 or not is_empty.get(names[0]):
-        return absent()
-    return known(names[0], *places[names[0]])
+    return {attribute: tuple(origins) for attribute, origins in places.items()}
 
 
-def reset_size(cluster: Resource, size: Value[int], grows: Value[bool]) -> Value[int]:
-    """The size that Terraform sets again after storage has grown; absent where it leaves it."""
-    ignored = cluster.ignored_changes
-    is_left = ignored is None or any(word in ignored for word in ("all", "volume", "broker_node"))
-    return absent() if is_left or not grows.or_else(False) else size
+def enforces_storage_size(cluster: Resource) -> bool:
+    """Return whether Terraform manages the cluster and does not ignore changes of its volumes."""
+    ignored, words = cluster.ignored_changes, ("all", "volume", "broker_node")
+    return ignored is not None and not any(word in ignored for word in words)
 
 
 def autoscaling(stack: Stack, cluster: Resource, size: Value[int], alone: bool) -> Value[bool]:

@@ -14,7 +14,7 @@ from kafkalint.kafka import platforms, versions
 from kafkalint.model import Cluster, Node
 from kafkalint.model.managed import Managed
 from kafkalint.record import set_field
-from kafkalint.values import Provenance, Value, absent, any_of, known, unknown
+from kafkalint.values import Origin, Provenance, Value, absent, any_of, known, unknown
 
 _GROUP = "broker_node_group_info"
 _VOLUME = (_GROUP, "storage_info", "ebs_storage_info")
@@ -70,12 +70,13 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         storage_size=size,
         storage_throughput=switch(resource.value(*_VOLUME, "provisioned_throughput", "enabled")),
         storage_autoscaling=grows,
-        reset_size=attached.reset_size(resource, size, grows),
-        empty_address=attached.empty_address(stack, resource, allowed.client_broker, allowed.kinds),
+        enforces_storage_size=attached.enforces_storage_size(resource),
+        storage_arguments=dict(_storage_arguments(resource)),
+        bootstrap_references=attached.bootstrap_references(stack, resource),
         tiered_storage=known(False, resource.anchor) if tiered.is_absent else tiered,
         deletion_protection=_kafka.protection(resource),
         fixed=dict(_fixed(resource)),
-        written=_unsupported(resource, platform, chosen) if service == "msk-express" else {},
+        configured_settings=chosen.written,
         open_ports=network.open_ports(stack, resource, _GROUP, "security_groups"),
         **parts.access,
     )
@@ -183,19 +184,9 @@ def _size(resource: Resource) -> Value[int]:
     return integer(value).map(lambda size: size * attached.GIB)
 
 
-def _unsupported(
-    resource: Resource, platform: platforms.Platform, chosen: msk_configuration.Configuration
-) -> dict[str, Value[str]]:
-    """Arguments that Express brokers do not support."""
-    arguments: dict[str, Value[str]] = {}
+def _storage_arguments(resource: Resource) -> Iterator[tuple[str, tuple[Origin, ...]]]:
     storage = resource.value(_GROUP, "storage_info")
     if not storage.is_absent and storage.data != ():
-        arguments["storage_info"] = Value("storage_info", storage.origins or (resource.anchor,))
-    mode = text(resource.value("storage_mode"))
-    if mode.is_known:
-        arguments["storage_mode"] = mode
-    for key, value in chosen.written.items():
-        fixed = platform.fixed.get(key)
-        if fixed is not None and value.is_known and value.data.strip().lower() != fixed:
-            arguments[key] = value
-    return arguments
+        yield "storage_info", storage.origins
+    if (mode := text(resource.value("storage_mode"))).is_known:
+        yield "storage_mode", mode.origins
