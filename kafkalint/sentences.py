@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 
 from kafkalint.regex import regex
@@ -11,7 +10,6 @@ from kafkalint.safety.visible import unlike_advice
 _WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")
-_NOT_SET = regex(r"\b[A-Z_]{1,200} is not set(?:; [A-Z_]{1,200} is not set)+(?=;|\Z)")
 _DEFAULT = regex(r"(.+ (?:defaults to|sets) )(\S+=\S+)")
 
 
@@ -25,17 +23,12 @@ def quoted_name(name: str, is_label: bool = False) -> str:
 
 
 def smoothed(sentence: str) -> str:
-    """The sentence with variables that are not set in one list, and "in" before a file's name.
+    """The sentence with "in" before a file's name.
 
     An ellipsis stands before a name that would make it begin like a command or advice.
     """
-    sentence = _NOT_SET.sub(_one_list, unlike_advice(sentence))
+    sentence = unlike_advice(sentence)
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
-
-
-def _one_list(match: re.Match[str]) -> str:
-    *names, last = match[0].replace(" is not set", "").split("; ")
-    return f"{', '.join(names)} and {last} are not set"
 
 
 def joined_reasons(reasons: Iterable[str]) -> str:

@@ -14,7 +14,6 @@ from typing import Any
 import pytest
 
 import kafkalint
-from kafkalint.files.package_data import json_table
 from kafkalint.regex import regex
 
 pytestmark = pytest.mark.conformance
@@ -59,20 +58,6 @@ def test_a_search_takes_no_longer_for_what_is_repeated() -> None:
                 and searches.search(source if name.startswith("_") else everywhere)
             ):
                 slow += [f"{module}.{name}: {text!r}" for text in REPEATED if is_slow(value, text)]
-    assert slow == []
-
-
-@pytest.mark.parametrize("table", ["images", "cloud", "charts", "kubernetes"])
-def test_a_search_for_known_mistakes_takes_no_longer_either(table: str) -> None:
-    folder, name = ("images", "mistakes") if table == "images" else ("mistakes", table)
-    slow = []
-    for mistake in json_table(folder, f"{name}.json")["mistakes"]:
-        also = mistake.get("also") or []
-        others = [also] if isinstance(also, str) else also
-        for text in (mistake.get("text", ""), mistake.get("unless", ""), *others):
-            pattern = re.compile(re.sub(r"\{[a-z]+\}", "x", text))  # what a group stands for
-            words = re.findall(r"[A-Za-z_.=>-]{3,}", text)
-            slow += [text for each in (*REPEATED, *words[:12]) if is_slow(pattern, each)]
     assert slow == []
 
 

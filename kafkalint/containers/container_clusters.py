@@ -19,7 +19,7 @@ from kafkalint.containers.other_zookeepers import Program
 from kafkalint.findings import Notice
 from kafkalint.model import Cluster, Node, RelatedService, Topic
 from kafkalint.model.hosts import DOCKER_HOST, is_loopback
-from kafkalint.record import replace, set_field
+from kafkalint.record import replace
 from kafkalint.values import Value
 
 NOT_HERE = "no broker is described here"
@@ -63,15 +63,10 @@ def clusters(
         return [of_clients(services, platform, deployment.files, reason)] if services else []
     beside = related_services.attach(groups, members, names)
     shared: set[str] = set()
-    built = [
-        _cluster(deployment, group, beside[index], names, shared)
+    return [
+        _cluster(deployment, group, beside[index], names, shared, groups)
         for index, group in enumerate(groups)
     ]
-    for service in built[0].related_services if len(built) > 1 else ():
-        client = next(each for each in beside[0] if each.name == service.name)
-        mistakes = (*service.mistakes, *related_services.divided(client, groups, names))
-        set_field(service, "mistakes", mistakes)
-    return built
 
 
 def _is_stranded(
@@ -90,10 +85,7 @@ def _is_stranded(
     )
     is_alone = is_alone or any(client_secrets.faults(client.container))
     service = related_services.read(client, members)
-    is_wrong = (
-        service.refusals or service.mistakes or related_services.unsecured_connectors(service)
-    )
-    return is_alone or bool(is_wrong)
+    return is_alone or related_services.is_auditable_alone(service)
 
 
 def _is_open_console(client: ContainerMember) -> bool:
@@ -144,6 +136,7 @@ def _cluster(
     beside: list[ContainerMember],
     network: NetworkNames,
     shared: set[str],
+    groups: Sequence[Group],
 ) -> Cluster:
     nodes = []
     for member in group.everyone:
@@ -151,6 +144,8 @@ def _cluster(
         nodes.append(replace(member.node) if member.name in shared else member.node)
         shared.add(member.name)
     names = [node.name for node in nodes]
+    # An address list that spans clusters is recorded once, with the first cluster.
+    compared = groups if len(groups) > 1 and group is groups[0] else ()
     declared = list(_declared(group, beside, network))
     return Cluster(
         ", ".join(names),
@@ -159,7 +154,14 @@ def _cluster(
         platform=deployment.platform,
         nodes=tuple(nodes),
         declared_topics=tuple(_once(declared)),
-        related_services=tuple(related_services.read(member, beside) for member in beside),
+        related_services=tuple(
+            related_services.read(
+                member,
+                beside,
+                related_services.mixed_brokers(member, compared, network) if compared else (),
+            )
+            for member in beside
+        ),
         unknown_nodes_reason=deployment.partial or unknown_nodes_reason(group, network),
         files=deployment.files,
         metadata=_metadata(group),

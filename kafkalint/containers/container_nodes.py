@@ -23,6 +23,7 @@ from kafkalint.kafka.images import Family, ImageConfiguration
 from kafkalint.kafka.images.image_configuration import RANDOM_ID
 from kafkalint.kafka.images.property_lines import conceal
 from kafkalint.model import Container, Image, Node
+from kafkalint.model.startup import StartupError
 from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Value, absent, unknown
@@ -119,22 +120,22 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
 
 def _refusals(
     described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
-) -> tuple[Value[str], ...]:
+) -> tuple[StartupError, ...]:
     refusals = [*image_refusals.of_mounts(described), *image_refusals.of_secrets(described)]
     if not applied.partial:
         refusals += applied.refusals
         refusals += image_refusals.of_missing_files(described, applied.needed_files)
         refusals += image_refusals.of_zookeeper_login(described, applied.settings, login)
-    return image_refusals.certain(described, tuple(refusals))
+    return tuple(refusals) if image_refusals.starts_unmodified(described) else ()
 
 
 def _not_found(
     described: DescribedContainer, applied: ImageConfiguration
-) -> tuple[Value[str], ...]:
+) -> tuple[StartupError, ...]:
     missing = [*image_refusals.of_options(described)]
     if not applied.partial:
         missing += image_refusals.of_missing_classes(described, applied.settings)
-    return image_refusals.certain(described, tuple(missing))
+    return tuple(missing) if image_refusals.starts_unmodified(described) else ()
 
 
 def _identified(described: DescribedContainer) -> DescribedContainer:

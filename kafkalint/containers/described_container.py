@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from typing import NamedTuple
 
 from kafkalint.containers.command_lines import Start
@@ -11,6 +11,7 @@ from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Scalar
 from kafkalint.kafka.images import Family
 from kafkalint.model import Image, Mount
+from kafkalint.model.client_routes import LoopbackRedirect
 from kafkalint.values import Origin, Value, absent
 
 
@@ -45,8 +46,5 @@ class DescribedContainer(NamedTuple):
     read_only: Value[bool] = absent()  # whether it can write to its mounts alone
     built_with: tuple[Value[str], ...] = ()  # what its Dockerfile runs
     checked_with: tuple[Value[str], ...] = ()  # what its health checks and hooks run
-    services: Callable[[], Iterable[tuple[str, Value[str]]]] = tuple
-    """All of its project by their names, each as lines of its options: "command.0=postgres"."""
-    sources: Callable[[], Iterable[Text]] = tuple  # of the program that is built for it
     connectors: tuple[Text, ...] = ()  # the files that are sent to its API
-    misled: tuple[Value[str], ...] = ()  # where Redpanda sends it to no broker
+    redirects: tuple[LoopbackRedirect, ...] = ()

@@ -16,8 +16,9 @@ from kafkalint.containers.described_container import DescribedContainer
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import jaas, versions
 from kafkalint.kafka.images import jvm, secured
+from kafkalint.model.startup import StartupError
 from kafkalint.regex import regex
-from kafkalint.values import Origin, Provenance, Value
+from kafkalint.values import Origin, Value
 
 _SCRIPTS = regex(
     r"/etc/(?:confluent|kafka)/docker(?:/|\Z)|/opt/bitnami/scripts(?:/|\Z)|initdb\.d(?:/|\Z)"
@@ -48,25 +49,21 @@ _DATA = ("/bitnami", "/bitnami/kafka")
 """Volumes for data, in which a folder with certificates may lie as well."""
 
 
-def certain(
-    described: DescribedContainer, refusals: tuple[Value[str], ...]
-) -> tuple[Value[str], ...]:
-    """The refusals if nothing but the image and what is written here has a say.
+def starts_unmodified(described: DescribedContainer) -> bool:
+    """Return whether only the image and the known configuration determine how it starts.
 
     An image built on it, a command of the container's own, a missing env file or a
     mounted script may each change or set what the image looks at.
     """
     family = described.family
-    if not refusals or described.missing or described.may_be_partial or family is None:
-        return ()
+    if described.missing or described.may_be_partial or family is None:
+        return False
     if described.is_built or not (family.is_known and family.repository):
-        return ()
+        return False
     line = (described.start.text.or_else("") or "").strip()
     if line and line not in family.starts and not _passes_on(line):
-        return ()
-    if any(_SCRIPTS.search(mount.target.or_else("") or "") for mount in described.mounts):
-        return ()
-    return refusals
+        return False
+    return not any(_SCRIPTS.search(mount.target.or_else("") or "") for mount in described.mounts)
 
 
 def _passes_on(line: str) -> bool:
@@ -74,30 +71,25 @@ def _passes_on(line: str) -> bool:
     return _OWN_START.search(line) is not None and not _PREPARES.search(line)
 
 
-def of_mounts(described: DescribedContainer) -> Iterator[Value[str]]:
+def of_mounts(described: DescribedContainer) -> Iterator[StartupError]:
     """Files that the start script replaces, or writes, and cannot because they are mounted so."""
     family, tag = described.family, _tag(described)
     if family is None:
         return
     for mount in described.mounts:
         target = mount.target.or_else("") or ""
-        name = target.rpartition("/")[2]
         if not mount.is_declared:
-            text = f"Compose refuses the project, which does not declare volume {mount.source.data}"
+            yield StartupError("volume-undeclared", str(mount.source.data), (mount.origin,))
         elif _is_one_of(family.replaces, target, tag):
-            text = f"its start script cannot replace {name}, which is mounted as a single file"
+            yield StartupError("file-not-replaceable", target, (mount.origin,))
         elif mount.read_only and _is_one_of(family.writes, target, tag):
-            text = f"its start script cannot write {target}, which is mounted read-only"
-        else:
-            continue
-        yield Value(text, (mount.origin,), Provenance.DERIVED)
+            yield StartupError("mount-read-only", target, (mount.origin,))
     folder = posixpath.dirname(next(iter(family.writes), ""))
     if not described.read_only.or_else(False) or not folder or "(" in folder:
         return
     writable = (f"{each.target.data}/" for each in described.mounts if not each.read_only)
     if not f"{folder}/".startswith((*writable,)):
-        text = f"its start script cannot write to {folder} in a read-only file system"
-        yield Value(text, described.read_only.origins, Provenance.DERIVED)
+        yield StartupError("filesystem-read-only", folder, described.read_only.origins)
 
 
 def _tag(described: DescribedContainer) -> str:
@@ -117,7 +109,7 @@ def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
 
 def of_missing_files(
     described: DescribedContainer, needed: Iterable[Value[str]]
-) -> Iterator[Value[str]]:
+) -> Iterator[StartupError]:
     """Files without which the image exits, where no mount may have them."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
     for file in needed:
@@ -127,14 +119,11 @@ def of_missing_files(
         if not any(
             path == each or path.startswith(f"{each}/") for path in paths for each in holding
         ):
-            text = f"{file.data} is not mounted in {_CERTIFICATES[0]}"
-            if elsewhere:
-                text = f"{text}, the only folder where the image looks"
-            origins = elsewhere.origins if elsewhere else file.origins
-            yield Value(text, origins, Provenance.DERIVED)
+            origins, details = (elsewhere or file).origins, {"directory": _CERTIFICATES[0]}
+            yield StartupError("store-not-mounted", file.data, origins, details)
 
 
-def of_secrets(described: DescribedContainer) -> Iterator[Value[str]]:
+def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
     """Variables that name no file in the image's folder of secrets, although others do."""
     family, variables = described.family, described.environment
     advertised, wanted = (
@@ -151,23 +140,22 @@ def of_secrets(described: DescribedContainer) -> Iterator[Value[str]]:
     }
     if any(map(described.files.has, paths.values())):
         for name in filter(lambda name: described.files.lacks(paths[name]), paths):
-            text = f"{name} is not the name of a file in {secured.SECRETS}"
-            yield Value(text, variables[name].origins, Provenance.DERIVED)
+            yield StartupError("secret-file-missing", name, variables[name].origins)
 
 
-def of_options(described: DescribedContainer) -> Iterator[Value[str]]:
+def of_options(described: DescribedContainer) -> Iterator[StartupError]:
     """Files that Java's options name, and that neither a mount nor the image may have."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
     folders = tuple(f"{each}/" for each in (*targets, *_OF_IMAGES))
     for name, value in described.environment.items():
         file = _FILE_OF_JAVA.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
         if file and not f"{file[1]}/".startswith(folders):
-            yield Value(f"{file[1]} ({name}) is not mounted", value.origins, Provenance.DERIVED)
+            yield StartupError("file-not-mounted", file[1], value.origins, {"variable": name})
 
 
 def of_missing_classes(
     described: DescribedContainer, settings: Mapping[str, Value[str]]
-) -> Iterator[Value[str]]:
+) -> Iterator[StartupError]:
     """Metrics reporters of others than Apache Kafka, of which only Confluent Server has any."""
     family, reporters = described.family, settings.get("metric.reporters")
     has_classes = family is not None and family.name in ("cp-server", "cp-enterprise-kafka")
@@ -175,13 +163,12 @@ def of_missing_classes(
     if has_classes or "CLASSPATH" in described.environment or _JARS.search(targets):
         return
     if reporters and (reporter := _REPORTER.search(str(reporters.or_else("")))):
-        text = f"the image does not have the class {reporter[1]} (metric.reporters)"
-        yield Value(text, reporters.origins, Provenance.DERIVED)
+        yield StartupError("class-missing", reporter[1], reporters.origins)
 
 
 def of_zookeeper_login(
     described: DescribedContainer, settings: Mapping[str, Value[str]], login: Value[str]
-) -> Iterator[Value[str]]:
+) -> Iterator[StartupError]:
     """Confluent's check of ZooKeeper, which waits for a login as soon as there is a JAAS file."""
     family, options = described.family, described.environment.get("KAFKA_OPTS")
     sasl_enabled = described.environment.get("ZOOKEEPER_SASL_ENABLED")
@@ -196,9 +183,7 @@ def of_zookeeper_login(
     is_skipped = "process.roles" in settings or (secured and secured.or_else("true") == "true")
     is_named = "sasl.clientconfig" in text or "Client" in jaas.sections(login.or_else("Client{}"))
     if not (is_off or is_skipped or is_named):
-        text = "the image checks ZooKeeper with a SASL login, but the JAAS file has no section"
-        text = f"{text} Client (ZOOKEEPER_SASL_ENABLED is not false)"
-        yield Value(text, (*options.origins, *login.origins), Provenance.DERIVED)
+        yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *login.origins))
 
 
 def _named_elsewhere(described: DescribedContainer, file: str) -> Value[str] | None:
@@ -210,12 +195,12 @@ def _named_elsewhere(described: DescribedContainer, file: str) -> Value[str] | N
     return value if path.startswith("/") and not path.startswith(_CERTIFICATES) else None
 
 
-def of_related_service(described: DescribedContainer) -> tuple[Value[str], ...]:
+def of_related_service(described: DescribedContainer) -> tuple[StartupError, ...]:
     """Why a program beside the brokers exits: a variable that its image needs, or refuses."""
-    return certain(described, tuple(_refusals(described)))
+    return tuple(_refusals(described)) if starts_unmodified(described) else ()
 
 
-def _refusals(described: DescribedContainer) -> Iterator[Value[str]]:
+def _refusals(described: DescribedContainer) -> Iterator[StartupError]:
     family, variables, tag = described.family, described.environment, _tag(described)
     for need in family.needs if family else ():
         names, _, condition = need.partition(" if ")
@@ -229,10 +214,10 @@ def _refusals(described: DescribedContainer) -> Iterator[Value[str]]:
             former = (name.partition("<")[0] for name in names.split("|"))
             written = [variables[name] for name in former if name in variables]
             origins = (written[0].origins if written else ()) or cause
-            yield Value(f"{names.partition('|')[0]} is not set", origins, Provenance.DERIVED)
+            yield StartupError("variable-missing", names.partition("|")[0], origins)
     refused = variables.get(family.refuses) if family else None
     if family and refused is not None and (refused.is_unknown or refused.data):
-        yield Value(f"{family.refuses} must not be set", refused.origins, Provenance.DERIVED)
+        yield StartupError("variable-forbidden", family.refuses, refused.origins)
     yield from jvm.quoted(variables)
 
 

@@ -6,30 +6,26 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.containers.addresses import mentioned
 from kafkalint.containers.described_container import DescribedContainer
+from kafkalint.model.client_routes import LoopbackRedirect
 from kafkalint.model.hosts import is_loopback
 from kafkalint.regex import regex
-from kafkalint.values import Provenance, Value
 
 _OPTION = regex(r"--(advertise-)?kafka-addr(?:=|\s+)[\"']?([^\s\"']+)")
 _LISTENS = "0.0.0.0:9092"
 
 
-def misled(
+def redirects(
     client: DescribedContainer, servers: Sequence[DescribedContainer]
-) -> Iterator[Value[str]]:
-    """The addresses of a client at which Redpanda sends it on to the client's own container."""
+) -> Iterator[LoopbackRedirect]:
+    """Yield the Redpanda listeners that the client uses and that advertise a loopback address."""
     for server in servers:
         names = {server.name.lower(), str(server.hostname.or_else("")).lower()}
         redirected = _redirected(server.start.text.or_else("") or "")
         for value in client.environment.values() if redirected else ():
             for address in mentioned(str(value.or_else(""))):
                 if address.host in names and (shown := redirected.get(address.port)):
-                    text = f"{server.name} redirects the client from port {address.port} to {shown}"
-                    text = f"{text}, the client's own container: advertise {server.name} instead"
-                    yield Value(
-                        text, (*value.origins, *server.start.text.origins), Provenance.DERIVED
-                    )
-                    return
+                    origins = (*value.origins, *server.start.text.origins)
+                    yield LoopbackRedirect(server.name, address.port, shown, origins)
 
 
 def _redirected(command: str) -> dict[str, str]:

@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import partial
-from re import Match
+from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.containers import image_refusals
 from kafkalint.containers.addresses import (
     Address,
     NetworkNames,
     mentioned,
-    places,
     text_of,
 )
 from kafkalint.containers.cluster_membership import Group
 from kafkalint.containers.container_members import ContainerMember
-from kafkalint.containers.described_container import DescribedContainer
-from kafkalint.containers.image_references import parse_image
 from kafkalint.formats import flat_settings
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.formats.text import Lines, Text
@@ -25,11 +20,12 @@ from kafkalint.kafka import certificates
 from kafkalint.kafka.definitions import foreign_keys
 from kafkalint.kafka.definitions import settings as definitions
 from kafkalint.kafka.definitions.variable_names import confluent
-from kafkalint.kafka.images import known_mistakes
-from kafkalint.kafka.images.known_mistakes import Mistake, Places
-from kafkalint.model import Image, RelatedService
+from kafkalint.model import RelatedService
+from kafkalint.model.client_routes import Routes
+from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.hosts import is_loopback
 from kafkalint.model.node import LONGEST
+from kafkalint.model.startup import StartupError
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Provenance, Value, absent, known
 
@@ -51,7 +47,6 @@ _OWN_NAMES = {
 }
 """debezium/connect: docker-entrypoint.sh reads these without a prefix."""
 
-_SHORT_NAMES = {"cp-kafka-connect": "CONNECT", "cp-ksqldb-server": "KSQL"}
 _WORKER = "connect-worker"
 _CLIENTS: dict[tuple[str, ...], str] = {("producers",): "producer", ("consumers",): "consumer"}
 _PROTOCOL = "security.protocol"
@@ -63,8 +58,6 @@ _REGISTRYS_IDENTITY = (
 )
 """What one registry tells the others of its group about itself, and the group."""
 _CONFIGURES = r"\.(?:ya?ml|json|toml|conf|cfg|ini|properties|sh)\Z"
-_STARTED = regex(r"(?<![\w.-])/[\w./-]+\.(?:py|sql)\b")
-"""A program, or its steps, in a command."""
 _TRANSACTIONS = regex(
     r"(?m)^[ \t]*(?:[\w.-]+\.)?transaction\.timeout\.ms[ \t]*[=:][ \t]*(?P<time>\d{1,15})[ \t]*$"
 )
@@ -73,11 +66,6 @@ _FOLLOWS = {
     "MySqlConnector": ("database.server.id", ""),
 }
 """Where a database keeps how far a connector of Debezium has read, and the default."""
-_MOST_SERVICES = 100
-_HAS_SETTINGS = r"\.(?:properties|ya?ml|json)\Z"
-_CLIENT = Image(known("client"), "client", absent())
-"""Stands for any program that reads the settings of Kafka's own clients."""
-_BUILT = Image(known("built program"), "built program", absent())
 _TOPICS_OF_CONNECT = ("config.storage", "offset.storage", "status.storage")
 
 
@@ -117,10 +105,10 @@ def addresses(member: ContainerMember) -> list[Address]:
     return [address for text in texts if ":" in text for address in mentioned(text[:LONGEST])]
 
 
-def divided(
+def mixed_brokers(
     member: ContainerMember, groups: Sequence[Group], names: NetworkNames
-) -> Iterator[Value[str]]:
-    """Lists of addresses whose brokers have different quorums, and so different topics."""
+) -> Iterator[Value[tuple[str, ...]]]:
+    """Yield the brokers of each address list whose members belong to different quorums."""
     for value in member.described.environment.values():
         text = value.or_else("") or ""
         targets = {
@@ -132,8 +120,7 @@ def divided(
         }
         if len({index for _, index in targets.values()}) > 1:
             places = (broker.described.anchor for broker, _ in targets.values())
-            fault = f"{', '.join(targets)} are separate clusters, each with its own topics"
-            yield known(fault, *value.origins, *places)
+            yield known(tuple(targets), *value.origins, *places)
 
 
 def _has_own_quorum(broker: ContainerMember, group: Group) -> bool:
@@ -142,12 +129,15 @@ def _has_own_quorum(broker: ContainerMember, group: Group) -> bool:
     return bool(group.ensemble or text_of(broker, "controller.quorum.voters") or is_loopback(host))
 
 
-def read(member: ContainerMember, others: Sequence[ContainerMember] = ()) -> RelatedService:
+def read(
+    member: ContainerMember,
+    others: Sequence[ContainerMember] = (),
+    mixed: Iterable[Value[tuple[str, ...]]] = (),
+) -> RelatedService:
     """The related service with its own settings, by the keys of its program.
 
-    `others` are those beside the same cluster, itself among them.
+    `others` are those beside the same cluster, itself among them. For `mixed`, see `Routes`.
     """
-    refusals, mistakes = sorted_out(_mistakes(member.described))
     settings = _settings(member)
     return RelatedService(
         member.name,
@@ -161,20 +151,16 @@ def read(member: ContainerMember, others: Sequence[ContainerMember] = ()) -> Rel
         refusals=(
             *image_refusals.of_related_service(member.described),
             *_shared_names(member, others),
-            *refusals,
         ),
-        mistakes=(
-            *mistakes,
-            *_rivals(member.described.connectors),
-            *misplaced(member.described.role, settings),
-            *member.described.misled,
-        ),
+        partial=member.described.missing,
+        routes=Routes(member.described.redirects, tuple(mixed)),
+        change_streams=tuple(_change_streams(member.described.connectors)),
     )
 
 
 def _shared_names(
     member: ContainerMember, others: Sequence[ContainerMember]
-) -> Iterator[Value[str]]:
+) -> Iterator[StartupError]:
     """Registries of one group with the same address, which makes each of them stop."""
     value = member.described.environment.get(_REGISTRYS_HOST, absent())
     if value.or_else("") and not placeholder(value.data):
@@ -182,8 +168,9 @@ def _shared_names(
         same = [each for each in others if _identity(each) == own]
         copies = max(member.container.replicas.or_else(1), len(same))
         if copies > 1:
-            text = f"{copies} Schema Registry instances share one {_REGISTRYS_HOST}"
-            yield known(f"{text}, and each needs its own", *value.origins)
+            yield StartupError(
+                "host-name-shared", _REGISTRYS_HOST, value.origins, {"count": copies}
+            )
 
 
 def _identity(member: ContainerMember) -> list[str | None]:
@@ -209,7 +196,7 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
     family = member.described.family
     if family and "CONNECT_CONFIG_STORAGE_TOPIC" in family.needs and _is_complete(member):
         with_defaults_of_connect(settings, member.described.anchor)
-    if member.described.role == "connect" and image_refusals.certain(member.described, (absent(),)):
+    if member.described.role == "connect" and image_refusals.starts_unmodified(member.described):
         with_protocols_of_connectors(settings)
     return settings
 
@@ -245,149 +232,40 @@ def _is_complete(member: ContainerMember) -> bool:
     return not described.missing and not described.is_built and described.start.runs == "image"
 
 
-def _mistakes(described: DescribedContainer) -> Iterator[tuple[Mistake, Value[str]]]:
-    """What its program refuses or ignores, where all that configures it is here.
-
-    Where variables may be missing, its command is still judged. Each mistake may depend on all
-    other services, so programs of very large projects are left out.
-    """
-    if len([*described.services()]) > _MOST_SERVICES:
-        return
-    image, around = described.image, partial(_texts, described)
-    for connector in described.connectors:
-        yield from known_mistakes.of_file(image or _BUILT, connector.path, connector, around)
-    if described.is_built:
-        yield from (each for each in known_mistakes.read(_BUILT, around) if each[0].image)
-    if image is None or described.is_built:
-        return
-    yield from known_mistakes.read(image, around)
-    for path in [] if described.missing else described.files.named(_HAS_SETTINGS):
-        text, of_java = described.files.text(path), path.endswith(".properties")
-        if text and "kafka" in f"{path} {text.content}":
-            yield from known_mistakes.of_file(_CLIENT if of_java else image, path, text)
-
-
-def _rivals(connectors: Iterable[Text]) -> Iterator[Value[str]]:
-    """Connectors for several topics that follow one database in a place where it serves only one.
-
-    Files with one name, or one prefix of topics, are for the same connector.
-    """
-    followed: dict[tuple[str, ...], tuple[str, str]] = {}
-    for settings in (each for text in connectors for each in flat_settings.read(text, text.path)):
-        own = {key.removeprefix("config."): value for key, value in settings.items()}
-        written = {key: str(value.data or "") for key, value in own.items()}
-        kind = written.get("connector.class", "").rpartition(".")[2]
-        key, default = _FOLLOWS.get(kind, ("", ""))
-        host, place = written.get("database.hostname", ""), written.get(key, default)
-        name, topics = written.get("name", ""), written.get("topic.prefix", "")
-        if not (host and place and name and topics):
-            continue
-        other = followed.setdefault(
-            (kind, host, written.get("database.port", ""), place), (name, topics)
+def _change_streams(connectors: Iterable[Text]) -> Iterator[ChangeStream]:
+    for document in (part for text in connectors for part in flat_settings.read(text, text.path)):
+        settings = {key.removeprefix("config."): value for key, value in document.items()}
+        texts = {key: str(value.data or "") for key, value in settings.items()}
+        key, default = _FOLLOWS.get(texts.get("connector.class", "").rpartition(".")[2], ("", ""))
+        name, prefix, host, port = (
+            texts.get(part, "")
+            for part in ("name", "topic.prefix", "database.hostname", "database.port")
         )
-        if other[0] != name and other[1] != topics:
-            text = (
-                f"{name} and {other[0]} both have {key}={place}, and {host} serves only one of them"
-            )
-            yield Value(text, own.get(key, own["database.hostname"]).origins)
+        if name and prefix and host and (position := texts.get(key, default)):
+            origins = settings.get(key, settings["database.hostname"]).origins
+            yield ChangeStream(name, prefix, host, port, key, Value(position, origins))
 
 
-def _texts(described: DescribedContainer) -> Iterator[tuple[str, Places]]:
-    """What configures the program, each with the places of what is found in it."""
-    variables = {} if described.missing else described.environment
-    values = [(f"{name}=", value) for name, value in variables.items()]
-    for start, value in (*values, ("$ ", described.start.text)):
-        if value.is_known:
-            yield f"{start}{value.data}", partial(_in_value, value)
-    if described.missing:
-        return
-    for name, value in described.services():
-        yield (
-            f"{'&' if name == described.name else '+'} {value.data}",
-            partial(_at, value.origins[0]),
-        )
-    for source in described.sources() if described.is_built else ():
-        name = f"/{source.path}\n"
-        yield f"{name}{source.content}", partial(_in_file, source, len(name), None)
-    for mount in described.mounts:
-        yield f"> {mount.target.or_else('/')}", partial(_at, mount.origin)
-    started = _STARTED.findall(described.start.text.or_else("") or "")
-    for path in (*described.files.named(_CONFIGURES), *started):
-        if text := described.files.text(path):
-            origin = next((m.origin for m in described.mounts if m.target.data == path), None)
-            yield f"{path}\n{text.content}", partial(_in_file, text, len(path) + 1, origin)
+def unprefixed_client_settings(service: RelatedService) -> dict[str, str]:
+    """Return the keys of a Connect worker that only a "producer" or "consumer" has, with which.
 
-
-def _at(origin: Origin, _: Match[str]) -> tuple[Origin, ...]:
-    return (origin,)
-
-
-def _in_value(value: Value[str], match: Match[str]) -> tuple[Origin, ...]:
-    return places(value, match, _place(match))
-
-
-def _place(match: Match[str]) -> str | int:
-    """The group that is called so, else the whole."""
-    return "place" if "place" in match.re.groupindex else 0
-
-
-def _in_file(text: Text, start: int, mount: Origin | None, match: Match[str]) -> tuple[Origin, ...]:
-    """Where it stands in a file after its path, or where the path itself is written."""
-    first, last = (place - start for place in match.span(_place(match)))
-    return (mount,) if mount and first < 0 else (Lines(text).origin(max(first, 0), max(last, 0)),)
-
-
-def of_settings(
-    name: str, anchor: Origin, role: str, written: Mapping[str, Value[str]], image: str
-) -> RelatedService:
-    """The program with its settings, and what is wrong with them by themselves.
-
-    Confluent's `image` ("cp-kafka-connect:7.6.1") makes such settings of its variables, so what is
-    known of these holds for it too.
+    Source: Worker.baseProducerConfigs and baseConsumerConfigs, which read only prefixed keys.
     """
-    repository = image.partition(":")[0]
-    prefix = _SHORT_NAMES.get(repository, repository.removeprefix("cp-").upper().replace("-", "_"))
+    return {
+        key: client
+        for key in (service.settings if service.role == "connect" else ())
+        if "." in key and (client := _CLIENTS.get(foreign_keys.clients(key)))
+        if not definitions.exists_in_any_version(key, _WORKER)
+    }
 
-    def texts() -> Iterator[tuple[str, Places]]:
-        for key, value in written.items():
-            if value.is_known:
-                text = f"{prefix}_{key.upper().replace('.', '_')}={value.data}"
-                yield text, partial(_origins, value)
 
-    reference = Value(f"confluentinc/{image}", (anchor,))
-    refusals, mistakes = sorted_out(known_mistakes.read(parse_image(reference), texts))
-    return RelatedService(
-        name,
-        anchor,
-        role=role,
-        settings=dict(written),
-        refusals=refusals,
-        mistakes=(*mistakes, *misplaced(role, written)),
+def is_auditable_alone(service: RelatedService) -> bool:
+    """Return whether a service has data that checks can evaluate without its brokers."""
+    return bool(
+        service.refusals
+        or service.routes.redirects
+        or service.unparsed_jaas
+        or len(service.change_streams) > 1
+        or unprefixed_client_settings(service)
+        or unsecured_connectors(service)
     )
-
-
-def _origins(value: Value[str], _: Match[str]) -> tuple[Origin, ...]:
-    return value.origins
-
-
-def sorted_out(
-    mistakes: Iterable[tuple[Mistake, Value[str]]],
-) -> tuple[tuple[Value[str], ...], tuple[Value[str], ...]]:
-    """What stops the program, and what it ignores."""
-    listed = list(mistakes)
-    refusals = tuple(text for mistake, text in listed if mistake.stops)
-    return refusals, tuple(text for mistake, text in listed if not mistake.stops)
-
-
-def misplaced(role: str, written: Mapping[str, Value[str]]) -> tuple[Value[str], ...]:
-    """Settings of a Connect worker that only its connectors' producers or consumers have.
-
-    Without their prefix they reach neither: Worker.baseProducerConfigs, baseConsumerConfigs.
-    """
-    faults = []
-    for key, value in written.items() if role == "connect" else ():
-        client = _CLIENTS.get(foreign_keys.clients(key))
-        if client and not definitions.exists_in_any_version(key, _WORKER) and "." in key:
-            text = f"{key} does not reach its connectors, whose {client}s read {client}.{key}"
-            faults.append(Value(text, value.origins))
-    return tuple(faults)

@@ -164,7 +164,11 @@ def _has_alert(known_facts: Facts, expression: str | None) -> bool:
 
 def _refusals(known_facts: Facts) -> set[tuple[Path, str]]:
     """Why images do not start, each with its node."""
-    return {(path[:-1], text) for path, text in known_facts.items() if "refusals" in path}
+    return {
+        (path[: path.index("refusals")], text)
+        for path, text in known_facts.items()
+        if "refusals" in path
+    }
 
 
 def _has_come(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool:

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from kafkalint.model.client_routes import Routes
 from kafkalint.model.container import Container
 from kafkalint.model.entity import Entity, Part
 from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
 from kafkalint.model.running import ConsumerGroup, Partition, Running
-from kafkalint.record import field, set_field
+from kafkalint.model.startup import StartupError
+from kafkalint.record import Record, field, set_field
 from kafkalint.values import Origin, Value, absent
 
 
@@ -49,6 +51,17 @@ UNSEEN_BROKERS = "the brokers on these machines are configured elsewhere"
 """Why nodes are unknown where only their machines are described."""
 
 
+class ChangeStream(Record):
+    """A Debezium connector, and the `key` and `position` by which its database identifies it."""
+
+    connector: str
+    topic_prefix: str
+    host: str
+    port: str
+    key: str
+    position: Value[str]
+
+
 class RelatedService(Part):
     """Something beside the nodes that rules ask about: an exporter, a UI, Connect, a client.
 
@@ -62,8 +75,13 @@ class RelatedService(Part):
     settings: dict[str, Value[str]] = field(default_factory=dict)
     container: Container | None = None
     certificates: dict[str, Value[float]] = field(default_factory=dict)  # as those of a node
-    refusals: tuple[Value[str], ...] = ()  # why its image exits before the program starts
-    mistakes: tuple[Value[str], ...] = ()  # what of its configuration does not do what it says
+    refusals: tuple[StartupError, ...] = ()  # why its image or its Kafka client exits
+    partial: str = ""  # why it may have settings that are not in these files
+    routes: Routes = field(default_factory=Routes)
+    change_streams: tuple[ChangeStream, ...] = ()
+    group_peers: dict[str, Value[str]] = field(default_factory=dict)
+    """Other Connect clusters that are deployed with it and have its group.id, with that ID."""
+    unparsed_jaas: tuple[Value[str], ...] = ()  # the keys whose values are not valid JAAS
 
 
 class Mirror(Entity):

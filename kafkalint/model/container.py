@@ -100,6 +100,7 @@ class Container(Record):
     """Of the Services that its variables name, by that name; none where one selects no pod."""
     awaited_by: tuple[str, ...] = ()  # the project's own programs that wait until it runs
     healthy_for: Value[str] = absent()  # the first service that waits until it is healthy
+    waits_for_readiness: bool = False  # until a dependency is healthy or has completed
     command: Value[str] = absent()
     entrypoint: Value[str] = absent()
     restart: Value[str] = absent()

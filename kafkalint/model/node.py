@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
+from kafkalint.model.startup import StartupError
 from kafkalint.record import Record, field, set_field
 from kafkalint.values import Origin, Value, absent, unknown
 
@@ -80,8 +81,8 @@ class Node(Part):
     """Settings to when the certificates expire that they name, in seconds since 1970."""
     jaas: Value[str] = absent()  # the JAAS file; see facts.sasl
     client_logins: tuple[Value[str], ...] = ()  # the sasl.jaas.config of client files beside it
-    refusals: tuple[Value[str], ...] = ()  # why its image exits before Kafka starts
-    not_found: tuple[Value[str], ...] = ()  # files and classes that Java seeks in vain
+    refusals: tuple[StartupError, ...] = ()  # why its image exits before Kafka starts
+    not_found: tuple[StartupError, ...] = ()  # files and classes that Java cannot load
     discards_defaults: bool = False  # a variable made its image drop the settings that it ships
     programs: tuple[Value[str], ...] = ()
     """What runs before it and may change its settings in ways that cannot be followed."""

@@ -1,19 +1,25 @@
 id: dollar-sign-lost
-title: Docker Compose replaces a part of a password
+title: Compose interpolates part of a password
 impact: broken
 severity: {production: high, test: high, development: high}
 for: variable
 require: "!variable.loses_dollar"
-message: "{variable.name} on {variable.node.name} does not get the intended password: Docker Compose treats the text after $ as a variable"
+message: >-
+  {variable.name} on {variable.node.name} contains a $ that Docker Compose treats as the start
+  of a variable.
 references:
   - https://docs.docker.com/reference/compose-file/interpolation/
-why: |
-  Compose replaces $name in every value, and puts nothing there if no such variable is set. It only warns
-  that the variable is not set. The shortened password does not open the keystore, or no client knows it.
+why: >-
+  Compose replaces an unset $name with an empty string. The truncated password fails to open the
+  keystore or to authenticate.
 fix:
-  summary: Write $$ for each dollar sign that belongs to the password
+  summary: Write $$ for each dollar sign in the password
   effect: restart
-  by-hand: a password is not repeated in an edit
+ko:
+  title: Compose가 비밀번호 일부를 변수로 치환합니다
+  message: "{variable.node.name}의 {variable.name} 값에 Docker Compose가 변수로 해석하는 $가 있습니다."
+  why: Compose는 설정되지 않은 $name을 빈 문자열로 바꿉니다. 잘린 비밀번호로는 키스토어를 열거나 인증할 수 없습니다.
+  fix: 비밀번호의 달러 기호를 모두 $$로 적습니다
 examples:
   - bad: compose
     text: |

@@ -5,16 +5,24 @@ severity: {production: high, test: high, development: medium}
 for: node
 when: node.is_containerised
 require: size(node.unpassed_settings) == 0
-message: "{join(node.unpassed_settings, ', ')} in .env has no effect: Compose does not pass it to {node.name}"
+message: Compose does not pass {node.unpassed_settings} from .env to {node.name}.
 references:
   - https://docs.docker.com/compose/how-tos/environment-variables/variable-interpolation/
-why: |
-  Docker Compose reads .env only to fill in references such as ${KAFKA_HEAP} in its own files. No container gets
-  these variables by themselves, so limits that are only there never take effect.
+why: >-
+  Docker Compose uses .env only to interpolate its own files. Kafka runs without the settings
+  that appear only there.
 fix:
-  summary: Name the variables under environment of the service, or give it the file as env_file
+  summary: >-
+    List {node.unpassed_settings} under environment of the service, or load the file with env_file
   effect: restart
-  by-hand: which of the variables the service should get is a decision
+  note: Check the value first, because Kafka has not used it so far.
+ko:
+  title: .env의 설정이 컨테이너에 전달되지 않습니다
+  message: Compose가 .env의 {node.unpassed_settings} 변수를 {node.name}에 전달하지 않습니다.
+  why: Docker Compose는 .env를 자체 파일의 변수 치환에만 사용합니다. 그 파일에만 있는 설정은 Kafka에 적용되지 않습니다.
+  fix:
+    summary: 서비스의 environment에 {node.unpassed_settings} 변수를 적거나 env_file로 파일을 지정합니다
+    note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
 examples:
   - bad: compose.yml
     files:

@@ -1,5 +1,5 @@
 id: env-var-not-mapped
-title: This image does not map the variable to a Kafka setting
+title: Variable does not become a Kafka setting
 impact: broken
 severity: {production: high, test: high, development: high}
 escalate:
@@ -7,24 +7,114 @@ escalate:
     severity: {production: low, test: low, development: low}
 for: variable
 when: variable.looks_like_setting
-require: variable.mapping_problem == ""
-message: "{variable.name} on {variable.node.name} has no effect: {variable.mapping_problem}"
+check: containers.variables.variable_mapping
 references:
   - https://docs.confluent.io/platform/current/installation/docker/config-reference.html
   - https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
   - https://github.com/bitnami/containers/tree/main/bitnami/kafka
-why: |
-  Each image has its own rules for turning environment variables into settings, and ignores
-  variables that do not follow them without a warning. The file looks as if the setting were
-  applied, while Kafka runs with its default.
+why: >-
+  Each image has its own naming rules for variables and silently ignores other names. The setting
+  appears to be applied, but the server runs without it.
 fix:
-  summary: '{variable.correct_name == "" ? "Remove the variable, or set this in the configuration file that Kafka reads" : "Rename the variable to " + variable.correct_name}'
+  summary: Rename the variable to {variable.correct_name}
   service:
     variables:
       "{variable.name}": "{variable.name_to_take}"
-  effect: restart
   unsafe: true
-  note: Check the value before you rename the variable, as Kafka has not used it so far.
+  effect: restart
+  note: Check the value first, because Kafka has not used it so far.
+problems:
+  ignored:
+    title: Image expects another name for the variable
+    message: "{variable.name} on {variable.node.name} has no effect in {image}."
+  unsupported:
+    title: Image has no variable for the setting
+    message: >-
+      {variable.name} on {variable.node.name} has no effect and no equivalent in {image}.
+    fix:
+      summary: Remove {variable.name}
+      effect: restart
+      note:
+        - when: variable.name == "KAFKA_CREATE_TOPICS"
+          text: Create the topics with kafka-topics --create in a separate container.
+        - when: variable.name != "KAFKA_CREATE_TOPICS"
+          text: >-
+            If you need the setting and this version has it, put it in the configuration file
+            of the server.
+  wrong-key:
+    title: Variable maps to a key that Kafka ignores
+    message: >-
+      {variable.name} on {variable.node.name} has no effect because {image} maps it to {key}.
+  producer-setting:
+    title: Size limit applies only to the console producer
+    message: >-
+      {variable.name} on {variable.node.name} configures the image's console producer, not the
+      broker's message.max.bytes.
+  trailing-space:
+    title: Variable name ends in a space
+    message: >-
+      {variable.correct_name} on {variable.node.name} has a space at the end of its name.
+  colon-separator:
+    title: Variable has a colon instead of an equals sign
+    message: >-
+      {variable.correct_name} on {variable.node.name} has a colon instead of = before its value.
+    fix:
+      summary: Replace the colon after {variable.correct_name} with an equals sign
+      effect: restart
+      note: Check the value first, because Kafka has not used it so far.
+  file-takes-precedence:
+    title: Configuration file replaces the variables
+    message: >-
+      {variable.name} on {variable.node.name} has no effect because Kafka reads a configuration
+      file instead.
+    why: >-
+      With a mounted file or a custom command, the image does not convert variables to settings.
+    fix:
+      summary: Set {key} in the configuration file, and remove {variable.name}
+      effect: restart
+      note: Check the value first, because Kafka has not used it so far.
+ko:
+  title: 변수가 Kafka 설정으로 변환되지 않습니다
+  why: >-
+    이미지마다 변수 이름 규칙이 다르며 규칙에 맞지 않는 변수는 경고 없이 무시됩니다. 설정이 적용된 것처럼 보이지만 서버는 그 설정 없이 실행됩니다.
+  fix:
+    summary: 변수 이름을 {variable.correct_name} 형태로 바꿉니다
+    note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
+  problems:
+    ignored:
+      title: 이미지가 다른 변수 이름을 사용합니다
+      message: "{variable.node.name}의 {variable.name} 변수는 {image}에서 효과가 없습니다."
+    unsupported:
+      title: 이미지에 이 설정을 위한 변수가 없습니다
+      message: "{variable.node.name}의 {variable.name} 변수는 {image}에서 효과가 없고 대응하는 변수도 없습니다."
+      fix:
+        summary: "{variable.name} 변수를 제거합니다"
+        note:
+          - 토픽은 별도 컨테이너에서 kafka-topics --create로 만듭니다.
+          - 필요한 설정이고 이 버전이 지원한다면 서버의 설정 파일에 적습니다.
+    wrong-key:
+      title: 변수가 Kafka가 무시하는 키로 변환됩니다
+      message: "{variable.node.name}의 {variable.name} 변수는 {image}에서 {key} 키로 변환되어 효과가 없습니다."
+    producer-setting:
+      title: 크기 제한이 콘솔 프로듀서에만 적용됩니다
+      message: >-
+        {variable.node.name}의 {variable.name} 변수는 브로커의 message.max.bytes가 아닌 콘솔 프로듀서를 설정합니다.
+    trailing-space:
+      title: 변수 이름이 공백으로 끝납니다
+      message: "{variable.node.name}의 {variable.correct_name} 이름 끝에 공백이 있습니다."
+    colon-separator:
+      title: 변수에 등호 대신 콜론이 있습니다
+      message: "{variable.node.name}의 {variable.correct_name} 값 앞에 = 대신 콜론이 있습니다."
+      fix:
+        summary: "{variable.correct_name} 뒤의 콜론을 등호로 바꿉니다"
+        note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
+    file-takes-precedence:
+      title: 설정 파일이 변수를 대체합니다
+      message: Kafka가 설정 파일을 읽으므로 {variable.node.name}의 {variable.name} 변수는 효과가 없습니다.
+      why: 파일을 마운트하거나 명령을 직접 지정하면 이미지가 변수를 설정으로 변환하지 않습니다.
+      fix:
+        summary: 설정 파일에 {key} 값을 적고 {variable.name} 변수를 제거합니다
+        note: 지금까지 Kafka가 사용하지 않던 값이므로 먼저 값을 확인합니다.
 examples:
   - bad: compose
     name: an image that only passes on certain variables
@@ -35,7 +125,7 @@ examples:
           image: ches/kafka:0.10.2.1
           environment:
             ZOOKEEPER_IP: zk.example.com
-            # finding:
+            # finding: unsupported
             KAFKA_MESSAGE_MAX_BYTES: 10485760
   - bad: compose
     name: the bitnami/kafka image ignores it
@@ -50,9 +140,9 @@ examples:
             KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
             KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
-            # finding:
+            # finding: ignored
             KAFKA_MIN_INSYNC_REPLICAS: 2
-            # finding:
+            # finding: ignored
             KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
   - bad: compose
     name: a colon in a list
@@ -64,7 +154,7 @@ examples:
           environment:
             - KAFKA_ZOOKEEPER_CONNECT=zk.example.com:2181
             - KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092
-            # finding:
+            # finding: colon-separator
             - KAFKA_NUM_PARTITIONS:6
   - bad: compose
     name: another image creates topics
@@ -76,7 +166,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: unsupported
             KAFKA_CREATE_TOPICS: orders:6:3
   - good: compose
     name: this image creates topics
@@ -97,7 +187,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: wrong-key
             KAFKA_CFG_NUM_PARTITIONS: 3
   - bad: compose
     name: the size of records, for producers alone
@@ -108,7 +198,7 @@ examples:
           environment:
             KAFKA_CFG_ZOOKEEPER_CONNECT: zk.example.com:2181
             ALLOW_PLAINTEXT_LISTENER: "yes"
-            # finding:
+            # finding: producer-setting
             KAFKA_CFG_MAX_REQUEST_SIZE: 5000000
   - bad: compose
     name: a letter too few
@@ -117,7 +207,7 @@ examples:
         kafka:
           image: bitnami/kafka:3.6.1
           environment:
-            # finding:
+            # finding: ignored
             KAFKA_RAFT_CLUSTER_ID: Q0xVU1RFUi1JRC0xMjM0NQ
             KAFKA_CFG_NODE_ID: 0
             KAFKA_CFG_PROCESS_ROLES: controller,broker
@@ -133,7 +223,7 @@ examples:
           image: confluentinc/cp-zookeeper:7.6.1
           environment:
             ZOOKEEPER_CLIENT_PORT: 2181
-            # finding:
+            # finding: ignored
             ZOO_MAX_CLIENT_CNXNS: 200
   - good: compose
     name: the size of records, for the broker and for producers
@@ -155,7 +245,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: ignored
             MESSAGE_MAX_BYTES: 5000000
   - bad: compose
     name: small letters, and the listeners without the image's prefix
@@ -166,9 +256,9 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: ignored
             LISTENERS: PLAINTEXT://0.0.0.0:9092
-            # finding:
+            # finding: ignored
             kafka_message_max_bytes: 5000000
   - good: compose
     name: a command may read the variable
@@ -197,9 +287,9 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@c1:9093,2@c2:9093,3@c3:9093
             KAFKA_LOG_DIRS: /var/lib/kafka/data
-            # finding:
+            # finding: wrong-key
             KAFKA_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH: required
-            # finding:
+            # finding: wrong-key
             KAFKA_LISTENER_NAME_SASL__SSL_SCRAM_SHA_512_SASL_JAAS_CONFIG: org.apache.kafka.common.security.scram.ScramLoginModule required;
   - bad: compose
     name: a mounted file replaces all variables
@@ -210,7 +300,7 @@ examples:
           kafka:
             image: bitnami/kafka:3.7.0
             volumes:
-              # finding:
+              # finding: file-takes-precedence
               - ./server.properties:/opt/bitnami/kafka/config/server.properties
             environment:
               KAFKA_CFG_MIN_INSYNC_REPLICAS: 2
@@ -222,6 +312,17 @@ examples:
         listeners=PLAINTEXT://:9092,CONTROLLER://:9093
         controller.listener.names=CONTROLLER
         num.partitions=3
+  - bad: compose
+    by-hand: names with spaces are not renamed automatically
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            - KAFKA_ZOOKEEPER_CONNECT=zk.example.com:2181
+            - KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092
+            # finding: trailing-space
+            - KAFKA_NUM_PARTITIONS =6
   - good: compose
     name: older names that bitnami/kafka still supports
     text: |
@@ -287,6 +388,6 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: SASL_PLAINTEXT://kafka:9092,INTERNAL://kafka:9093
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: SASL_PLAINTEXT:SASL_PLAINTEXT,INTERNAL:SASL_PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
-            KAFKA_OPTS: -Djava.security.auth.login.config=/etc/kafka/jaas.conf
+            KAFKA_OPTS: -Dzookeeper.sasl.client=false
             KAFKA_LISTENER_NAME_SASL__PLAINTEXT_SCRAM___SHA___256_SASL_JAAS_CONFIG: org.apache.kafka.common.security.scram.ScramLoginModule required;
             KAFKA_LISTENER_NAME_INTERNAL_PLAIN_SASL_JAAS_CONFIG: org.apache.kafka.common.security.plain.PlainLoginModule required;

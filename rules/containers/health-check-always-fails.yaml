@@ -1,22 +1,137 @@
 id: health-check-always-fails
-title: The health check can never pass
+title: Health check can never pass
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: node
 when: node.is_containerised
-require: node.health_check_problem == ""
-message: "{node.name} never becomes healthy: {node.health_check_problem}"
+check: containers.health_checks.health_check
 references:
   - https://docs.docker.com/reference/compose-file/services/#healthcheck
   - https://docs.docker.com/compose/how-tos/startup-order/
-why: |
-  Services that wait for a healthy broker (condition: service_healthy) never start, and Swarm replaces
-  the container again and again. The check runs inside the container, where a listener that is bound to
-  the container's name does not answer on localhost, and where published ports do not exist.
-fix:
-  summary: Call a program that the image contains, with the address of a listener inside the container
-  effect: restart
-  by-hand: the command may do more than ask Kafka
+why: >-
+  The container never becomes healthy. Services that wait for it do not start, and an orchestrator
+  keeps replacing it.
+problems:
+  health-check-missing:
+    title: Awaited container has no health check
+    message: "{dependent} waits for {node.name} to be healthy, but there is no health check."
+    fix:
+      summary: Add a healthcheck to {node.name}, or change the condition to service_started
+      effect: restart
+  program-missing:
+    title: Health check runs a missing program
+    message: The health check of {node.name} runs {item}, which the image does not contain.
+    fix:
+      summary: Replace {item} with a tool that the image contains
+      effect: restart
+  tool-path-wrong:
+    title: Health check uses the wrong path of a Kafka tool
+    message: The health check of {node.name} runs {item}, but the image has only {path}.
+    fix:
+      summary: Replace {item} with {path}
+      effect: restart
+  port-in-use:
+    title: Health check opens a port that the broker uses
+    message: >-
+      The health check of {node.name} inherits {item} and opens port {port}, which the broker
+      already uses.
+    fix:
+      summary: Unset {item} in the health check command
+      effect: restart
+  command-not-allowed:
+    title: ZooKeeper does not allow the health check command
+    message: >-
+      The health check of {node.name} sends {item}, which is not in 4lw.commands.whitelist.
+    fix:
+      summary: Add {item} to 4lw.commands.whitelist, and keep srvr in the list
+      effect: restart
+  http-to-kafka:
+    title: Health check sends HTTP to a Kafka listener
+    message: The health check of {node.name} sends HTTP to Kafka port {item}.
+    fix:
+      summary: Check port {item} with a TCP connection or a Kafka tool
+      effect: restart
+  port-closed:
+    title: Health check connects to a closed port
+    message: The health check of {node.name} connects to {item}, where nothing listens.
+    fix:
+      summary: Use the address of a listener inside the container, not a published port
+      effect: restart
+  bound-elsewhere:
+    title: Checked listener is not bound to localhost
+    message: >-
+      The health check of {node.name} connects to {item}, but {listener.name} listens only on
+      {listener.host}.
+    fix:
+      summary: Connect to {listener.host}:{listener.port} in the health check
+      effect: restart
+  redirected:
+    title: Health check is redirected to a closed port
+    message: >-
+      The health check of {node.name} uses {listener.name}, whose advertised address {listener.advertised_host}:{listener.advertised_port}
+      is closed inside the container.
+    fix:
+      summary: Use a listener whose advertised address is reachable inside the container
+      effect: restart
+  quorum-deadlock:
+    title: Health check prevents the quorum from forming
+    message: >-
+      The health check of {node.name} needs port {port}, which opens only after a controller is
+      elected.
+    why: >-
+      Swarm resolves the name of a service only when it is healthy, so the voters never find each
+      other.
+    fix:
+      summary: Check the port of the controller listener with a TCP connection instead
+      effect: restart
+ko:
+  title: 헬스 체크가 성공할 수 없습니다
+  why: 컨테이너가 정상 상태가 되지 않습니다. 이를 기다리는 서비스는 시작되지 않고 오케스트레이터는 컨테이너를 계속 교체합니다.
+  problems:
+    health-check-missing:
+      title: 대기 대상 컨테이너에 헬스 체크가 없습니다
+      message: "{dependent} 서비스가 {node.name}의 정상 상태를 기다리지만 헬스 체크가 없습니다."
+      fix: "{node.name}에 healthcheck를 추가하거나 조건을 service_started로 바꿉니다"
+    program-missing:
+      title: 헬스 체크가 없는 프로그램을 실행합니다
+      message: "{node.name}의 헬스 체크가 이미지에 없는 {item} 프로그램을 실행합니다."
+      fix: "{item} 대신 이미지에 있는 도구를 사용합니다"
+    tool-path-wrong:
+      title: 헬스 체크의 Kafka 도구 경로가 잘못되었습니다
+      message: "{node.name}의 헬스 체크가 {item} 명령을 실행하지만 이미지에는 {path}만 있습니다."
+      fix: "{item} 대신 {path} 명령을 사용합니다"
+    port-in-use:
+      title: 헬스 체크가 브로커가 사용 중인 포트를 엽니다
+      message: "{node.name}의 헬스 체크가 {item} 변수를 상속해 브로커가 사용 중인 {port} 포트를 엽니다."
+      fix: 헬스 체크 명령에서 {item} 변수를 해제합니다
+    command-not-allowed:
+      title: ZooKeeper가 헬스 체크 명령을 허용하지 않습니다
+      message: "{node.name}의 헬스 체크가 4lw.commands.whitelist에 없는 {item} 명령을 보냅니다."
+      fix: 4lw.commands.whitelist에 srvr을 유지한 채 {item} 명령을 추가합니다
+    http-to-kafka:
+      title: 헬스 체크가 Kafka 리스너에 HTTP를 보냅니다
+      message: "{node.name}의 헬스 체크가 Kafka 포트 {item}에 HTTP 요청을 보냅니다."
+      fix: TCP 연결이나 Kafka 도구로 {item} 포트를 확인합니다
+    port-closed:
+      title: 헬스 체크가 닫힌 포트에 연결합니다
+      message: "{node.name}의 헬스 체크가 리스너가 없는 {item}에 연결합니다."
+      fix: 게시된 포트가 아닌 컨테이너 내부 리스너의 주소를 사용합니다
+    bound-elsewhere:
+      title: 검사 대상 리스너가 localhost에 바인딩되지 않았습니다
+      message: >-
+        {node.name}의 헬스 체크가 {item}에 연결하지만 {listener.name} 리스너는 {listener.host}에서만 수신합니다.
+      fix: 헬스 체크에서 {listener.host}:{listener.port}에 연결합니다
+    redirected:
+      title: 헬스 체크가 닫힌 포트로 안내됩니다
+      message: >-
+        {node.name}의 헬스 체크가 사용하는 {listener.name} 리스너의 광고 주소({listener.advertised_host}:{listener.advertised_port})는
+        컨테이너 안에서 닫혀 있습니다.
+      fix: 컨테이너 안에서 광고 주소에 접근할 수 있는 리스너를 사용합니다
+    quorum-deadlock:
+      title: 헬스 체크가 쿼럼 구성을 막습니다
+      message: "{node.name}의 헬스 체크가 컨트롤러 선출 후에야 열리는 {port} 포트를 검사합니다."
+      why: Swarm은 정상 상태인 서비스의 이름만 해석하므로 투표자들이 서로를 찾지 못합니다.
+      fix: 대신 컨트롤러 리스너의 포트를 TCP 연결로 확인합니다
 examples:
   - bad: compose
     name: the name of another image's program
@@ -26,7 +141,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           healthcheck:
-            # finding:
+            # finding: tool-path-wrong
             test: kafka-topics.sh --bootstrap-server localhost:9092 --list
   - bad: compose
     name: a program that the image lacks
@@ -43,7 +158,7 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
           healthcheck:
-            # finding:
+            # finding: program-missing
             test: nc -z localhost 9092 || exit 1
   - bad: compose
     name: HTTP
@@ -53,7 +168,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           healthcheck:
-            # finding:
+            # finding: http-to-kafka
             test: ["CMD", "curl", "-f", "http://localhost:9092"]
   - bad: compose
     name: a command that ZooKeeper does not answer by default
@@ -62,7 +177,7 @@ examples:
         zookeeper:
           image: zookeeper:3.9
           healthcheck:
-            # finding:
+            # finding: command-not-allowed
             test: echo ruok | nc localhost 2181 | grep imok
   - bad: compose
     name: no health check for a service that waits for one
@@ -74,7 +189,7 @@ examples:
         orders:
           image: example/orders:1.0
           depends_on:
-            # finding:
+            # finding: health-check-missing
             kafka:
               condition: service_healthy
   - bad: compose
@@ -88,7 +203,7 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
           healthcheck:
-            # finding:
+            # finding: bound-elsewhere
             test: ["CMD", "nc", "-z", "localhost", "9092"]
   - bad: compose
     name: an advertised port that only the host has
@@ -105,7 +220,7 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:29092
           healthcheck:
-            # finding:
+            # finding: redirected
             test: /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9092 --list
   - bad: compose
     name: the tool opens the broker's JMX port
@@ -118,7 +233,7 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             JMX_PORT: 9999
           healthcheck:
-            # finding:
+            # finding: port-in-use
             test: kafka-topics --bootstrap-server kafka:9092 --list
   - bad: compose
     name: another container
@@ -134,7 +249,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zookeeper:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
           healthcheck:
-            # finding:
+            # finding: port-closed
             test: kafka-topics --bootstrap-server zookeeper:9092 --list
   - bad: swarm
     name: Swarm hides the only voter until it is healthy
@@ -151,7 +266,7 @@ examples:
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
           healthcheck:
-            # finding:
+            # finding: quorum-deadlock
             test: /opt/kafka/bin/kafka-topics.sh --bootstrap-server localhost:9092 --list
           deploy:
             placement: {constraints: [node.hostname == machine1]}

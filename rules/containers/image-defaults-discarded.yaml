@@ -1,30 +1,44 @@
 id: image-defaults-discarded
-title: The image's default configuration is replaced by an incomplete one
+title: Incomplete settings replace the image's defaults
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.discards_defaults
 require: node.missing_essentials == []
-message: "Kafka cannot start on {node.name}: your settings replace all of the image's defaults, but do not include {node.missing_essentials}"
+message: >-
+  The settings of {node.name} replace all of the image's defaults but omit {node.missing_essentials}.
 references:
   - https://github.com/apache/kafka/blob/trunk/docker/examples/README.md
   - https://kafka.apache.org/documentation/#brokerconfigs_process.roles
-why: |
-  The apache/kafka image has a complete default configuration. A single variable that becomes a
-  setting, or a mounted server.properties, replaces all of it. Roles, node ID, listeners and quorum
-  are then missing, and Kafka does not start.
+why: >-
+  The apache/kafka image discards its whole default configuration as soon as one variable or a
+  mounted file supplies a setting. Kafka fails to start without roles, a node ID and a quorum.
 fix:
-  summary: "Set what the image no longer supplies: {join(node.missing_essentials, ', ')}"
+  summary: Set {node.missing_essentials}
   set:
-    process.roles: '{environment != "production" && node.is_missing_all ? "broker,controller" : ""}'
+    process.roles: >-
+      {environment != "production" && node.is_missing_all ? "broker,controller" : ""}
     node.id: '{environment != "production" && node.is_missing_all ? "1" : ""}'
-    controller.listener.names: '{environment != "production" && node.is_missing_all ? "CONTROLLER" : ""}'
+    controller.listener.names: '{environment != "production" && node.is_missing_all ? "CONTROLLER"
+      : ""}'
     controller.quorum.voters: '{environment == "production" ? "" : node.own_vote}'
     listeners: '{environment == "production" ? "" : node.listeners_with_controller}'
     listener.security.protocol.map: '{environment == "production" ? "" : node.protocols_with_controller}'
-    offsets.topic.replication.factor,transaction.state.log.replication.factor,transaction.state.log.min.isr: '{environment != "production" && node.is_missing_all ? "1" : ""}'
+    "offsets.topic.replication.factor,transaction.state.log.replication.factor,transaction.state.log.min.isr": '{environment
+      != "production" && node.is_missing_all ? "1" : ""}'
   effect: restart
-  note: To use the image's defaults instead, remove all KAFKA_ variables that are settings, and any mounted server.properties.
+  note: >-
+    To use the image's defaults instead, remove all KAFKA_ variables that are settings, and any
+    mounted server.properties.
+ko:
+  title: 불완전한 설정이 이미지 기본값을 대체합니다
+  message: "{node.name}의 설정이 이미지 기본값 전체를 대체하지만 {node.missing_essentials} 설정이 없습니다."
+  why: >-
+    apache/kafka 이미지는 변수나 마운트된 파일로 설정을 하나라도 지정하면 기본 설정 전체를 버립니다. 역할, 노드 ID, 쿼럼이 없으면 Kafka가 시작되지
+    않습니다.
+  fix:
+    summary: "{node.missing_essentials} 설정을 추가합니다"
+    note: 이미지 기본값을 쓰려면 설정에 해당하는 KAFKA_ 변수와 마운트된 server.properties를 모두 제거합니다.
 examples:
   - bad: compose
     environment: development
@@ -91,6 +105,7 @@ examples:
         kafka:
           image: bitnami/kafka:3.7.0
           environment:
+            KAFKA_CFG_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_CFG_NUM_PARTITIONS: 3
   - undecided: compose
     text: |

@@ -1,19 +1,28 @@
 id: mounted-file-missing
-title: A mounted file does not exist under this name
+title: Mount source does not exist
 impact: broken
 severity: {production: high, test: high, development: high}
 for: mount
-require: mount.intended_source == ""
-message: "{mount.name} gets an empty folder at {mount.target_path}: the mount source {mount.source_name} does not exist, but {mount.intended_source} does"
+require: size(mount.intended_source) == 0
+message: >-
+  {mount.name} mounts {mount.source_name} at {mount.target_path}, but only {mount.intended_source}
+  exists.
 references:
   - https://docs.docker.com/engine/storage/bind-mounts/
-why: |
-  Docker creates an empty folder for a path of the host that does not exist. Where the container needs a
-  file, it does not start. Where it looks for settings in a folder, it runs with its defaults.
+why: >-
+  Docker creates an empty directory for a missing host path. The container then fails to start
+  or runs with its defaults.
 fix:
-  summary: Mount {mount.intended_source}, and delete the empty folder that Docker has created
+  summary: >-
+    Mount {mount.intended_source}, and delete the empty directory that Docker created
   effect: restart
-  by-hand: the file may also have to be renamed
+ko:
+  title: 마운트 원본이 존재하지 않습니다
+  message: >-
+    {mount.name}의 {mount.target_path}에 마운트할 {mount.source_name} 경로는 없고 {mount.intended_source}만
+    있습니다.
+  why: 호스트 경로가 없으면 Docker가 빈 디렉터리를 만듭니다. 컨테이너는 시작에 실패하거나 기본값으로 실행됩니다.
+  fix: "{mount.intended_source} 경로를 마운트하고 Docker가 만든 빈 디렉터리를 삭제합니다"
 examples:
   - bad: compose
     name: a JAAS file with a dash
@@ -54,6 +63,11 @@ examples:
             volumes:
               - ./config:/mnt/shared/config
       config/server.properties: |
+        process.roles=broker,controller
+        node.id=1
+        listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+        controller.listener.names=CONTROLLER
+        controller.quorum.voters=1@kafka:9093
         num.partitions=6
   - good: compose
     name: a file that may be made before the start

@@ -1,23 +1,65 @@
 id: mounted-settings-ignored
-title: The image does not read the mounted settings
+title: Image ignores a mounted configuration file
 impact: broken
 severity: {production: high, test: medium, development: medium}
-escalate:
-  - when: mount.is_for_logging
-    severity: {production: medium, test: low, development: low}
 for: mount
-require: mount.image_without_use == ""
-message: "{mount.name} runs without the settings in {mount.target_path}: {mount.image_without_use} does not use this file"
+check: containers.mounts.mounted_settings
 references:
   - https://docs.confluent.io/platform/current/installation/docker/config-reference.html
   - https://github.com/apache/kafka/tree/trunk/docker
-why: |
-  The start script of an image writes the configuration with which the server runs. A file of your own
-  counts only at the path where the script looks for it, if it looks for one at all.
-fix:
-  summary: '{mount.is_for_logging ? "Set KAFKA_LOG4J_ROOT_LOGLEVEL and KAFKA_LOG4J_LOGGERS, or mount the file elsewhere and name it in KAFKA_LOG4J_OPTS" : mount.path_for_settings == "" ? "Write the settings as environment variables of the service, such as KAFKA_NUM_PARTITIONS" : "Mount the file at " + mount.path_for_settings}'
-  effect: restart
-  by-hand: variables of the service may set the same
+why: >-
+  The start script generates its own configuration, so the server runs without the settings in
+  this file.
+problems:
+  variables-only:
+    title: Image takes its settings only from variables
+    message: "{mount.name} mounts {mount.target_path}, which {image} does not read."
+    fix:
+      summary: Move the settings to environment variables of the container
+      effect: restart
+      note: >-
+        Review the settings first, especially data directories and IDs, because the server has
+        not used them so far.
+  wrong-path:
+    title: Configuration file is mounted at the wrong path
+    message: "{mount.name} mounts {mount.target_path}, which {image} does not read."
+    fix:
+      summary: Mount the file at {path}
+      effect: restart
+      note: >-
+        Review the settings first, especially data directories and IDs, because the server has
+        not used them so far.
+  logging-overwritten:
+    title: Image overwrites the Log4j configuration
+    severity: {production: medium, test: low, development: low}
+    message: "{mount.name} mounts {mount.target_path}, which {image} overwrites at startup."
+    fix:
+      summary: >-
+        Set KAFKA_LOG4J_ROOT_LOGLEVEL and KAFKA_LOG4J_LOGGERS, or mount the file elsewhere and
+        refer to it in KAFKA_LOG4J_OPTS
+      effect: restart
+ko:
+  title: 이미지가 마운트된 설정 파일을 무시합니다
+  why: 시작 스크립트가 자체 설정을 생성하므로 서버는 이 파일의 설정 없이 실행됩니다.
+  problems:
+    variables-only:
+      title: 이미지가 변수에서만 설정을 읽습니다
+      message: "{mount.name}에 마운트된 {mount.target_path} 파일은 {image}에서 읽지 않습니다."
+      fix:
+        summary: 설정을 컨테이너의 환경 변수로 옮깁니다
+        note: 지금까지 서버가 사용하지 않던 설정이므로 데이터 디렉터리와 ID를 비롯한 값을 먼저 검토합니다.
+    wrong-path:
+      title: 설정 파일이 잘못된 경로에 마운트되었습니다
+      message: "{mount.name}에 마운트된 {mount.target_path} 파일은 {image}에서 읽지 않습니다."
+      fix:
+        summary: 파일을 {path}에 마운트합니다
+        note: 지금까지 서버가 사용하지 않던 설정이므로 데이터 디렉터리와 ID를 비롯한 값을 먼저 검토합니다.
+    logging-overwritten:
+      title: 이미지가 Log4j 설정을 덮어씁니다
+      message: "{mount.name}에 마운트된 {mount.target_path} 파일은 {image} 시작 시 덮어써집니다."
+      fix: >-
+        KAFKA_LOG4J_ROOT_LOGLEVEL과 KAFKA_LOG4J_LOGGERS를 설정하거나 파일을 다른 곳에 마운트해 KAFKA_LOG4J_OPTS에
+        지정합니다
 examples:
   - bad: compose
     name: an image that only reads variables
@@ -30,7 +72,7 @@ examples:
               KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
               KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             volumes:
-              # finding:
+              # finding: variables-only
               - ./server.properties:/etc/kafka/server.properties
       server.properties: |
         num.partitions=6
@@ -42,7 +84,7 @@ examples:
           kafka:
             image: apache/kafka:4.1.0
             volumes:
-              # finding:
+              # finding: wrong-path
               - ./server.properties:/etc/kafka/server.properties
       server.properties: |
         num.partitions=6
@@ -57,7 +99,7 @@ examples:
               KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
               KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             volumes:
-              # finding:
+              # finding: logging-overwritten
               - ./log4j.properties:/etc/kafka/log4j.properties
       log4j.properties: |
         log4j.rootLogger=WARN, stdout
@@ -70,6 +112,11 @@ examples:
             volumes:
               - ./server.properties:/mnt/shared/config/server.properties
       server.properties: |
+        process.roles=broker,controller
+        node.id=1
+        listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+        controller.listener.names=CONTROLLER
+        controller.quorum.voters=1@kafka:9093
         num.partitions=6
   - good: compose
     name: a command that names the file

@@ -1,111 +1,181 @@
 id: related-service-misconfigured
-title: A service beside the brokers does not do what its configuration says
+title: Related service is misconfigured
 impact: broken
 severity: {production: high, test: high, development: high}
 for: related-service
-require: related_service.misconfiguration == ""
-message: "{related_service.name}: {related_service.misconfiguration}"
+check: containers.related_services.service_config
 references:
-  - https://akhq.io/docs/configuration/akhq.html
-  - https://ui.docs.kafbat.io/configuration/misc-configuration-properties
-  - https://docs.confluent.io/platform/current/installation/docker/config-reference.html
-why: |
-  Each program reads its own variables and files, and ignores all others without a warning. A user
-  interface then shows no cluster, or connects without the login that the file seems to set, or to a port
-  without a listener.
-fix:
-  summary: Correct the setting named above
-  effect: restart
-  by-hand: the configuration has to move to another variable or file
+  - https://kafka.apache.org/documentation/#connect_running
+  - https://debezium.io/documentation/reference/stable/connectors/postgresql.html
+  - >-
+    https://docs.confluent.io/platform/current/installation/docker/config-reference.html
+why: The service cannot connect to Kafka with this configuration.
+problems:
+  rest-port-ignored:
+    title: Kafka Connect ignores CONNECT_REST_PORT
+    message: "{related_service.name} sets CONNECT_REST_PORT={port} but listens on port 8083."
+    why: Kafka Connect 3.0 removed rest.port, so requests to the configured port fail.
+    fix:
+      summary: Replace CONNECT_REST_PORT with CONNECT_LISTENERS=http://0.0.0.0:{port}
+      effect: restart
+      note: Update any clients that use port 8083 today.
+  client-prefix-missing:
+    title: Worker setting does not reach the connectors
+    message: "{related_service.name} sets {item}, but its connectors read {client}.{item}."
+    why: >-
+      The producers and consumers of connectors inherit only prefixed worker settings.
+    fix:
+      summary: Set {client}.{item} as well
+      effect: restart
+  group-id-shared:
+    title: Connect clusters share a group ID
+    message: "{related_service.name} has the same group.id={group} as {item}."
+    why: The workers form one cluster and are assigned each other's connectors.
+    fix:
+      summary: >-
+        Give each Connect cluster its own group.id and its own config, offset and status topics
+      effect: restart
+      note: Copy the offsets of source connectors first, or they lose their position.
+  change-stream-shared:
+    title: Connectors share a replication slot or server ID
+    message: >-
+      Connectors {item} and {other} of {related_service.name} both use {key}={value} on {host}.
+    why: The database streams changes to only one of the connectors at a time.
+    fix:
+      summary: Give the connector that is failing its own {key}
+      note: Take a new snapshot with that connector, because it may have missed changes.
+  jaas-invalid:
+    title: JAAS configuration cannot be parsed
+    message: "{item} in {related_service.name} is not valid JAAS syntax."
+    fix:
+      summary: >-
+        Write the login module class, the flag required, options as name="value", and one final
+        semicolon
+      effect: restart
+  redirected-to-localhost:
+    title: Redpanda advertises localhost to another container
+    message: >-
+      {related_service.name} connects to {item}:{port}, which advertises {advertised}.
+    fix:
+      summary: >-
+        Add a listener that advertises {item} in --advertise-kafka-addr, and connect containers
+        to it
+      effect: restart
+  brokers-of-several-clusters:
+    title: Bootstrap servers belong to separate clusters
+    message: >-
+      {related_service.name} lists {names} together, but they belong to separate clusters.
+    why: The client sees different topics depending on which broker it reaches first.
+    fix:
+      summary: List only the brokers of one cluster
+      effect: restart
+      note: >-
+        To form one cluster, the brokers need the same quorum. Copy their records first, because
+        clusters cannot be merged.
+  namespace-missing:
+    title: Bootstrap address omits the namespace
+    message: >-
+      {related_service.name} connects to {item}, which resolves only in namespace {qualifier}.
+    fix:
+      summary: Connect to {item}.{qualifier}.svc
+      effect: restart
+  port-without-listener:
+    title: Bootstrap port has no internal listener
+    message: >-
+      {related_service.name} connects to {item}:{port}, where there is no internal listener.
+    fix:
+      summary: Use the port of a listener of type internal
+      effect: restart
+      note:
+        - when: size(ports) > 0
+          text: "Internal ports: {ports}."
+  security-missing:
+    title: Client lacks the security that its listener requires
+    message: >-
+      {related_service.name} connects to {item}:{port} without {required}, which the listener
+      requires.
+    fix:
+      summary: Configure {required} in the client
+      effect: restart
+  transaction-timeout-long:
+    title: Transaction timeout exceeds the brokers' limit
+    message: >-
+      {related_service.name} sets transaction.timeout.ms={timeout}, but the brokers have transaction.max.timeout.ms={maximum}.
+    why: The brokers reject the producer when it initializes transactions.
+    fix:
+      summary: >-
+        Lower transaction.timeout.ms to {maximum}, or raise transaction.max.timeout.ms on all
+        brokers
+ko:
+  title: 관련 서비스의 설정이 잘못되었습니다
+  why: 이 설정으로는 서비스가 Kafka에 연결할 수 없습니다.
+  problems:
+    rest-port-ignored:
+      title: Kafka Connect가 CONNECT_REST_PORT를 무시합니다
+      message: "{related_service.name} 서비스는 CONNECT_REST_PORT={port} 설정에도 8083 포트에서 수신합니다."
+      why: Kafka Connect 3.0에서 rest.port가 제거되어 설정한 포트로 보낸 요청이 실패합니다.
+      fix:
+        summary: CONNECT_REST_PORT 대신 CONNECT_LISTENERS=http://0.0.0.0:{port} 설정을 사용합니다
+        note: 현재 8083 포트를 사용하는 클라이언트도 함께 변경합니다.
+    client-prefix-missing:
+      title: 워커 설정이 커넥터에 전달되지 않습니다
+      message: "{related_service.name}에 {item} 설정이 있지만 커넥터는 {client}.{item} 설정을 읽습니다."
+      why: 커넥터의 프로듀서와 컨슈머는 접두사가 붙은 워커 설정만 상속합니다.
+      fix: "{client}.{item} 설정도 추가합니다"
+    group-id-shared:
+      title: Connect 클러스터들의 그룹 ID가 같습니다
+      message: "{related_service.name}의 group.id={group} 설정이 {item} 클러스터와 같습니다."
+      why: 워커들이 하나의 클러스터를 이루어 서로의 커넥터를 할당받습니다.
+      fix:
+        summary: Connect 클러스터마다 group.id와 설정, 오프셋, 상태 토픽을 따로 지정합니다
+        note: 소스 커넥터가 읽던 위치를 잃지 않도록 먼저 오프셋을 복사합니다.
+    change-stream-shared:
+      title: 커넥터들이 복제 슬롯이나 서버 ID를 공유합니다
+      message: >-
+        {related_service.name}의 {item}, {other} 커넥터가 모두 {host}에서 {key}={value} 설정을 사용합니다.
+      why: 데이터베이스는 한 번에 한 커넥터에만 변경 내용을 전달합니다.
+      fix:
+        summary: 실패하는 커넥터에 별도의 {key} 값을 지정합니다
+        note: 놓친 변경이 있을 수 있으므로 그 커넥터로 스냅샷을 다시 만듭니다.
+    jaas-invalid:
+      title: JAAS 설정을 해석할 수 없습니다
+      message: "{related_service.name}의 {item} 값이 JAAS 문법에 맞지 않습니다."
+      fix: 로그인 모듈 클래스, required 플래그, name="value" 형식의 옵션, 마지막 세미콜론 하나를 차례로 적습니다
+    redirected-to-localhost:
+      title: Redpanda가 다른 컨테이너에 localhost를 광고합니다
+      message: "{related_service.name} 서비스가 연결하는 {item}:{port} 리스너가 {advertised} 주소를 광고합니다."
+      fix: --advertise-kafka-addr에 {item} 주소를 광고하는 리스너를 추가하고 컨테이너를 그 리스너에 연결합니다
+    brokers-of-several-clusters:
+      title: 부트스트랩 서버들이 서로 다른 클러스터에 속합니다
+      message: "{related_service.name}에 함께 나열된 {names} 브로커는 서로 다른 클러스터에 속합니다."
+      why: 먼저 연결된 브로커에 따라 클라이언트에 보이는 토픽이 달라집니다.
+      fix:
+        summary: 한 클러스터의 브로커만 나열합니다
+        note: 하나의 클러스터가 되려면 브로커들이 같은 쿼럼을 써야 합니다. 클러스터는 병합할 수 없으므로 먼저 레코드를 복사합니다.
+    namespace-missing:
+      title: 부트스트랩 주소에 네임스페이스가 없습니다
+      message: "{related_service.name}에서 사용하는 {item} 이름은 {qualifier} 네임스페이스에서만 해석됩니다."
+      fix: "{item}.{qualifier}.svc에 연결합니다"
+    port-without-listener:
+      title: 부트스트랩 포트에 내부 리스너가 없습니다
+      message: "{related_service.name}에서 연결하는 {item}:{port}에 내부 리스너가 없습니다."
+      fix:
+        summary: internal 유형 리스너의 포트를 사용합니다
+        note:
+          - "내부 포트: {ports}."
+    security-missing:
+      title: 리스너가 요구하는 보안 설정이 클라이언트에 없습니다
+      message: "{related_service.name}에서 리스너가 요구하는 {required} 없이 {item}:{port}에 연결합니다."
+      fix: 클라이언트에 {required} 설정을 추가합니다
+    transaction-timeout-long:
+      title: 트랜잭션 제한 시간이 브로커 한도를 넘습니다
+      message: >-
+        {related_service.name}의 transaction.timeout.ms={timeout} 설정이 브로커의 transaction.max.timeout.ms={maximum}
+        한도를 넘습니다.
+      why: 프로듀서가 트랜잭션을 초기화할 때 브로커가 거부합니다.
+      fix: >-
+        transaction.timeout.ms를 {maximum} 이하로 낮추거나 모든 브로커의 transaction.max.timeout.ms를 높입니다
 examples:
-  - bad: compose
-    name: a database that Debezium cannot read
-    by-hand: the database has to be started with another option
-    environment: development
-    text: |
-      services:
-        kafka:
-          image: apache/kafka:4.1.0
-        # finding:
-        postgres:
-          image: postgres:17
-        connect:
-          image: quay.io/debezium/connect:3.2
-          environment:
-            BOOTSTRAP_SERVERS: kafka:9092
-            CONFIG_STORAGE_TOPIC: configs
-            OFFSET_STORAGE_TOPIC: offsets
-  - good: compose
-    name: the same database with a logical log
-    environment: development
-    text: |
-      services:
-        kafka:
-          image: apache/kafka:4.1.0
-        postgres:
-          image: postgres:17
-          command: postgres -c wal_level=logical
-        connect:
-          image: quay.io/debezium/connect:3.2
-          environment:
-            BOOTSTRAP_SERVERS: kafka:9092
-            CONFIG_STORAGE_TOPIC: configs
-            OFFSET_STORAGE_TOPIC: offsets
-  - bad: compose
-    name: a table without its schema in the settings of a connector
-    by-hand: the schema may be another one
-    environment: development
-    files:
-      compose.yml: |
-        services:
-          kafka:
-            image: apache/kafka:4.1.0
-          connect:
-            image: quay.io/debezium/connect:3.2
-            environment:
-              BOOTSTRAP_SERVERS: kafka:9092
-              CONFIG_STORAGE_TOPIC: configs
-              OFFSET_STORAGE_TOPIC: offsets
-      orders.json: |
-        {"name": "orders", "config": {
-          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
-          "plugin.name": "pgoutput",
-          "topic.prefix": "shop",
-          # finding:
-          "table.include.list": "orders"
-        }}
-  - bad: application.yml
-    name: classes that the JSON of records may not name
-    text: |
-      spring:
-        kafka:
-          bootstrap-servers: kafka-1.example.net:9092
-          consumer:
-            # finding:
-            value-deserializer: org.springframework.kafka.support.serializer.JsonDeserializer
-  - bad: application.yml
-    name: a truststore that is packed into the program
-    text: |
-      spring:
-        kafka:
-          bootstrap-servers: kafka-1.example.net:9093
-          security.protocol: SSL
-          ssl:
-            # finding:
-            trust-store-location: classpath:trust.jks
-  - bad: compose
-    name: settings of librdkafka for a client in Java
-    by-hand: the login has a password
-    text: |
-      services:
-        ui:
-          image: ghcr.io/kafbat/kafka-ui:v1.3.0
-          environment:
-            KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: pkc-1a2b3.eu-west-1.aws.confluent.cloud:9092
-            KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SASL_SSL
-            KAFKA_CLUSTERS_0_PROPERTIES_SASL_MECHANISM: PLAIN
-            # finding:
-            KAFKA_CLUSTERS_0_PROPERTIES_SASL_USERNAME: ${CLUSTER_KEY}
   - bad: compose
     name: transactions that the brokers refuse
     files:
@@ -120,20 +190,8 @@ examples:
       producer.properties: |
         bootstrap.servers=kafka:9092
         transactional.id=payments
-        # finding:
+        # finding: transaction-timeout-long
         transaction.timeout.ms=3600000
-  - bad: server.properties
-    name: options that systemd drops
-    files:
-      server.properties: |
-        broker.id=0
-        log.dirs=/var/lib/kafka
-        zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      kafka.service: |
-        [Service]
-        # finding:
-        Environment=KAFKA_HEAP_OPTS=-Xmx6g -Xms6g
-        ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
   - bad: compose
     name: Redpanda advertises localhost to other containers
     text: |
@@ -144,15 +202,8 @@ examples:
         console:
           image: redpandadata/console:v2.8.0
           environment:
-            # finding:
+            # finding: redirected-to-localhost
             KAFKA_BROKERS: redpanda:9092
-  - bad: ksql-server.properties
-    name: settings for clients behind a prefix that they do not read
-    text: |
-      bootstrap.servers=kafka-1.example.net:9093
-      # finding:
-      ksql.security.protocol=SSL
-      ksql.ssl.truststore.location=/etc/ksql/truststore.jks
   - bad: application.yml
     name: a login of Spring Boot that is not in Java's form
     text: |
@@ -162,7 +213,7 @@ examples:
           properties:
             security.protocol: SASL_SSL
             sasl.mechanism: SCRAM-SHA-256
-            # finding:
+            # finding: jaas-invalid
             sasl.jaas.config: "org.apache.kafka.common.security.scram.ScramLoginModule required username: ${KAFKA_USER} password: ${KAFKA_PASSWORD}"
   - good: server.properties
     name: the same login as Java reads it
@@ -200,20 +251,8 @@ examples:
         orders:
           image: example.net/orders:1
           environment:
-            # finding:
+            # finding: brokers-of-several-clusters
             KAFKA_BROKERS: kafka1:9092,kafka2:9092
-  - bad: compose
-    name: a login that reaches no cluster
-    text: |
-      services:
-        kafka:
-          image: apache/kafka:4.1.0
-        ui:
-          image: kafbat/kafka-ui:v1.3.0
-          environment:
-            KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
-            # finding:
-            KAFKA_SECURITY_PROTOCOL: SSL
   - bad: compose
     name: the worker keeps its producers' setting to itself
     text: |
@@ -227,18 +266,8 @@ examples:
             GROUP_ID: connect
             CONFIG_STORAGE_TOPIC: connect-configs
             OFFSET_STORAGE_TOPIC: connect-offsets
-            # finding:
+            # finding: client-prefix-missing
             CONNECT_MAX_REQUEST_SIZE: 5242880
-  - bad: strimzi
-    name: a worker without TLS at a port that needs it
-    text: |
-      apiVersion: kafka.strimzi.io/v1
-      kind: KafkaConnect
-      metadata: {name: orders}
-      spec:
-        # finding:
-        bootstrapServers: b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:9096
-        authentication: {type: scram-sha-512, username: connect, passwordSecret: {secretName: connect, password: password}}
   - bad: strimzi
     name: a Service of another namespace by its short name
     text: |
@@ -260,52 +289,8 @@ examples:
               - name: shop
                 image: example.net/shop:1
                 env:
-                  # finding:
+                  # finding: namespace-missing
                   - {name: KAFKA_BROKERS, value: "orders-kafka-bootstrap:9092"}
-  - bad: logstash.conf
-    name: TLS settings without the protocol
-    text: |
-      input {
-        kafka {
-          bootstrap_servers => "kafka.example.com:9093"
-          topics => ["orders"]
-          # finding:
-          ssl_truststore_location => "/etc/logstash/trust.jks"
-        }
-      }
-  - bad: mm2.properties
-    name: a login of MirrorMaker 2 without the protocol
-    text: |
-      clusters=orders,copy
-      orders.bootstrap.servers=orders.example.com:9093
-      copy.bootstrap.servers=copy.example.com:9092
-      # finding:
-      orders.sasl.mechanism=SCRAM-SHA-512
-  - bad: client.properties
-    name: a login without its mechanism
-    text: |
-      security.protocol=SASL_SSL
-      # finding:
-      sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="app" password="${file:/etc/kafka/secrets:app}";
-  - bad: client.properties
-    name: IAM without its callback handler
-    text: |
-      security.protocol=SASL_SSL
-      # finding:
-      sasl.mechanism=AWS_MSK_IAM
-      sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
-  - bad: compose
-    name: Compose takes the user of Event Hubs for a variable
-    text: |
-      services:
-        ui:
-          image: kafbat/kafka-ui:v1.3.0
-          environment:
-            KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: shop.servicebus.windows.net:9093
-            KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SASL_SSL
-            KAFKA_CLUSTERS_0_PROPERTIES_SASL_MECHANISM: PLAIN
-            # finding:
-            KAFKA_CLUSTERS_0_PROPERTIES_SASL_JAAS_CONFIG: org.apache.kafka.common.security.plain.PlainLoginModule required username="$ConnectionString" password="${CONNECTION}";
   - bad: strimzi
     name: two Connect clusters whose workers form one
     text: |
@@ -325,9 +310,84 @@ examples:
       apiVersion: kafka.strimzi.io/v1beta2
       kind: KafkaConnect
       metadata:
-        # finding:
+        # finding: group-id-shared
         name: sinks
       spec: {bootstrapServers: "orders-kafka-bootstrap:9092"}
+  - bad: strimzi
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: ui}
+      spec:
+        containers:
+          - name: ui
+            image: kafbat/kafka-ui:v1.3.0
+            env:
+              # finding: port-without-listener
+              - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "orders-kafka-bootstrap:9092"}
+  - bad: strimzi
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners:
+            - {name: tls, port: 9093, type: internal, tls: true}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: ui}
+      spec:
+        containers:
+          - name: ui
+            image: kafbat/kafka-ui:v1.3.0
+            env:
+              # finding: security-missing
+              - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "orders-kafka-bootstrap:9093"}
+  - bad: compose
+    text: |
+      services:
+        kafka:
+          image: apache/kafka:4.1.0
+        connect:
+          image: confluentinc/cp-kafka-connect:7.6.1
+          environment:
+            CONNECT_BOOTSTRAP_SERVERS: kafka:9092
+            # finding: rest-port-ignored
+            CONNECT_REST_PORT: 28083
+  - bad: compose
+    name: two connectors with the default replication slot
+    files:
+      compose.yml: |
+        services:
+          connect:
+            image: quay.io/debezium/connect:3.2
+            environment:
+              BOOTSTRAP_SERVERS: kafka.example.com:9092
+              CONFIG_STORAGE_TOPIC: configs
+              OFFSET_STORAGE_TOPIC: offsets
+      orders.json: |
+        {"name": "orders", "config": {
+          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
+          "database.hostname": "db",
+          "topic.prefix": "shop"
+        }}
+      users.json: |
+        {"name": "users", "config": {
+          "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
+          # finding: change-stream-shared
+          "database.hostname": "db",
+          "topic.prefix": "crm"
+        }}
   - good: compose
     name: ZooKeeper servers elsewhere may be one ensemble
     text: |
@@ -362,69 +422,6 @@ examples:
         bootstrapServers: orders-kafka-bootstrap:9093
         tls: {trustedCertificates: []}
         config: {producer.max.request.size: 5242880}
-  - bad: config.yml
-    name: the file of Redpanda Console, and a port that needs TLS
-    text: |
-      kafka:
-        brokers:
-          # finding:
-          - b-1.orders.a1b2c3.c4.kafka.eu-west-1.amazonaws.com:9096
-        sasl:
-          enabled: true
-          mechanism: SCRAM-SHA-512
-  - bad: client.properties
-    name: another protocol than the port has
-    text: |
-      bootstrap.servers=b-1.orders.a1b2c3.c4.kafka.eu-west-1.amazonaws.com:9098
-      # finding:
-      security.protocol=SASL_PLAINTEXT
-      sasl.mechanism=AWS_MSK_IAM
-      sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler
-  - bad: compose
-    name: a manager that is too new for its ZooKeeper
-    text: |
-      services:
-        zookeeper:
-          image: zookeeper:3.4.14
-        kafka:
-          image: wurstmeister/kafka:2.12-2.4.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181"}
-        # finding:
-        manager:
-          image: hlebalbau/kafka-manager:3.0.0.4
-          environment: {ZK_HOSTS: "zookeeper:2181"}
-  - bad: compose
-    name: a user for the registry that does not count
-    text: |
-      services:
-        control-center:
-          image: confluentinc/cp-enterprise-control-center:7.8.0
-          environment:
-            CONTROL_CENTER_BOOTSTRAP_SERVERS: kafka.example.com:9092
-            CONTROL_CENTER_REPLICATION_FACTOR: 3
-            CONTROL_CENTER_SCHEMA_REGISTRY_URL: https://registry.example.com
-            # finding:
-            CONTROL_CENTER_SCHEMA_REGISTRY_BASIC_AUTH_USER_INFO: ${REGISTRY_USER}:${REGISTRY_PASSWORD}
-  - bad: kubernetes
-    name: an exporter whose login comes from a Secret
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: exporter}
-      spec:
-        selector: {matchLabels: {app: exporter}}
-        template:
-          metadata: {labels: {app: exporter}}
-          spec:
-            containers:
-              - name: exporter
-                image: danielqsj/kafka-exporter:v1.7.0
-                envFrom: [{secretRef: {name: msk-login}}]
-                # finding:
-                args:
-                  - --kafka.server=b-1.orders.a1b2c3.c4.kafka.eu-west-1.amazonaws.com:9096
-                  - --sasl.enabled
-                  - --sasl.mechanism=scram-sha512
   - good: compose
     text: |
       services:

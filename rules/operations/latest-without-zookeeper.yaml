@@ -3,7 +3,7 @@ title: The image no longer supports ZooKeeper mode
 impact: broken
 severity: {production: high, test: high, development: high}
 escalate:
-  - when: node.image_problem.contains("PROCESS_ROLES")
+  - when: node.exits_without_roles
     severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.is_containerised && node.follows_latest

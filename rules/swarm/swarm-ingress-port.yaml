@@ -1,5 +1,5 @@
 id: swarm-ingress-port
-title: A broker port uses Swarm's routing mesh
+title: Broker port uses Swarm's routing mesh
 impact: exposure
 severity: {production: low, test: low, development: off}
 escalate:
@@ -9,19 +9,31 @@ escalate:
 for: port
 when: cluster.platform == "swarm" && port.is_broker_port
 require: port.mode == "host"
-message: '{port.service}: the routing mesh forwards {port.published_as} to any replica (ingress mode){port.node.has_many_copies ? ", so clients reach the wrong broker" : ", which hides the addresses of clients"}'
+message: "{port.service} publishes container port {port.target} in ingress mode."
 references:
   - https://docs.docker.com/engine/swarm/ingress/
   - https://docs.docker.com/engine/swarm/services/#publish-a-services-ports-directly-on-the-swarm-node
-why: |
-  Clients must connect to the broker that leads a partition. The routing mesh accepts connections on
-  any machine and forwards them to any replica of the service. It also hides the client's IP
-  address, so quotas, ACLs and logs cannot tell clients apart by address.
+why: >-
+  The routing mesh hides client addresses from ACLs, quotas and logs. If the service has several
+  replicas, it also sends clients to the wrong broker.
 fix:
-  summary: Publish port {port.target} in host mode, on the machine that the broker runs on
+  summary: Publish port {port.target} in host mode
+  code: |
+    ports:
+      - target: {port.target}
+        published: {port.published}
+        mode: host
   effect: restart
-  note: Clients then have to connect to that machine, and no longer to any other of the swarm.
-  by-hand: the machine that clients connect to has to be chosen
+  note: >-
+    The port is then open only on the host of the broker. Advertise that host and add it to the
+    bootstrap servers of clients first.
+ko:
+  title: 브로커 포트가 Swarm 라우팅 메시를 사용합니다
+  message: "{port.service} 서비스가 컨테이너 포트 {port.target}번을 ingress 모드로 게시합니다."
+  why: 라우팅 메시는 ACL, 쿼터, 로그에서 클라이언트 주소를 가립니다. 레플리카가 여러 개이면 클라이언트를 잘못된 브로커로 보내기도 합니다.
+  fix:
+    summary: "{port.target} 포트를 host 모드로 게시합니다"
+    note: 이후에는 브로커가 있는 호스트에서만 포트가 열립니다. 먼저 그 호스트를 광고하고 클라이언트의 부트스트랩 서버에 추가합니다.
 examples:
   - bad: swarm
     text: |

@@ -1,5 +1,5 @@
 id: swarm-unpinned-local-volume
-title: Swarm can start a broker on a machine without its data
+title: Swarm can move a node away from its data
 impact: data-loss
 severity: {production: critical, test: high, development: off}
 escalate:
@@ -7,21 +7,35 @@ escalate:
     severity: {production: medium, test: medium, development: off}
 for: node
 when: cluster.platform == "swarm"
-require: node.unpinned_volume == ""
-message: "{node.name}: the data in {node.unpinned_volume} exists on only one node, but Swarm can start the task on another node without it"
+check: swarm.services.unpinned_volume
 guide: "3"
 references:
   - https://docs.docker.com/engine/swarm/services/#placement-constraints
   - https://docs.docker.com/engine/storage/volumes/
-why: |
-  The local volume driver creates a volume on the machine where the task starts. If Swarm starts the
-  task on another machine, after a failure or a redeployment, the broker has an empty disk and has
-  lost all its replicas. If there are too few other replicas, records are lost.
-fix:
-  summary: Pin {node.name} to the machine that has its data, with a placement constraint on node.hostname
-  effect: restart
-  note: Look up where the task runs now. On any other machine, the volume is empty.
-  by-hand: which machine has the data is not in the file
+why: >-
+  A local volume exists on one host only. A task that is rescheduled to another host starts with
+  an empty disk, and records without another replica are lost.
+problems:
+  not-pinned:
+    message: "{node.name} stores data locally in {volumes} but is not pinned to one host."
+    fix:
+      summary: Pin {node.name} to the host that has its data
+      code: |
+        deploy:
+          placement:
+            constraints: [node.hostname == HOST]
+      effect: restart
+      note: >-
+        Find the current host with `docker service ps`. On any other host, the volume is empty.
+ko:
+  title: Swarm이 노드를 데이터가 없는 호스트로 옮길 수 있습니다
+  why: 로컬 볼륨은 한 호스트에만 있습니다. 다른 호스트로 옮겨진 태스크는 빈 디스크로 시작하며 다른 레플리카가 없는 레코드는 유실됩니다.
+  problems:
+    not-pinned:
+      message: "{node.name} 서비스는 로컬 볼륨({volumes})에 데이터를 저장하지만 호스트에 고정되어 있지 않습니다."
+      fix:
+        summary: "{node.name} 서비스를 데이터가 있는 호스트에 고정합니다"
+        note: 현재 호스트는 `docker service ps`로 확인합니다. 다른 호스트에서는 볼륨이 비어 있습니다.
 examples:
   - bad: swarm
     text: |
@@ -34,7 +48,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka1:9092
           volumes:
-            # finding:
+            # finding: not-pinned
             - kafka1:/var/lib/kafka/data
       volumes: {kafka1: {}}
   - bad: swarm
@@ -49,7 +63,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka1:9092
           volumes:
-            # finding:
+            # finding: not-pinned
             - /data/kafka1:/var/lib/kafka/data
         kafka2:
           image: confluentinc/cp-kafka:7.6.1
@@ -59,7 +73,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2:9092
           volumes:
-            # finding:
+            # finding: not-pinned
             - /data/kafka2:/var/lib/kafka/data
   - good: swarm
     name: one machine or one label for each broker

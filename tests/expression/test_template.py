@@ -10,7 +10,7 @@ from at import unresolved, unset, written
 from kafkalint.expression import ExpressionError, Template
 from kafkalint.expression.expression import environment
 from kafkalint.expression.general import in_general
-from kafkalint.sentences import joined_reasons, smoothed
+from kafkalint.sentences import joined_reasons
 
 
 def filled(text: str, *each: dict[str, Any]) -> str:
@@ -154,8 +154,3 @@ def test_a_mistake_in_a_placeholder_is_shown_at_its_place() -> None:
 )
 def test_without_a_subject_it_is_told_what_will_stand_there(text: str, told: str) -> None:
     assert in_general(Template(text)) == told
-
-
-def test_variables_that_are_not_set_are_one_list() -> None:
-    sentence = "connect does not start: A_ID is not set; B is not set; C is not set"
-    assert smoothed(sentence) == "connect does not start: A_ID, B and C are not set"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.containers.connect_plugins import plugin_path
 from kafkalint.containers.client_secrets import faults, is_unsecured
 from kafkalint.facts import load
-from kafkalint.facts.containers.connect_plugins import unfound_plugins
 from kafkalint.model import Container, Image, Mount, RelatedService, Variable
 
 from .deployments import HERE, written
@@ -71,27 +71,23 @@ def test_a_program_without_any_login(
     [
         ("confluentinc/cp-kafka-connect:7.6.1", {}, f"/tmp/j:{HUB}/kafka-connect-s3", ""),
         ("confluentinc/cp-kafka-connect:7.6.1", {}, "/tmp/j:/etc/kafka-connect/jars", ""),
-        ("confluentinc/cp-kafka-connect:7.6.1", {}, "/tmp/j:/opt/plugins", "the plugin path"),
+        ("confluentinc/cp-kafka-connect:7.6.1", {}, "/tmp/j:/opt/plugins", "outside-plugin-path"),
         ("confluentinc/cp-kafka-connect:3.2.0", {}, "", ""),
-        ("confluentinc/cp-kafka-connect:5.0.0", {}, "", "CONNECT_PLUGIN_PATH is not set"),
-        ("confluentinc/cp-kafka-connect:5.0.0", {"CLASSPATH": "/opt/*"}, "", None),
+        ("confluentinc/cp-kafka-connect:5.0.0", {}, "", "plugin-path-missing"),
+        ("confluentinc/cp-kafka-connect:5.0.0", {"CLASSPATH": "/opt/*"}, "", ""),
         ("debezium/connect:2.6", {"CONNECT_PLUGIN_PATH": "/opt"}, "/tmp/j:/opt/plugins", ""),
         (
             "debezium/connect:2.6",
             {},
             "/tmp/j:/opt/plugins",
-            "the plugin path does not include /opt/plugins",
+            "outside-plugin-path",
         ),
         ("example/connect:1.0", {}, "/tmp/j:/opt/plugins", ""),
     ],
 )
 def test_connectors_in_the_plugin_path(
-    image: str, variables: dict[str, str], mount: str, problem: str | None
+    image: str, variables: dict[str, str], mount: str, problem: str
 ) -> None:
     worker = container(image, variables, *([mount] if mount else []))
-    found = unfound_plugins(RelatedService("connect", HERE, role="connect", container=worker))
-    if problem is None:
-        assert found.is_unknown
-    else:
-        assert str(found.data).startswith(problem)
-        assert bool(found.data) == bool(problem)
+    result = plugin_path(RelatedService("connect", HERE, role="connect", container=worker))
+    assert result.codes == ([problem] if problem else [])

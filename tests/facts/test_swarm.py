@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.swarm.services import identical_replicas, unpinned_volume
 from kafkalint.facts import load
 from kafkalint.facts.swarm.swarm_services import (
     has_many_copies,
     has_placement_label,
-    shared_by_copies,
-    shown_copies,
-    unpinned_volume,
+    rejected_options,
     unsupported_options,
     works_without_unsupported_options,
 )
@@ -35,7 +35,6 @@ def test_copies(number: int, many: bool) -> None:
     copied = broker(replicas=known(number, HERE))
     deployed(copied)
     assert has_many_copies(copied).data is many
-    assert shown_copies(copied) == f"{number} replicas"
 
 
 def test_a_global_service_runs_on_every_machine() -> None:
@@ -44,7 +43,6 @@ def test_a_global_service_runs_on_every_machine() -> None:
     )
     deployed(everywhere, platform="swarm")
     assert has_many_copies(everywhere).data is True
-    assert shown_copies(everywhere) == "the replicas on all machines"
 
 
 def test_an_open_number_of_copies() -> None:
@@ -56,10 +54,10 @@ def test_an_open_number_of_copies() -> None:
 @pytest.mark.parametrize(
     ("settings", "shared"),
     [
-        ({"broker.id": "1"}, ("ID 1",)),
+        ({"broker.id": "1"}, ("same-id",)),
         ({"broker.id": "-1"}, ()),
         ({"broker.id": "{{.Task.Slot}}"}, ()),
-        ({"advertised.listeners": "PLAINTEXT://kafka:9092"}, ("the address kafka",)),
+        ({"advertised.listeners": "PLAINTEXT://kafka:9092"}, ("same-address",)),
         ({"advertised.listeners": "PLAINTEXT://{{.Node.Hostname}}:9092"}, ()),
         ({"advertised.listeners": "PLAINTEXT://:9092"}, ()),
     ],
@@ -67,7 +65,7 @@ def test_an_open_number_of_copies() -> None:
 def test_what_copies_share(settings: dict[str, str], shared: tuple[str, ...]) -> None:
     copied = node(settings={"zookeeper.connect": "zk:2181", **settings})
     deployed(copied)
-    assert shared_by_copies(copied).data == shared
+    assert tuple(identical_replicas(copied).codes) == shared
 
 
 @pytest.mark.parametrize(
@@ -85,14 +83,14 @@ def test_copies_on_one_machine_share_its_volumes(
 ) -> None:
     copied = broker(DATA, **options)
     deployed(copied, platform=platform)
-    assert ("the data in data" in shared_by_copies(copied).data) is shares
+    assert ("same-volume" in tuple(identical_replicas(copied).codes)) is shares
 
 
 def test_a_volume_for_each_task() -> None:
     own = Mount("volume", unknown("{{.Task.Slot}}", HERE), DATA.target, HERE)
     copied = broker(own)
     deployed(copied)
-    assert shared_by_copies(copied).data == ("ID 1",)
+    assert tuple(identical_replicas(copied).codes) == ("same-id",)
 
 
 @pytest.mark.parametrize(
@@ -110,7 +108,7 @@ def test_a_volume_for_each_task() -> None:
 def test_a_task_and_its_volume(constraints: tuple[str, ...], loose: bool) -> None:
     placed = broker(DATA, constraints=tuple(known(text, HERE) for text in constraints))
     deployed(placed, platform="swarm")
-    assert (unpinned_volume(placed).data == "data") is loose
+    assert (unpinned_volume(placed).codes == ["not-pinned"]) is loose
 
 
 def test_a_label_that_several_ask_for_keeps_none_in_place() -> None:
@@ -118,18 +116,18 @@ def test_a_label_that_several_ask_for_keeps_none_in_place() -> None:
     one = broker(DATA, name="a", constraints=label)
     two = broker(DATA, name="b", constraints=(known("node.labels.kafka==true", HERE),))
     deployed(one, two, platform="swarm")
-    assert unpinned_volume(one).data == "data"
+    assert unpinned_volume(one).codes == ["not-pinned"]
     assert has_placement_label(one)
     server = node("zookeeper", {}, "zk", "zookeeper", constraints=label)
     deployed(one, server, platform="swarm")
     one.memo.clear()
-    assert unpinned_volume(one).data == ""
+    assert unpinned_volume(one) == CheckResult()
 
 
 def test_a_constraint_that_is_filled_in_elsewhere() -> None:
     placed = broker(DATA, constraints=(unknown("${MACHINE}", HERE),))
     deployed(placed, platform="swarm")
-    assert unpinned_volume(placed).is_unknown
+    assert unpinned_volume(placed).unknown
 
 
 @pytest.mark.parametrize(
@@ -142,7 +140,7 @@ def test_a_constraint_that_is_filled_in_elsewhere() -> None:
 def test_volumes_that_every_machine_reaches(held: Mount) -> None:
     placed = broker(held)
     deployed(placed, platform="swarm")
-    assert unpinned_volume(placed).data == ""
+    assert unpinned_volume(placed) == CheckResult()
 
 
 @pytest.mark.parametrize(
@@ -156,13 +154,13 @@ def test_volumes_that_every_machine_reaches(held: Mount) -> None:
 def test_volumes_that_may_be_anywhere(held: Mount) -> None:
     placed = broker(held)
     deployed(placed, platform="swarm")
-    assert unpinned_volume(placed).is_unknown
+    assert unpinned_volume(placed).unknown
 
 
 def test_what_is_mounted_may_be_data_where_the_directory_is_not_known() -> None:
     placed = node("example/kafka", {}, partial="the image is unknown", mounts=(DATA,))
     deployed(placed, platform="swarm")
-    assert unpinned_volume(placed).is_unknown
+    assert unpinned_volume(placed).unknown
 
 
 def lost(*keys: str, **options: object) -> Node:
@@ -188,10 +186,9 @@ def test_what_is_lost_matters_or_not(keys: tuple[str, ...], little: bool) -> Non
 
 
 def test_some_options_are_refused() -> None:
-    assert unsupported_options(lost("restart", "mem_limit")).data == (
-        "restart",
-        "mem_limit (rejected)",
-    )
+    service = lost("restart", "mem_limit")
+    assert unsupported_options(service).data == ("restart", "mem_limit")
+    assert rejected_options(service) == ("mem_limit",)
 
 
 def test_a_container_name_matters_where_somebody_uses_it() -> None:

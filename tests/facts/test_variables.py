@@ -4,20 +4,22 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.containers.startup import image_startup
+from kafkalint.checks.containers.variables import variable_mapping
 from kafkalint.facts import load
-from kafkalint.facts.containers.compose_variables import image_problem
 from kafkalint.facts.containers.image_variables import (
     EnvironmentVariable,
     correct_name,
     environment_variables,
     is_harmless,
     looks_like_setting,
-    mapping_problem,
     missing_essentials,
 )
 from kafkalint.kafka import images
 from kafkalint.model import Container, Image, Node
-from kafkalint.values import Origin, Value, known, unknown
+from kafkalint.model.startup import StartupError
+from kafkalint.values import Origin, known, unknown
 
 from .deployments import HERE, cluster, mount, written
 
@@ -70,8 +72,8 @@ def test_a_variable_that_sets_nothing_and_the_one_that_does(
 ) -> None:
     variable = only(repository, name)
     assert looks_like_setting(variable)
-    assert mapping_problem(variable).data != ""
-    assert mapping_problem(variable).origins == variable.value.origins
+    assert variable_mapping(variable).problems
+    assert variable_mapping(variable).problems[0].origins == variable.value.origins
     assert correct_name(variable) == right
 
 
@@ -92,7 +94,7 @@ def test_a_variable_that_sets_nothing_and_the_one_that_does(
 )
 def test_variables_that_are_all_right_or_not_ours_to_judge(repository: str, name: str) -> None:
     variable = only(repository, name)
-    assert not looks_like_setting(variable) or mapping_problem(variable).data == ""
+    assert not looks_like_setting(variable) or variable_mapping(variable) == CheckResult()
 
 
 @pytest.mark.parametrize(
@@ -128,7 +130,7 @@ def test_underscores_and_dashes_are_escaped(listener: str, name: str, right: str
         KAFKA_ADVERTISED_LISTENERS=f"{listener}://kafka:9092",
         KAFKA_ZOOKEEPER_CONNECT="zk:2181",
     )
-    assert "not a setting of any configured listener" in mapping_problem(variable).data
+    assert variable_mapping(variable).codes == ["wrong-key"]
     assert correct_name(variable) == right
 
 
@@ -136,13 +138,13 @@ def test_a_listener_may_be_called_like_the_first_part_of_a_key() -> None:
     listeners = "SASL://kafka:9092,SASL_SSL://kafka:9093"
     name = "KAFKA_LISTENER_NAME_SASL_SSL_CLIENT_AUTH"
     variable = only(CP, name, "required", KAFKA_ADVERTISED_LISTENERS=listeners)
-    assert mapping_problem(variable).data == ""
+    assert variable_mapping(variable) == CheckResult()
 
 
 def test_no_variable_of_bitnamis_can_hold_a_dash() -> None:
     name = "KAFKA_CFG_LISTENER_NAME_CLIENTS_SCRAM_SHA_512_SASL_JAAS_CONFIG"
     variable = only(BITNAMI, name, "x", KAFKA_CFG_LISTENERS="CLIENTS://:9092")
-    assert mapping_problem(variable).data != ""
+    assert variable_mapping(variable).problems
     assert correct_name(variable) == ""
 
 
@@ -154,10 +156,10 @@ def test_what_is_lost_may_be_what_holds_anyway(text: str, harmless: bool) -> Non
 def test_where_the_version_is_not_known_any_supported_one_may_know_the_key() -> None:
     node = kafka(BITNAMI, version="", KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR="2")
     (variable,) = environment_variables(node)
-    assert mapping_problem(variable).data != ""
+    assert variable_mapping(variable).problems
 
 
-def beside_a_file(file: dict[str, str], **variables: str) -> list[Value[str]]:
+def beside_a_file(file: dict[str, str], **variables: str) -> list[CheckResult]:
     """Variables beside a mounted server.properties with these lines."""
     node = kafka(BITNAMI, **variables)
     assert node.container is not None
@@ -175,7 +177,7 @@ def beside_a_file(file: dict[str, str], **variables: str) -> list[Value[str]]:
     )
     cluster(other)
     return [
-        mapping_problem(each) for each in environment_variables(other) if looks_like_setting(each)
+        variable_mapping(each) for each in environment_variables(other) if looks_like_setting(each)
     ]
 
 
@@ -186,19 +188,19 @@ def test_a_mounted_file_beats_variables_that_say_something_else() -> None:
         KAFKA_CFG_MIN_INSYNC_REPLICAS="2",
         KAFKA_CLIENT_USERS="app",
     )
-    assert ["instead" in value.data for value in found] == [False, True]
-    assert found[1].origins[0] == HERE
+    assert [result.codes for result in found] == [[], ["file-takes-precedence"]]
+    assert found[1].problems[0].origins[0] == HERE
 
 
 def test_what_cannot_be_compared_is_open() -> None:
     (found,) = beside_a_file({"num.partitions": "3"}, KAFKA_CFG_NUM_PARTITIONS="3")
-    assert found.data == ""
+    assert found == CheckResult()
     node = kafka(BITNAMI, KAFKA_CFG_NUM_PARTITIONS="3")
     (variable,) = environment_variables(node)
     object.__setattr__(node, "ignores_environment", True)
     node.settings["num.partitions"] = unknown("a template decides it", HERE)
     variable.memo.clear()
-    assert mapping_problem(variable).is_unknown
+    assert variable_mapping(variable).unknown
 
 
 @pytest.mark.parametrize(
@@ -241,10 +243,11 @@ def test_other_images_lose_nothing() -> None:
     assert missing_essentials(kafka(BITNAMI, KAFKA_CFG_NUM_PARTITIONS="3")).data == ()
 
 
-def test_reasons_to_refuse_are_joined() -> None:
+def test_missing_variables_are_one_problem() -> None:
     where = Origin("compose.yml")
-    reasons = (Value("A is not set", (where,)), Value("B is not set", (where,)))
+    reasons = tuple(StartupError("variable-missing", name, (where,)) for name in "AB")
     node = Node("kafka", HERE, refusals=reasons)
     cluster(node)
-    assert image_problem(node).data == "A is not set; B is not set"
-    assert image_problem(node).origins == (where,)
+    (problem,) = image_startup(node).problems
+    assert problem.values == {"names": ("A", "B")}
+    assert problem.origins == (where,)

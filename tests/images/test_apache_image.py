@@ -124,8 +124,8 @@ def test_a_controller_must_not_advertise(run: Run) -> None:
         KAFKA_PROCESS_ROLES="controller",
         KAFKA_ADVERTISED_LISTENERS="CONTROLLER://c1:9093",
     )
-    assert [refusal.data for refusal in applied.refusals] == [
-        "KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller"
+    assert [str(refusal) for refusal in applied.refusals] == [
+        "controller-advertises KAFKA_ADVERTISED_LISTENERS"
     ]
     assert "listeners" not in applied.settings
 

@@ -21,7 +21,7 @@ KRAFT = {
 
 
 def refusals(applied: Any) -> list[str]:
-    return [refusal.data for refusal in applied.refusals]
+    return [str(refusal) for refusal in applied.refusals]
 
 
 def test_variables_are_written_over_kafkas_own_file(run: Run) -> None:
@@ -160,7 +160,9 @@ class TestSasl:
             KAFKA_CFG_LISTENERS="INTERNAL://:9094",
             KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP="INTERNAL:SASL_PLAINTEXT",
         )
-        assert refusals(applied) == ["KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL is not set"]
+        assert refusals(applied) == [
+            "variable-missing KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL"
+        ]
 
     def test_controllers_have_a_login_of_their_own(self, run: Run) -> None:
         applied = run(
@@ -182,7 +184,9 @@ class TestSasl:
             KAFKA_CFG_LISTENERS="CONTROLLER://:9093",
             KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP="CONTROLLER:SASL_PLAINTEXT",
         )
-        assert refusals(applied) == ["KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL is not set"]
+        assert refusals(applied) == [
+            "variable-missing KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL"
+        ]
         jaas = "listener.name.controller.scram-sha-512.sasl.jaas.config"
         assert applied.settings[jaas].is_unknown
 
@@ -203,7 +207,7 @@ class TestSasl:
             KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP="CLIENT:SASL_PLAINTEXT",
         )
         assert applied.settings["listener.name.client.plain.sasl.jaas.config"].is_unknown
-        assert "KAFKA_CLIENT_PASSWORDS is not set" in refusals(applied)
+        assert "variable-missing KAFKA_CLIENT_PASSWORDS" in refusals(applied)
 
 
 class TestTls:
@@ -257,30 +261,30 @@ class TestTls:
 @pytest.mark.parametrize(
     ("image", "variables", "reasons"),
     [
-        ("bitnami/kafka:3.7", {}, ["KAFKA_CFG_PROCESS_ROLES is not set"]),
+        ("bitnami/kafka:3.7", {}, ["variable-missing KAFKA_CFG_PROCESS_ROLES"]),
         ("bitnami/kafka:3.7", {"KAFKA_CFG_ZOOKEEPER_CONNECT": "zk"}, []),
         (
             "bitnami/kafka:4.0",
             {"KAFKA_CFG_ZOOKEEPER_CONNECT": "zk"},
-            ["KAFKA_CFG_PROCESS_ROLES is not set"],
+            ["variable-missing KAFKA_CFG_PROCESS_ROLES"],
         ),
         (
             "bitnami/kafka:3.7",
             {"KAFKA_CFG_PROCESS_ROLES": "broker", "KAFKA_CFG_ZOOKEEPER_CONNECT": "zk"},
-            ["both KRaft and ZooKeeper are configured", "KAFKA_CFG_NODE_ID is not set"],
+            ["mode-conflict", "variable-missing KAFKA_CFG_NODE_ID"],
         ),
         (
             "bitnami/kafka:3.7",
             {"KAFKA_CFG_PROCESS_ROLES": "controller", "KAFKA_CFG_NODE_ID": "1"},
             [
-                "KAFKA_CFG_CONTROLLER_LISTENER_NAMES is not set",
-                "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS is not set",
+                "variable-missing KAFKA_CFG_CONTROLLER_LISTENER_NAMES",
+                "variable-missing KAFKA_CFG_CONTROLLER_QUORUM_VOTERS",
             ],
         ),
         (
             "bitnami/kafka:4.1",
             KRAFT | {"KAFKA_CFG_LISTENERS": "PLAINTEXT://:9092"},
-            ["CONTROLLER is not in KAFKA_CFG_LISTENERS"],
+            ["controller-listener-missing CONTROLLER"],
         ),
     ],
 )
@@ -319,13 +323,10 @@ class TestFirstScripts:
 
     def test_the_clear_must_be_allowed(self, run: Run) -> None:
         applied = run("bitnami/kafka:2.8.1", KAFKA_CFG_ZOOKEEPER_CONNECT="zk:2181")
-        assert refusals(applied) == ["ALLOW_PLAINTEXT_LISTENER is not yes"]
+        assert refusals(applied) == ["plaintext-not-allowed KAFKA_CFG_LISTENERS"]
         listeners = {"KAFKA_CFG_LISTENERS": "SASL_PLAINTEXT://:9092"}
         in_the_clear = run("bitnami/kafka:2.8.1", **listeners)
-        assert refusals(in_the_clear) == [
-            "KAFKA_ZOOKEEPER_PROTOCOL is neither SASL nor SSL, "
-            "and ALLOW_PLAINTEXT_LISTENER is not yes"
-        ]
+        assert refusals(in_the_clear) == ["plaintext-not-allowed KAFKA_ZOOKEEPER_PROTOCOL"]
         assert not run("bitnami/kafka:2.8.1", **listeners, KAFKA_ZOOKEEPER_PROTOCOL="SASL").refusals
 
     def test_early_3_5_is_kraft_by_itself(self, run: Run) -> None:
@@ -339,7 +340,7 @@ class TestFirstScripts:
             "KAFKA_CFG_LISTENERS": "CLIENT://:9092",
             "KAFKA_CFG_ZOOKEEPER_CONNECT": "zk:2181",
         }
-        reason = "it runs in KRaft mode, without ZooKeeper, unless KAFKA_ENABLE_KRAFT is no"
+        reason = "kraft-by-default"
         assert refusals(run("bitnami/kafka:3.4.0", **variables)) == [reason]
         assert not refusals(run("bitnami/kafka:3.4.0", **variables, KAFKA_ENABLE_KRAFT="no"))
 
@@ -360,14 +361,14 @@ class TestFirstScripts:
         assert not with_mode.refusals
 
     def test_the_build_tells_which_scripts_an_image_has(self, run: Run) -> None:
-        assert refusals(run("bitnami/kafka:3.5.1")) == ["KAFKA_CFG_PROCESS_ROLES is not set"]
+        assert refusals(run("bitnami/kafka:3.5.1")) == ["variable-missing KAFKA_CFG_PROCESS_ROLES"]
         early = run("bitnami/kafka:3.5.1-debian-11-r3", ALLOW_PLAINTEXT_LISTENER="yes")
         assert early.settings["process.roles"].data == "broker,controller"
         assert not early.refusals
 
     def test_later_builds_are_not_taken_for_early_ones(self, run: Run) -> None:
-        assert refusals(run("bitnami/kafka:3.6.1")) == ["KAFKA_CFG_PROCESS_ROLES is not set"]
-        assert refusals(run("bitnami/kafka:latest")) == ["KAFKA_CFG_PROCESS_ROLES is not set"]
+        assert refusals(run("bitnami/kafka:3.6.1")) == ["variable-missing KAFKA_CFG_PROCESS_ROLES"]
+        assert refusals(run("bitnami/kafka:latest")) == ["variable-missing KAFKA_CFG_PROCESS_ROLES"]
 
 
 def test_with_a_floating_tag_what_all_releases_say_is_known(run: Run) -> None:

@@ -11,7 +11,7 @@ from kafkalint.values import Provenance, Value, unknown
 
 
 def refusals(applied: Any) -> list[str]:
-    return [refusal.data for refusal in applied.refusals]
+    return [str(refusal) for refusal in applied.refusals]
 
 
 def test_a_variable_is_a_setting_at_its_own_place(run: Run) -> None:
@@ -85,9 +85,7 @@ def test_a_controller_alone_gets_no_listeners(run: Run) -> None:
         CLUSTER_ID="4L6g3nShT-eMCtK--X86sw",
     )
     assert "listeners" not in applied.settings
-    assert refusals(applied) == [
-        "KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller"
-    ]
+    assert refusals(applied) == ["controller-advertises KAFKA_ADVERTISED_LISTENERS"]
 
 
 def test_what_cannot_be_known_stays_unknown(run: Run) -> None:
@@ -153,8 +151,8 @@ class TestTls:
     def test_clients_with_certificates_need_a_trust_store(self, run: Run, wanted: str) -> None:
         applied = run("confluentinc/cp-kafka:7.9.1", **TLS, KAFKA_SSL_CLIENT_AUTH=wanted)
         assert refusals(applied) == [
-            "KAFKA_SSL_TRUSTSTORE_FILENAME is not set",
-            "KAFKA_SSL_TRUSTSTORE_CREDENTIALS is not set",
+            "variable-missing KAFKA_SSL_TRUSTSTORE_FILENAME",
+            "variable-missing KAFKA_SSL_TRUSTSTORE_CREDENTIALS",
         ]
         assert applied.refusals[0].origins == (line(7),)
 
@@ -199,17 +197,20 @@ class TestTls:
         (
             "confluentinc/cp-kafka:7.9.1",
             {},
-            ["KAFKA_ADVERTISED_LISTENERS is not set", "KAFKA_ZOOKEEPER_CONNECT is not set"],
+            [
+                "variable-missing KAFKA_ADVERTISED_LISTENERS",
+                "variable-missing KAFKA_ZOOKEEPER_CONNECT",
+            ],
         ),
         (
             "confluentinc/cp-kafka:8.0.0",
             {"KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://a:9092", "KAFKA_ZOOKEEPER_CONNECT": "zk"},
-            ["KAFKA_PROCESS_ROLES is not set"],
+            ["variable-missing KAFKA_PROCESS_ROLES"],
         ),
         (
             "confluentinc/cp-kafka:7.9.1",
             {"KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://a:9092", "KAFKA_PROCESS_ROLES": "broker"},
-            ["CLUSTER_ID is not set"],
+            ["variable-missing CLUSTER_ID"],
         ),
         (
             "confluentinc/cp-kafka:7.3.0",
@@ -218,7 +219,7 @@ class TestTls:
                 "KAFKA_PROCESS_ROLES": "broker",
                 "CLUSTER_ID": "x",
             },
-            ["KAFKA_ZOOKEEPER_CONNECT is not set"],
+            ["variable-missing KAFKA_ZOOKEEPER_CONNECT"],
         ),
         (
             "confluentinc/cp-kafka:7.9.1",
@@ -229,8 +230,8 @@ class TestTls:
                 "KAFKA_ADVERTISED_HOST": "a",
             },
             [
-                "advertised.host is deprecated; KAFKA_ADVERTISED_HOST must not be set",
-                "port is deprecated; KAFKA_PORT must not be set",
+                "variable-forbidden KAFKA_ADVERTISED_HOST",
+                "variable-forbidden KAFKA_PORT",
             ],
         ),
         (
@@ -239,7 +240,7 @@ class TestTls:
                 "KAFKA_ADVERTISED_LISTENERS": "SASL_PLAINTEXT://a:9092",
                 "KAFKA_ZOOKEEPER_CONNECT": "z",
             },
-            ["KAFKA_OPTS is not set, but a SASL listener needs it"],
+            ["variable-missing KAFKA_OPTS"],
         ),
         (
             "confluentinc/cp-kafka:latest",

@@ -114,7 +114,7 @@ def test_what_no_image_changes(container: str, key: str, text: str) -> None:
 @pytest.mark.parametrize("container", CONTAINERS)
 def test_none_of_them_refuses_to_start_so(container: str, run: Run) -> None:
     image, variables = CONTAINERS[container]
-    reasons = [refusal.data for refusal in run(image, **variables).refusals]
+    reasons = [str(refusal) for refusal in run(image, **variables).refusals]
     assert reasons == []
 
 

@@ -217,7 +217,6 @@ def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:
     described = {path.stem for path in folder.glob("*.json")} - {
         "index",
         "distribution",
-        "mistakes",
     }
     assert set(index["families"]) == described
     for name in described:

@@ -11,7 +11,7 @@ from kafkalint.values import Provenance
 
 
 def refusals(applied: Any) -> list[str]:
-    return [refusal.data for refusal in applied.refusals]
+    return [str(refusal) for refusal in applied.refusals]
 
 
 class TestWurstmeister:
@@ -65,10 +65,10 @@ class TestWurstmeister:
     @pytest.mark.parametrize(
         ("variables", "reasons"),
         [
-            ({}, ["KAFKA_ZOOKEEPER_CONNECT is not set", "KAFKA_LISTENERS is not set"]),
+            ({}, ["variable-missing KAFKA_ZOOKEEPER_CONNECT", "variable-missing KAFKA_LISTENERS"]),
             (
                 {"KAFKA_ZOOKEEPER_CONNECT": "z", "KAFKA_ADVERTISED_LISTENERS": "PLAINTEXT://a:1"},
-                ["KAFKA_LISTENERS must be set with KAFKA_ADVERTISED_LISTENERS"],
+                ["variable-missing KAFKA_LISTENERS"],
             ),
             ({"KAFKA_ZOOKEEPER_CONNECT": "z", "KAFKA_ADVERTISED_HOST_NAME": "a"}, []),
             ({"KAFKA_ZOOKEEPER_CONNECT": "z", "HOSTNAME_COMMAND": "hostname"}, []),
@@ -82,7 +82,7 @@ class TestWurstmeister:
     def test_it_knows_no_kraft(self, run: Run) -> None:
         applied = run(self.image, KAFKA_PROCESS_ROLES="broker,controller")
         assert applied.settings["process.roles"].data == "broker,controller"
-        assert refusals(applied)[0] == "KAFKA_ZOOKEEPER_CONNECT is not set"
+        assert refusals(applied)[0] == "variable-missing KAFKA_ZOOKEEPER_CONNECT"
 
     def test_topics(self, run: Run) -> None:
         applied = run(self.image, KAFKA_CREATE_TOPICS="orders:6:3, audit:1:1:compact,bare,x:y:1,")

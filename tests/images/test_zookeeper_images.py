@@ -106,11 +106,11 @@ class TestConfluent:
     @pytest.mark.parametrize(
         ("variables", "reasons"),
         [
-            ({}, ["neither ZOOKEEPER_CLIENT_PORT nor ZOOKEEPER_SECURE_CLIENT_PORT is set"]),
+            ({}, ["variable-missing ZOOKEEPER_CLIENT_PORT"]),
             ({"ZOOKEEPER_SECURE_CLIENT_PORT": "2182"}, []),
             (
                 {"ZOOKEEPER_CLIENT_PORT": "2181", "ZOOKEEPER_SERVERS": "a:1:2;b:1:2"},
-                ["ZOOKEEPER_SERVER_ID is not set"],
+                ["variable-missing ZOOKEEPER_SERVER_ID"],
             ),
         ],
     )
@@ -118,7 +118,7 @@ class TestConfluent:
         self, run: Run, variables: dict[str, str], reasons: list[str]
     ) -> None:
         applied = run("confluentinc/cp-zookeeper:7.9.0", **variables)
-        assert [refusal.data for refusal in applied.refusals] == reasons
+        assert [str(refusal) for refusal in applied.refusals] == reasons
 
     def test_a_password_is_marked(self, run: Run) -> None:
         applied = run("confluentinc/cp-zookeeper:7.9.0", ZOOKEEPER_SSL_KEYSTORE_PASSWORD="hush")

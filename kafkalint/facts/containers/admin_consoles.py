@@ -13,7 +13,7 @@ from kafkalint.facts.containers.service_ports import INTERFACES, listening_ports
 from kafkalint.kafka import images
 from kafkalint.model import Container, Node, RelatedService
 from kafkalint.regex import regex
-from kafkalint.values import Value, known, unknown
+from kafkalint.values import Value, absent, known, unknown
 
 _LOGIN_VARIABLE = regex(
     r"AUTHENTICATION_(?:METHOD|ROLES|REALM)|REST_EXTENSION_CLASSES|RESOURCE_EXTENSION_CLASS"
@@ -81,7 +81,7 @@ def _requires_login(container: Container) -> Value[bool]:
 
 @fact
 def docker_socket(node: Node) -> Value[str]:
-    """The path of the Docker socket in the container; "" if it is not mounted."""
+    """The path of the Docker socket in the container; absent if it is not mounted."""
     for mount in node.container.mounts if node.container else ():
         target, source = (each.or_else("") or "" for each in (mount.target, mount.source))
         if target.endswith("docker.sock"):
@@ -90,4 +90,4 @@ def docker_socket(node: Node) -> Value[str]:
         socket = next((path for path in _SOCKETS if path.startswith(folder)), "")
         if mount.kind == "bind" and source and socket and node.pod is None:
             return known(f"{target.rstrip('/')}/{socket.removeprefix(folder)}", mount.origin)
-    return known("", node.anchor)
+    return absent(node.anchor)

@@ -6,22 +6,21 @@ The mappings are in `kafkalint.kafka.images`; variables of unknown images are no
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 from kafkalint.containers.addresses import QUORUM_KEYS
 from kafkalint.facts import fact, subject
 from kafkalint.facts.containers.misnamed_variables import COLON, FOR_TOPICS, right_name
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.settings.effective_settings import effective, image_family
-from kafkalint.facts.topics.transaction_timeouts import refused_transactions
 from kafkalint.formats.numbers import whole_number
 from kafkalint.kafka import images, versions
 from kafkalint.kafka.definitions import settings, variable_names
 from kafkalint.kafka.images import Family, naming
-from kafkalint.model import Cluster, Entity, Node, RelatedService, Variable
+from kafkalint.model import Cluster, Entity, Node, Variable
 from kafkalint.record import field
 from kafkalint.regex import regex
-from kafkalint.values import Origin, Undecided, Value, absent, all_origins, known, unknown
+from kafkalint.values import Origin, Value, all_origins, known, unknown
 
 _PREFIX, _BITNAMI = "KAFKA_", "KAFKA_CFG_"
 _FIXED = ("spotify",)
@@ -72,23 +71,23 @@ def family_of(node: Node) -> Family | None:
 def looks_like_setting(variable: EnvironmentVariable) -> bool:
     """Whether it looks like a Kafka setting in a form that not all images support."""
     name, node, family = variable.name, variable.node, family_of(variable.node)
-    if _right_name(variable) is not None:
+    if corrected_spelling(variable) is not None:
         return True
     if family is None or node.software != "kafka":
         return False
-    if not name.startswith(_PREFIX) or _is_for_producers(variable, family):
+    if not name.startswith(_PREFIX) or is_console_producer_limit(variable, family):
         return bool(intended_key(variable))
     if name in (*family.own, *family.excluded):
         return False
     if node.ignores_environment:
-        return _is_key(_key_elsewhere(variable, family), node.version)
+        return is_kafka_setting(conventional_key(variable, family), node.version)
     key, of_bitnami = images.property_of(family, name, node.version), family.behaviour == "bitnami"
     if key is None:
         return of_bitnami or family.behaviour in _FIXED
     return key.startswith(_LISTENER) or (name.startswith(_BITNAMI) and not of_bitnami)
 
 
-def _is_for_producers(variable: EnvironmentVariable, family: Family) -> bool:
+def is_console_producer_limit(variable: EnvironmentVariable, family: Family) -> bool:
     """Whether it raises the size of records for the image's own console producer alone."""
     if variable.name != _SIZE_OF_PRODUCERS or family.behaviour != "bitnami":
         return False
@@ -115,7 +114,7 @@ def _without_prefix(name: str, node: Node, family: Family) -> str:
     return "" if has_own_start or (present is not None and not present.is_default) else key
 
 
-def _right_name(variable: EnvironmentVariable) -> str | None:
+def corrected_spelling(variable: EnvironmentVariable) -> str | None:
     """The image's own name for a variable that it nearly has; None for all others."""
     container, family = variable.node.container, image_family(variable.node)
     if family is None or not family.is_known or container is None or container.is_built:
@@ -123,52 +122,14 @@ def _right_name(variable: EnvironmentVariable) -> str | None:
     return right_name(variable.variable, variable.node, family)
 
 
-@fact
-def mapping_problem(variable: EnvironmentVariable) -> Value[str]:
-    """Why the image does not map the variable to the intended setting; "" if it does."""
-    node, family, own = variable.node, family_of(variable.node), variable.value.origins
-    if _right_name(variable) is not None:
-        text = f"{image_family(node).title} ignores it"  # type: ignore[union-attr]
-        text = "its name ends in a space" if variable.name.endswith(" ") else text
-        text = "it is written with a colon instead of =" if COLON.match(variable.name) else text
-        return known(text, *own)
-    if family is not None and node.ignores_environment:
-        return _ignored(variable, family)
-    if family is None or not intended_key(variable):
-        return known("", *own)
-    if _is_for_producers(variable, family):
-        text = "it configures the image's console producer; the broker setting is message.max.bytes"
-        return known(text, *own)
-    key = images.property_of(family, variable.name, node.version)
-    if key is None:
-        return known(f"{family.title} ignores it", *own)
-    kind = "setting of any configured listener" if key.startswith(_LISTENER) else "Kafka setting"
-    return known(f"{family.title} maps it to {key}, which is not a {kind}", *own)
-
-
-def _key_elsewhere(variable: EnvironmentVariable, family: Family) -> str:
+def conventional_key(variable: EnvironmentVariable, family: Family) -> str:
     """The key that this image, or else one by the common conventions, makes of the variable."""
     families = (family, _CONVENTIONAL)
     keys = (images.property_of(each, variable.name, variable.node.version) for each in families)
     return next(filter(None, keys), "")
 
 
-def _ignored(variable: EnvironmentVariable, family: Family) -> Value[str]:
-    """A variable that is ignored because Kafka reads a file with another value."""
-    node, value, key = variable.node, variable.value, _key_elsewhere(variable, family)
-    in_file = node.settings.get(key, absent())
-    if not _is_key(key, node.version):
-        return known("", *value.origins)
-    texts = [(each.get() or "").strip() for each in (value, in_file)]
-    if in_file.is_absent and node.partial:
-        raise Undecided(node.partial, node.anchor)
-    if texts[0] == texts[1] and not in_file.is_absent:
-        return known("", *value.origins)
-    places = dict.fromkeys((*_configuration_file(node, family), *value.origins))
-    return known("Kafka reads a configuration file instead of variables", *places)
-
-
-def _configuration_file(node: Node, family: Family) -> tuple[Origin, ...]:
+def configuration_file_origins(node: Node, family: Family) -> tuple[Origin, ...]:
     """The mount of the file, or the command that starts Kafka with it."""
     container = node.container
     for mount in container.mounts if container else ():
@@ -183,7 +144,7 @@ def _configuration_file(node: Node, family: Family) -> tuple[Origin, ...]:
 def intended_key(variable: EnvironmentVariable) -> str:
     """The setting that the variable was meant for; "" if the image maps it correctly."""
     node, family, name = variable.node, family_of(variable.node), variable.name
-    if family is not None and _is_for_producers(variable, family):
+    if family is not None and is_console_producer_limit(variable, family):
         return "message.max.bytes"
     if family is None or name in family.own or name in family.excluded:
         return ""
@@ -199,16 +160,16 @@ def intended_key(variable: EnvironmentVariable) -> str:
         candidate = key.removeprefix("cfg.")
     else:
         candidate = _with_escapes(key, node)
-    return candidate if candidate != key and _is_key(candidate, node.version) else ""
+    return candidate if candidate != key and is_kafka_setting(candidate, node.version) else ""
 
 
 @fact
 def correct_name(variable: EnvironmentVariable) -> str:
     """The variable that sets the intended key; "" if the image has none."""
-    if (right := _right_name(variable)) is not None:
+    if (right := corrected_spelling(variable)) is not None:
         return right
     family, key = family_of(variable.node), intended_key(variable)
-    is_there = family is not None and _is_key(key, variable.node.version)
+    is_there = family is not None and is_kafka_setting(key, variable.node.version)
     return naming.variable_of(family, key, variable.node.version) if family and is_there else ""
 
 
@@ -246,7 +207,7 @@ def is_harmless(variable: EnvironmentVariable) -> bool:
     return bool(intended.is_known and actual.is_known and intended.data == actual.data)
 
 
-def _is_key(key: str, version: Value[str]) -> bool:
+def is_kafka_setting(key: str, version: Value[str]) -> bool:
     """Whether `key` exists in this version of Kafka, or in any supported one if it is unknown."""
     possible = [version.data] if version.is_known else versions.known_from(versions.OLDEST)
     return any(settings.definition(key, each) is not None for each in possible)
@@ -271,62 +232,6 @@ def _with_escapes(key: str, node: Node) -> str:
 
 
 @fact
-def missing_for_java(node: Node) -> Value[str]:
-    """The files and classes that Java does not find in the container; "" if it has them all."""
-    return together(node.not_found, node.anchor)
-
-
-@fact
-def start_problem(related_service: RelatedService) -> Value[str]:
-    """Why its image or the program exits at once; "" if they do not."""
-    reasons = (
-        *related_service.refusals,
-        *_split_configuration(related_service),
-        *_left_process(related_service),
-    )
-    return together(reasons, related_service.anchor)
-
-
-@fact
-def misconfiguration(related_service: RelatedService) -> Value[str]:
-    """What it does not do although its configuration seems to say so; "" if nothing."""
-    mistakes = (*related_service.mistakes, *refused_transactions(related_service))
-    return together(mistakes, related_service.anchor)
-
-
-def _left_process(related_service: RelatedService) -> Iterator[Value[str]]:
-    """A systemd unit whose type does not fit to where its command leaves Kafka."""
-    unit = related_service.settings
-    started = unit.get("ExecStart", absent())
-    kind = unit["Type"].or_else("") if "Type" in unit else "simple"
-    is_over = kind in ("simple", "exec") and "RemainAfterExit" not in unit
-    command = (started.or_else("") or "") if related_service.role == "host" else ""
-    if is_over and " -daemon " in command:
-        text = "-daemon puts Kafka in the background, so systemd stops it immediately"
-        yield known(text, *started.origins)
-    is_in_front = " -daemon " not in command and not command.rstrip("'\" ").endswith("&")
-    if kind == "forking" and "-server-start.sh " in command and is_in_front:
-        text = "Type=forking needs -daemon: without it, systemd times out and stops Kafka"
-        yield known(text, *unit["Type"].origins, *started.origins)
-
-
-def _split_configuration(related_service: RelatedService) -> Iterator[Value[str]]:
-    """Connect keeps its configuration in order: KafkaConfigBackingStore wants one partition."""
-    name = related_service.settings.get("config.storage.topic", absent())
-    for topic in related_service.cluster.declared_topics:
-        if topic.name == name.or_else("") and topic.partitions.or_else(1) > 1:
-            text = f"its config.storage.topic {topic.name} has {topic.partitions.data} partitions"
-            yield known(
-                f"{text}, but must have exactly one", *all_origins([topic.partitions, name])
-            )
-
-
-def together(reasons: tuple[Value[str], ...], anchor: Origin) -> Value[str]:
-    text = "; ".join(dict.fromkeys(str(reason.data) for reason in reasons))
-    return known(text, *(all_origins(reasons) or [anchor]))
-
-
-@fact
 def missing_essentials(node: Node) -> Value[tuple[str, ...]]:
     """Required settings that are missing because the image's default configuration is replaced."""
     family = family_of(node)
@@ -344,7 +249,9 @@ def missing_essentials(node: Node) -> Value[tuple[str, ...]]:
     variables = node.container.variables if node.container else ()
     makes = [images.property_of(family, each.name, node.version) for each in variables]
     written = all_origins(each.value for each, key in zip(variables, makes, strict=True) if key)
-    return known(tuple(missing), *(written or _configuration_file(node, family) or [node.anchor]))
+    return known(
+        tuple(missing), *(written or configuration_file_origins(node, family) or [node.anchor])
+    )
 
 
 _IN_OPTIONS = regex(
@@ -376,3 +283,11 @@ def port_for_broker_alone(variable: EnvironmentVariable) -> str:
     """The variable from which the image gives JMX_PORT to the broker alone; "" without one."""
     family = family_of(variable.node) if variable.name == "JMX_PORT" else None
     return "KAFKA_JMX_PORT" if family and "KAFKA_JMX_PORT" in family.own else ""
+
+
+@fact
+def exits_without_roles(node: Node) -> bool:
+    """Whether the image's start script exits because process.roles is not set."""
+    return any(
+        error.name in ("KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES") for error in node.refusals
+    )

@@ -9,6 +9,7 @@ from kafkalint.kafka import versions
 from kafkalint.kafka.images.family import Family
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Topic, Variable
+from kafkalint.model.startup import StartupError
 from kafkalint.values import Origin, Provenance, Value, unknown
 
 if TYPE_CHECKING:
@@ -53,7 +54,7 @@ class ImageConfiguration:
         self.metadata: dict[str, Value[str]] = {}  # "cluster.id", "myid"
         self.topics: list[Topic] = []
         self.jvm_options: list[Value[str]] = []
-        self.refusals: list[Value[str]] = []  # why it exits before Kafka starts
+        self.refusals: list[StartupError] = []  # why it exits before Kafka starts
         self.needed_files: list[Value[str]] = []  # without which it exits as well
         self.keys: dict[str, str] = {}  # variable to the key it became
         self.discards_defaults = False  # the working configuration that the image ships
@@ -124,11 +125,15 @@ class ImageConfiguration:
         """Write a line whose value cannot be known."""
         self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
 
-    def refuse(self, reason: str, *values: Value[str] | None) -> None:
-        """The image would exit for this reason."""
+    def refuse(self, kind: str, name: str, *values: Value[str] | None, **details: object) -> None:
+        """Record that the image exits because of `values`. See `StartupError`."""
         origins = [origin for value in values if value for origin in value.origins]
         where = tuple(dict.fromkeys(origins)) or (self.anchor,)
-        self.refusals.append(Value(reason, where, Provenance.DERIVED))
+        self.refusals.append(StartupError(kind, name, where, details))
+
+    def refuse_unset(self, variable: str, *causes: Value[str] | None) -> None:
+        """Record that the image exits without a variable that `causes` make necessary."""
+        self.refuse("variable-missing", variable, *causes)
 
     def refuse_lost_id(self, folder: str, variable: str) -> None:
         """A ZooKeeper server of an ensemble exits if the image writes its myid somewhere else."""
@@ -136,8 +141,9 @@ class ImageConfiguration:
         others = [key for key in self.settings if key.startswith("server.")]
         is_elsewhere = data and data.is_known and data.data.rstrip("/") != folder.rstrip("/")
         if identity and data and is_elsewhere and len(others) > 1:
-            text = f"the image writes {variable} to {folder}/myid, but dataDir is {data.data}"
-            self.refuse(text, data, identity)
+            self.refuse(
+                "myid-misplaced", variable, data, identity, directory=folder, data_dir=data.data
+            )
 
     def need_file(self, name: str, *values: Value[str] | None) -> None:
         """The image would exit unless this file is mounted."""

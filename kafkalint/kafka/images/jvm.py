@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from kafkalint.kafka.images.image_configuration import ImageConfiguration
+from kafkalint.model.startup import StartupError
 from kafkalint.regex import regex
-from kafkalint.values import Provenance, Value, quotable
+from kafkalint.values import Value, quotable
 
 _HEAP_OPTIONS = "KAFKA_HEAP_OPTS"
 _VARIABLES = (
@@ -72,11 +73,11 @@ def _refuse_heap(draft: ImageConfiguration) -> None:
             size = int(match[2]) << 10 * " kmgt".index(match[3].lower() or " ")
             sizes[match[1]] = size, match[0], value
         if wrong := _NO_SIZE.search(text):
-            draft.refuse(f"{quotable(wrong[0], 'an -Xmx or -Xms')} is no size for Java", value)
+            draft.refuse("heap-size-invalid", quotable(wrong[0], wrong[0][:4]), value)
     if len(sizes) == 2 and sizes["-Xms"][0] > sizes["-Xmx"][0]:
         (_, first, start), (_, most, end) = sizes["-Xms"], sizes["-Xmx"]
-        text = f"Java refuses an initial heap ({first}) larger than its limit ({most})"
-        draft.refuse(text, *(each for each in (end, start) if not each.is_default))
+        explicit = (value for value in (end, start) if not value.is_default)
+        draft.refuse("heap-exceeds-limit", "", *explicit, initial=first, maximum=most)
 
 
 def _refuse_removed(draft: ImageConfiguration) -> None:
@@ -89,10 +90,10 @@ def _refuse_removed(draft: ImageConfiguration) -> None:
     for text, value in texts:
         matches = (pattern.search(text) for since, pattern in _REMOVED.items() if since <= java)
         if option := next(filter(None, matches), None):
-            draft.refuse(f"Java {java} in the image no longer has the option {option[0]}", value)
+            draft.refuse("jvm-option-removed", option[0], value, java=java)
 
 
-def quoted(environment: Mapping[str, Value[str]]) -> Iterator[Value[str]]:
+def quoted(environment: Mapping[str, Value[str]]) -> Iterator[StartupError]:
     """Options in quotes that belong to the value, as in a list of Compose: `- KAFKA_OPTS="-D…"`,
     and those without their dash.
 
@@ -101,13 +102,9 @@ def quoted(environment: Mapping[str, Value[str]]) -> Iterator[Value[str]]:
     for name, value in environment.items():
         options = str(value.or_else("")).strip()
         if _PASSED_ON.fullmatch(name) and options.startswith(('"', "'")):
-            text = f"the quotes around {name} become part of the value, and Java rejects them"
-            yield Value(text, value.origins, Provenance.DERIVED)
+            yield StartupError("jvm-options-quoted", name, value.origins)
         elif name in _VARIABLES and options[:1].isalnum():
-            text = (
-                f"{name} must begin with -, or Java treats {options.split()[0]} as the main class"
-            )
-            yield Value(text, value.origins, Provenance.DERIVED)
+            yield StartupError("jvm-option-without-dash", name, value.origins)
 
 
 def _open_port(draft: ImageConfiguration, port: Value[str] | None) -> None:

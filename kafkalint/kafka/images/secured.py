@@ -37,7 +37,7 @@ def _read_store(draft: ImageConfiguration, store: str, cause: Value[str] | None)
     variable = f"KAFKA_SSL_{store}_FILENAME"
     name = draft.first_set(variable)
     if name is None:
-        draft.refuse(f"{variable} is not set", cause)
+        draft.refuse_unset(variable, cause)
     else:
         draft.settings[f"ssl.{store.lower()}.location"] = name.map(
             lambda text: SECRETS + text.strip()
@@ -50,7 +50,7 @@ def _read_password(
 ) -> None:
     name = draft.first_set(variable)
     if name is None:
-        draft.refuse(f"{variable} is not set", cause)
+        draft.refuse_unset(variable, cause)
         return
     where = f"{SECRETS}{name.data}" if name.is_known else "a file"
     draft.settings[key] = unknown(f"the password is read from {where}", *name.origins)
@@ -63,4 +63,4 @@ def refuse_without_options(draft: ImageConfiguration) -> None:
         return
     _, sasl, behind = advertised.data.partition("SASL_")
     if sasl and "://" in behind:
-        draft.refuse("KAFKA_OPTS is not set, but a SASL listener needs it", advertised)
+        draft.refuse_unset("KAFKA_OPTS", advertised)

@@ -11,18 +11,8 @@ from kafkalint.source_interface import reader
 NAME = "client-files"
 
 _PROGRAMS = {
-    "redpandadata/console": rb"kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+brokers:",
-    "deviceinsight/kafkactl": rb"contexts:(?:.*\n){1,20}?[ \t]+brokers:",
-    "danielqsj/kafka-exporter": rb"kafkaServer:",
     "tchiotludo/akhq": rb"akhq:",
     "provectuslabs/kafka-ui": rb"kafka:[ \t]*\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]+clusters:",
-    "elastic/filebeat": rb"(?:output\.kafka|filebeat\.inputs):",
-    "otel/opentelemetry-collector": rb"(?:exporters|receivers):[ \t\r]*\n"
-    rb"(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka[\w/-]*:",
-    "grafana/promtail": rb"scrape_configs:[ \t\r]*\n(?:(?:[ \t#-].*)?\n){0,200}?[ \t]+kafka:",
-    "telegraf": rb"[ \t]*\[\[(?:in|out)puts\.kafka",
-    "timberio/vector": rb"[ \t]*type[ \t]*[=:][ \t]*[\"']?kafka[\"']?[ \t]*$",
-    "logstash": rb"[ \t]*kafka[ \t]*\{",
     "spring": rb"(?:spring\.kafka\.|spring:[ \t\r]*\n(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka:)",
     "client": rb"[ \t]*(?:(?:[\w-]+\.)?bootstrap\.servers|security\.protocol)[ \t]*[=:]",
 }
@@ -31,7 +21,7 @@ _SHAPES = {image: regex(rb"(?m)\n" + shape) for image, shape in _PROGRAMS.items(
 """A pattern that begins with a character is found ten times as fast as one that begins with ^."""
 _OF_JAVA = ("client", "spring")
 """Programs that are configured by property files."""
-_WORDS = (b"brokers", b"ootstrap", b"kafkaServer", b"security.protocol", b"output.kafka")
+_WORDS = (b"ootstrap", b"security.protocol")
 _ENDINGS = (".yaml", ".yml", ".properties", ".conf", ".env", ".toml", ".ini", ".cfg")
 _REMOTE = regex(
     rb"(?:bootstrap|broker|kafka)[\w.-]{0,40}[\"']?[ \t]{0,9}[=:]\s{0,40}"

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from functools import partial
 
 from kafkalint.containers import command_lines, container_members, redpanda, roles
 from kafkalint.containers.container_files import ContainerFiles
@@ -66,7 +65,7 @@ def read(project: Project) -> list[ContainerMember]:
         described.append((reader, container))
     project.stack = bool(servers) and swarm_stacks.is_stack(project, servers)
     return [
-        _member(reader, container._replace(misled=tuple(redpanda.misled(container, beside))))
+        _member(reader, container._replace(redirects=tuple(redpanda.redirects(container, beside))))
         for reader, container in described
     ]
 
@@ -173,9 +172,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
         image_volumes=build.volumes if build else (),
         built_with=build.runs if build else (),
         checked_with=(services.healthcheck(reader),),
-        services=project.outlines,
         connectors=connectors,
-        sources=partial(built_programs.files, reader),
         missing=missing or _missing(project, reader),
         is_built="build" in reader.node,
         may_be_partial=_replaces_images(project),

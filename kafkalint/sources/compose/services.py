@@ -46,6 +46,7 @@ def container(
         resolves=resolvable_names.read(reader),
         awaited_by=reader.project.programs_after(reader.name),
         healthy_for=reader.project.awaited(reader.name, "service_healthy"),
+        waits_for_readiness=_waits_for_readiness(reader),
         is_built="build" in reader.node,
         partial=partial,
         ignored_options=_ignored_options(reader) if reader.project.stack else {},
@@ -59,6 +60,14 @@ _SINGLE = (
     "healthcheck network_mode log_driver user replicas deploy_mode max_replicas_per_node"
 ).split()
 """The fields of a container that hold one value, absent unless it is written."""
+
+
+def _waits_for_readiness(reader: Reader) -> bool:
+    return any(
+        reader.project.plain(entry.value.get("condition")) not in ("", "service_started")
+        for entry in reader.node.mapping("depends_on") or ()
+        if isinstance(entry.value, Mapping)
+    )
 
 
 def _logging(reader: Reader) -> dict[str, Any]:

@@ -95,23 +95,17 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
 def _as_on_kubernetes(node: Node, described: DescribedContainer) -> Node:
     """The node with those volumes of its image that hide a part of a mount.
 
-    What is not in these files may replace the image's own settings. A port that Kubernetes sets is
-    the reason for a refusal.
+    What is not in these files may replace the image's own settings.
     """
     assert node.container is not None
-    settings, refusals = node.settings, node.refusals
+    settings = node.settings
     if described.missing:
         by_image = Provenance.IMAGE
         settings = {key: x for key, x in settings.items() if x.provenance != by_image}
-    port = described.environment.get(_PORT)
-    if port is not None and port.or_else("").startswith("tcp:"):
-        reason = f"Kubernetes sets {_PORT} for the Service kafka, and the image refuses it"
-        reworded = Value(reason, port.origins)
-        refusals = tuple(reworded if each.origins == port.origins else each for each in refusals)
     above = tuple(f"{each.target.or_else('?').rstrip('/')}/" for each in node.container.mounts)
     hiding = tuple(x for x in node.container.volumes_from_image if x.startswith(above))
     container = replace(node.container, volumes_from_image=hiding)
-    return replace(node, container=container, refusals=refusals, settings=settings)
+    return replace(node, container=container, settings=settings)
 
 
 def _describe(
@@ -199,10 +193,6 @@ def _started(
         ),
         missing=environment.missing or _missing_file(volumes, " ".join(read_files)),
         read_only=item.get("securityContext", "readOnlyRootFilesystem").boolean(),
-        services=lambda: [
-            (item.get("name").word, known("restart=always", item.place)),
-            ("", known("name=kafka", item.place)),  # files elsewhere may have such a Service
-        ],
     )
 
 

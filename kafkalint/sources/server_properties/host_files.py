@@ -26,7 +26,6 @@ from kafkalint.property_files.property_file import explicit
 from kafkalint.property_files.property_settings import read_settings
 from kafkalint.regex import regex
 from kafkalint.source_interface import Workspace, readable
-from kafkalint.sources.client_files import program_files
 from kafkalint.sources.server_properties.file_cleaners import deletions
 from kafkalint.sources.server_properties.unpacked_release import release_of
 from kafkalint.values import Provenance, Value, absent, unknown
@@ -122,9 +121,6 @@ class HostFiles:
                 role=ROLE,
                 settings=dict(settings),
                 certificates=self.certificates(settings, dirname(path)),
-                mistakes=self._mistakes(path)
-                if {"application.id", "ExecStart"} & {*settings}
-                else (),
             )
             for path, folder in paths.items()
             if (settings := self._settings(path, folder))
@@ -135,10 +131,6 @@ class HostFiles:
         if SHIPPED_LOG4J in settings and self._mention(folder, _MAY_LIMIT_LOGS):
             return {key: value for key, value in settings.items() if key != SHIPPED_LOG4J}
         return settings
-
-    def _mistakes(self, path: str) -> tuple[Value[str], ...]:
-        text = readable(self._workspace, path)
-        return tuple(program_files.mistakes(path, text)) if text else ()
 
     def topics(self, folders: Iterable[str]) -> tuple[Topic, ...]:
         """The topics that scripts beside the brokers' files create or change."""

@@ -6,18 +6,15 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.formats import flat_settings
 from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka.images import known_mistakes
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.objects import KubernetesObject
-from kafkalint.model import Image, OperatorCheck
+from kafkalint.model import OperatorCheck
 from kafkalint.regex import regex
 from kafkalint.sources.strimzi.objections import Objection, check
 from kafkalint.sources.strimzi.strimzi_listeners import StrimziListener
 from kafkalint.sources.strimzi.strimzi_resources import CLOSE, CLUSTER_LABEL, Resources, distance
-from kafkalint.values import Value, absent, known
+from kafkalint.values import Value, known
 
-_CONNECTOR = Image(known("connector"), "connector", absent())
-"""Stands for any image of Connect."""
 _BY_RESOURCES = "strimzi.io/use-connector-resources"
 _INCLUDED = ("org.apache.kafka.", "io.strimzi.")
 _REFERENCE = regex(r"\$\{(file|directory|env|secrets|configmaps):(?![-=?+])[^{}]+\}")
@@ -99,13 +96,7 @@ def connectors(worker: KubernetesObject, resources: Resources) -> Iterator[Opera
             )
             remedy += f" in config.providers.{provider}.class"
             yield check(each, "without-effect", problem, remedy, *reference.origins)
-        elif label == worker.name:
-            spec = root(each).get("spec")
-            settings = {"connector.class": spec.get("class").text(), **spec.get("config").texts()}
-            for _, mistake in known_mistakes.of_settings(_CONNECTOR, settings):
-                remedy = "Correct this in spec.config of the KafkaConnector"
-                yield check(each, "without-effect", mistake.data, remedy, *mistake.origins)
-        elif is_only:
+        elif label != worker.name and is_only:
             problem = f"no KafkaConnect is called {label}" if label else f"no label {CLUSTER_LABEL}"
             place = root(each).get("metadata", "labels", CLUSTER_LABEL).place
             remedy = f"Set the label {CLUSTER_LABEL}: {worker.name}"

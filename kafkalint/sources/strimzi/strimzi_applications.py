@@ -9,9 +9,10 @@ from kafkalint.containers.image_references import parse_image
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import Container, RelatedService, Variable
+from kafkalint.model.client_routes import BootstrapService, Routes
 from kafkalint.regex import regex
 from kafkalint.sources.strimzi.strimzi_listeners import StrimziListener
-from kafkalint.sources.strimzi.strimzi_resources import Resources, unresolved
+from kafkalint.sources.strimzi.strimzi_resources import Resources, share_namespace
 from kafkalint.values import Value
 
 KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
@@ -37,11 +38,18 @@ def misled(
                 address = _ADDRESS.search(value.or_else(""))
                 if address is None or resources.addressed(resource, address[1]) is not kafka:
                     continue
-                name = f"{resource.kind} {resource.name}"
-                lost = unresolved(resource, kafka, address[1])
-                if problem := lost or _problem(address[2], container, inner):
-                    mistake = Value(f"at {address[0]}, {problem}", value.origins)
-                    yield RelatedService(name, container.place, mistakes=(mistake,))
+                host, port = address[1], int(address[2])
+                resolves = "." in host or share_namespace(resource, kafka)
+                target = BootstrapService(
+                    Value(host, value.origins),
+                    port,
+                    omitted_namespace="" if resolves else kafka.namespace,
+                    ports=tuple(listener.port.data for listener in inner),
+                    missing_security=_missing_security(port, container, inner),
+                )
+                if not target.is_usable:
+                    name = f"{resource.kind} {resource.name}"
+                    yield RelatedService(name, container.place, routes=Routes(service=target))
 
 
 def _containers(resource: KubernetesObject) -> list[Field]:
@@ -52,15 +60,12 @@ def _containers(resource: KubernetesObject) -> list[Field]:
     return pod.get("containers").items()
 
 
-def _problem(port: str, container: Field, listeners: Sequence[StrimziListener]) -> str:
-    listener = next((each for each in listeners if str(each.port.data) == port), None)
-    if listener is None:
-        ports = ", ".join(str(each.port.data) for each in listeners) or "none"
-        return f"there is no internal listener (their ports: {ports})"
-    is_secured = listener.tls.or_else(False) or bool(listener.authentication.or_else(""))
-    if is_secured and _is_unsecured(container):
-        needs = "TLS" if listener.tls.or_else(False) else listener.authentication.data
-        return f"listener {listener.name.data} needs {needs}, but the client connects without it"
+def _missing_security(port: int, container: Field, listeners: Sequence[StrimziListener]) -> str:
+    for listener in listeners:
+        if listener.port.data == port and _is_unsecured(container):
+            return (
+                "TLS" if listener.tls.or_else(False) else listener.authentication.or_else("") or ""
+            )
     return ""
 
 

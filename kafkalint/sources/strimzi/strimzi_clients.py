@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from kafkalint.containers.related_services import of_settings
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import OperatorCheck, RelatedService
@@ -20,12 +19,6 @@ _ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridg
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
 _CONNECTORS = ("sourceConnector", "checkpointConnector")
 _STORAGE = tuple(f"{name}.storage.replication.factor" for name in ("config", "offset", "status"))
-_MECHANISMS = {
-    "scram-sha-512": "SCRAM-SHA-512",
-    "scram-sha-256": "SCRAM-SHA-256",
-    "plain": "PLAIN",
-    "oauth": "OAUTHBEARER",
-}
 _GROUPS = {"KafkaConnect": "connect-cluster", "KafkaMirrorMaker2": "mirrormaker2-cluster"}
 """What the operator sets as group.id in v1beta2, which does not ask for one."""
 _NEEDED = 3
@@ -83,10 +76,8 @@ def related_service(client: KafkaClient) -> RelatedService:
             settings |= mirror.get(name, "config").texts()
     if resource.kind == "KafkaMirrorMaker2":
         settings |= _flows(client.target, mirrors, settings, _by_alias(root(resource).get("spec")))
-    name, written = f"{resource.kind} {resource.name}", client.target.get("config").texts()
-    checked = {**_connection_settings(client.target), **written}
-    service = of_settings(name, place, _ROLES[resource.kind], checked, "cp-kafka-connect:latest")
-    return replace(service, settings=settings)
+    name = f"{resource.kind} {resource.name}"
+    return RelatedService(name, place, role=_ROLES[resource.kind], settings=settings)
 
 
 def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]:
@@ -98,9 +89,8 @@ def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]
             names = {each.resource.name for each in (client, other)}
             if apart or len(names) < 2 or not group.data or _group(other).data != group.data:
                 continue
-            fault = f"its workers join those of {other.resource.name} (same group.id={group.data})"
-            mistakes = (*service.mistakes, Value(fault, group.origins))
-            service = replace(service, mistakes=mistakes)
+            peers = {**service.group_peers, other.resource.name: group}
+            service = replace(service, group_peers=peers)
         yield service
 
 
@@ -112,21 +102,6 @@ def _group(client: KafkaClient) -> Value[str]:
     has_default = client.resource.version != "v1" and client.resource.kind in _GROUPS
     place = root(client.resource).get("metadata", "name").place
     return known(_GROUPS[client.resource.kind], place) if has_default else absent(place)
-
-
-def _connection_settings(target: Field) -> dict[str, Value[str]]:
-    """What KafkaConnectConfigurationBuilder makes of the address, `tls` and `authentication`."""
-    servers, tls = target.get("bootstrapServers").text(), target.get("tls")
-    authentication = target.get("authentication")
-    kind = authentication.get("type").text()
-    if tls.reason or kind.is_unknown or kind.data == "custom" or not servers.is_known:
-        return {}
-    layer = "PLAINTEXT" if tls.is_absent else "SSL"
-    protocol = layer if kind.or_else("tls") == "tls" else f"SASL_{layer}"
-    settings = {"bootstrap.servers": servers, "security.protocol": servers.map(lambda _: protocol)}
-    if kind.is_known and kind.data in _MECHANISMS:
-        settings["sasl.mechanism"] = kind.map(_MECHANISMS.__getitem__)
-    return settings
 
 
 def _flows(

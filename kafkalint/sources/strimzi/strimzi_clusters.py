@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.containers.container_clusters import of_clients
+from kafkalint.containers.related_services import is_auditable_alone
 from kafkalint.kubernetes import fields, operator_manifests
 from kafkalint.kubernetes.object_mistakes import known_mistakes
 from kafkalint.kubernetes.objects import KubernetesObject
@@ -45,7 +46,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
     for client in strimzi_clients.clients(None, resources):
         service, checks = strimzi_clients.related_service(client), _checks(client, resources)
-        if service.refusals or service.mistakes or checks:
+        if is_auditable_alone(service) or checks:
             cluster = of_clients([service], "strimzi", (service.anchor.path,))
             reading.clusters.append(replace(cluster, operator_checks=checks))
     for name, members in resources.of_clusters_elsewhere().items():

@@ -75,7 +75,7 @@ class Resources:
             possible = [
                 each
                 for each in self.clusters
-                if _share_namespace(each, resource) and name in ("", each.name)
+                if share_namespace(each, resource) and name in ("", each.name)
             ]
             nearest = min(possible, key=lambda each: distance(each, resource), default=None)
             self._closest[key] = nearest
@@ -102,7 +102,7 @@ class Resources:
 
 def unresolved(resource: KubernetesObject, kafka: KubernetesObject, host: str) -> str:
     """Why the pods of `resource` do not find the Service of `kafka`; "" if they do."""
-    if "." in host or _share_namespace(resource, kafka):
+    if "." in host or share_namespace(resource, kafka):
         return ""
     return f"{host} is in namespace {kafka.namespace} and does not resolve in {resource.namespace}"
 
@@ -115,7 +115,7 @@ def _owners(
     named = [
         each
         for each in clusters
-        if _share_namespace(resource, each)
+        if share_namespace(resource, each)
         and (label == each.name or _may_name(label, each.name, distance(resource, each)))
     ]
     least = min((distance(resource, each) for each in named), default=0)
@@ -132,7 +132,7 @@ def _may_name(label: str, name: str, apart: int) -> bool:
     return apart <= CLOSE and bool(placeholder(label) and placeholder(name))
 
 
-def _share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:
+def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:
     """A namespace that is left out may be any: Kustomize or `kubectl -n` sets it."""
     both = one.namespace, other.namespace
     return both[0] == both[1] or not all(both) or any(placeholder(each) for each in both)

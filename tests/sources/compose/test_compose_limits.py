@@ -105,16 +105,3 @@ def test_of_thousands_of_brokers_the_first_are_judged(read):
     reading = read({"compose.yml": f"services:\n{services}"})
     assert len(nodes(reading)) == described_services.MAX_SERVERS
     assert unreadable(reading) == [("compose.yml", 2 + 2 * described_services.MAX_SERVERS)]
-
-
-def test_programs_of_very_large_projects_are_not_compared_with_each_other(read):
-    options = "    environment: {KAFKA_OPTS: -Da=b, SCHEMA_REGISTRY_KAFKASTORE_TOPIC: a}\n"
-    registry = f"    image: confluentinc/cp-schema-registry:7.6.1\n{options}"
-    few, many = (
-        "".join(f"  registry{number}:\n{registry}" for number in range(count)) for count in (3, 200)
-    )
-    mistakes = []
-    for services in (few, many):
-        (cluster,) = read({"compose.yml": BROKER + services}).clusters
-        mistakes.append(sum(len(each.mistakes) for each in cluster.related_services))
-    assert mistakes[0] > 0 == mistakes[1]

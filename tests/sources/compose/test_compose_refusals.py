@@ -21,13 +21,13 @@ environment:
 
 
 def reasons(node: Node) -> list[str]:
-    return [value.data for value in node.refusals]
+    return [str(error) for error in node.refusals]
 
 
 def test_a_reason_comes_with_the_line_that_is_to_blame(broker: Callable[..., Node]) -> None:
     node = broker(ADVERTISED_ON_A_CONTROLLER)
     (reason,) = node.refusals
-    assert "not supported on a KRaft controller" in reason.data
+    assert reason.kind == "controller-advertises"
     assert reason.origins[0].line == 11
 
 
@@ -60,7 +60,7 @@ def test_what_may_change_the_start_leaves_it_open(
 def test_a_service_without_variables_lacks_what_its_image_needs(
     broker: Callable[..., Node],
 ) -> None:
-    assert "KAFKA_ADVERTISED_LISTENERS is not set" in reasons(broker("restart: always"))
+    assert "variable-missing KAFKA_ADVERTISED_LISTENERS" in reasons(broker("restart: always"))
 
 
 def test_a_file_that_only_replaces_images_is_a_fragment(

@@ -129,9 +129,8 @@ def test_service_called_kafka_keeps_the_confluent_image_from_starting(
     own = VARIABLES + POD_NAME + ADVERTISED + POD_INDEX + variables
     report = check({"kafka.yaml": stateful_set(own, pod=pod) + service}, "image-refuses-to-start")
 
-    messages = [finding.message for finding in report.findings]
-    assert bool(messages) is not starts
-    assert all("Kubernetes sets KAFKA_PORT for the Service kafka" in text for text in messages)
+    problems = {(finding.code, finding.item) for finding in report.findings}
+    assert problems == (set() if starts else {("service-link-conflict", "KAFKA_PORT")})
 
 
 def test_zookeeper_in_the_same_pod_is_the_one_on_localhost(

@@ -17,14 +17,3 @@ def test_connect_wants_three_replicas_by_default(read):
     )
     replicas = beside["connect"].settings["config.storage.replication.factor"]
     assert (replicas.data, replicas.origins[0].line) == ("3", 2)
-
-
-def test_folder_of_the_release_tells_what_a_registry_refuses(read):
-    registry = "kafkastore.bootstrap.servers=localhost:9092\n"
-    for release, refusals in (("4.1.0", 1), ("7.6.0", 0)):
-        home = f"confluent-{release}/etc"
-        files = {
-            f"{home}/kafka/server.properties": BROKER,
-            f"{home}/schema-registry/schema-registry.properties": registry,
-        }
-        assert len(services(read(files))["schema-registry"].refusals) == refusals

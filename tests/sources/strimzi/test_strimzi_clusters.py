@@ -350,7 +350,7 @@ def test_what_the_operator_sets_by_itself_is_no_fault_of_the_file(tmp_path: Path
 
 @pytest.mark.parametrize(
     ("port", "problem"),
-    [("9092", "there is no internal listener"), ("9093", "listener secure needs TLS")],
+    [("9092", "port-without-listener"), ("9093", "security-missing")],
 )
 def test_console_in_another_file_finds_no_listener_for_it(
     tmp_path: Path, port: str, problem: str
@@ -373,7 +373,7 @@ spec:
     files = {"kafka.yaml": f"{KAFKA}---\n{POOL}", "console.yaml": console}
     report = check(tmp_path, files)
     (finding,) = (x for x in report.findings if x.rule.id == "related-service-misconfigured")
-    assert problem in finding.message
+    assert finding.code == problem
     assert finding.locations[0].path.endswith("console.yaml")
 
 

@@ -65,7 +65,5 @@ def _derive_listeners(draft: ImageConfiguration) -> None:
 def _refuse(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None and _is_controller(draft):
-        draft.refuse(
-            "KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller", advertised
-        )
+        draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
     secured.refuse_without_options(draft)

@@ -160,14 +160,14 @@ def _refuse(draft: ImageConfiguration) -> None:
     roles, zookeeper = setting(draft, "PROCESS_ROLES"), setting(draft, "ZOOKEEPER_CONNECT")
     only_kraft = draft.at_least("4.0").or_else(False)
     if roles is None and (only_kraft or zookeeper is None):
-        draft.refuse("KAFKA_CFG_PROCESS_ROLES is not set", zookeeper)
+        draft.refuse_unset("KAFKA_CFG_PROCESS_ROLES", zookeeper)
     if roles is None:
         return
     migrating = draft.first_set("KAFKA_CFG_ZOOKEEPER_METADATA_MIGRATION_ENABLE")
     if zookeeper is not None and not only_kraft and migrating is None:
-        draft.refuse("both KRaft and ZooKeeper are configured", roles, zookeeper)
+        draft.refuse("mode-conflict", "", roles, zookeeper)
     if setting(draft, "NODE_ID") is None and draft.first_set("KAFKA_NODE_ID_COMMAND") is None:
-        draft.refuse("KAFKA_CFG_NODE_ID is not set", roles)
+        draft.refuse_unset("KAFKA_CFG_NODE_ID", roles)
     if roles.is_known and "controller" in roles.data:
         _refuse_controller(draft, roles)
 
@@ -176,16 +176,16 @@ def _refuse_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
     names = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     listeners = setting(draft, "LISTENERS")
     if names is None:
-        draft.refuse("KAFKA_CFG_CONTROLLER_LISTENER_NAMES is not set", roles)
+        draft.refuse_unset("KAFKA_CFG_CONTROLLER_LISTENER_NAMES", roles)
     elif listeners is None:
-        draft.refuse("KAFKA_CFG_LISTENERS is not set", roles)
+        draft.refuse_unset("KAFKA_CFG_LISTENERS", roles)
     elif listeners.is_known and names.is_known and names.data not in listeners.data:
-        draft.refuse(f"{names.data} is not in KAFKA_CFG_LISTENERS", listeners, names)
+        draft.refuse("controller-listener-missing", names.data, listeners, names)
     voters = setting(draft, "CONTROLLER_QUORUM_VOTERS") or draft.first_set(
         "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"
     )
     if voters is None and not draft.at_least("4.1").or_else(True):
-        draft.refuse("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS is not set", roles)
+        draft.refuse_unset("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", roles)
 
 
 _YES = regex("(?i)(1|yes|true)$")
@@ -221,7 +221,7 @@ def configure(draft: ImageConfiguration) -> None:
         bitnami_security.need_truststore_for_zookeeper(draft, protocol)
         file = "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"  # run.sh passes on the whole folder without it
         if draft.at_least("3.2").or_else(False) and draft.first_set(file) is None:
-            draft.refuse(f"{file} is not set", protocol)
+            draft.refuse_unset(file, protocol)
     unclear = any(value is not None and value.is_unknown for value in written)
     allowed = draft.first_set("ALLOW_PLAINTEXT_LISTENER")
     if unclear or (allowed is not None and (allowed.is_unknown or _YES.match(allowed.data))):
@@ -229,12 +229,11 @@ def configure(draft: ImageConfiguration) -> None:
     older = draft.at_least("2.5").or_else(True) is False
     secure = ("SASL_SSL",) if older else ("SSL", "SASL")
     if not any(name in text for name in secure for text in texts):
-        draft.refuse("ALLOW_PLAINTEXT_LISTENER is not yes", allowed or written[0])
+        draft.refuse("plaintext-not-allowed", "KAFKA_CFG_LISTENERS", allowed or written[0])
     elif not kraft and draft.at_least("2.5").or_else(False) and not _EARLY_2_5.search(draft.tag):
         connect = setting(draft, "ZOOKEEPER_CONNECT")
         if protocol is None or not re.search("SSL|SASL", str(protocol.or_else("SSL"))):
-            text = f"{_PROTOCOL} is neither SASL nor SSL, and ALLOW_PLAINTEXT_LISTENER is not yes"
-            draft.refuse(text, allowed, protocol or connect)
+            draft.refuse("plaintext-not-allowed", _PROTOCOL, allowed, protocol or connect)
 
 
 def _refuse_zookeeper(draft: ImageConfiguration) -> None:
@@ -243,8 +242,7 @@ def _refuse_zookeeper(draft: ImageConfiguration) -> None:
     if listeners is None or connect is None or "CONTROLLER" in str(listeners.data):
         return
     if listeners.is_known and draft.first_set("KAFKA_ENABLE_KRAFT") is None:
-        text = "it runs in KRaft mode, without ZooKeeper, unless KAFKA_ENABLE_KRAFT is no"
-        draft.refuse(text, connect, listeners)
+        draft.refuse("kraft-by-default", "", connect, listeners)
 
 
 def _is_kraft(draft: ImageConfiguration) -> bool:

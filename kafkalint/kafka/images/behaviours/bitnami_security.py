@@ -127,7 +127,7 @@ def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
     if listener == (between.data if between else "INTERNAL"):
         mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
         if mechanism is None:
-            draft.refuse("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL is not set")
+            draft.refuse_unset("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
         else:
             draft.write("sasl.mechanism.inter.broker.protocol", mechanism)
         _write_users(draft, prefix, _mechanisms(draft), _CLIENTS, _BROKERS)
@@ -171,7 +171,7 @@ def _configure_controllers(draft: ImageConfiguration, prefix: str) -> None:
     mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL")
     if mechanism is None:
         missing = "KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL is not set"
-        draft.refuse(missing)
+        draft.refuse_unset("KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL")
         for name in _mechanisms(draft):
             draft.obscure(f"{prefix}.{name.lower()}.sasl.jaas.config", missing, draft.anchor)
         return
@@ -221,7 +221,7 @@ def _own(draft: ImageConfiguration, name: str) -> Value[str]:
     if written is not None:
         return written
     if name not in _STILL_DEFAULTED and draft.at_least("4.3").or_else(False):
-        draft.refuse(f"{name} is not set")
+        draft.refuse_unset(name)
         return unknown(f"{name} is not set", draft.anchor)
     return draft.own(_USERS[name], f"{draft.family.title} has a default for {name}")
 

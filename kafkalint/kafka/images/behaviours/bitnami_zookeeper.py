@@ -42,7 +42,7 @@ def apply(draft: ImageConfiguration) -> None:
     if flags is not None:
         draft.jvm_options.append(flags)
     if draft.first_set("ALLOW_ANONYMOUS_LOGIN") is None and not draft.is_on("ZOO_ENABLE_AUTH"):
-        draft.refuse("neither ZOO_ENABLE_AUTH nor ALLOW_ANONYMOUS_LOGIN is set")
+        draft.refuse("anonymous-not-allowed", "")
 
 
 def _generate(draft: ImageConfiguration) -> None:

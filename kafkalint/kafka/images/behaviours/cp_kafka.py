@@ -15,12 +15,7 @@ from kafkalint.kafka.images.image_configuration import ImageConfiguration
 from kafkalint.kafka.images.property_lines import listen_everywhere
 from kafkalint.values import Value, absent, unknown
 
-_REMOVED = {  # variable to the key that it would set
-    "KAFKA_ADVERTISED_PORT": "advertised.port",
-    "KAFKA_ADVERTISED_HOST": "advertised.host",
-    "KAFKA_HOST": "host",
-    "KAFKA_PORT": "port",
-}
+_REMOVED = ("KAFKA_ADVERTISED_PORT", "KAFKA_ADVERTISED_HOST", "KAFKA_HOST", "KAFKA_PORT")
 _CAMEL = "KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET"
 _PREFIXES = {
     "cp-kafka": {"CONFLUENT_SUPPORT_": "confluent.support."},
@@ -126,17 +121,15 @@ def _refuse(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if roles.is_known and roles.data == "controller":
         if advertised is not None:
-            draft.refuse(
-                "KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller", advertised
-            )
+            draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
     elif advertised is None and not roles.is_unknown and not _has_all(draft.family):
-        draft.refuse("KAFKA_ADVERTISED_LISTENERS is not set")
+        draft.refuse_unset("KAFKA_ADVERTISED_LISTENERS")
     if not roles.is_unknown and not _has_all(draft.family):
         _refuse_mode(draft, roles)
-    for variable, key in _REMOVED.items():
+    for variable in _REMOVED:
         value = draft.first_set(variable)
         if value is not None:
-            draft.refuse(f"{key} is deprecated; {variable} must not be set", value)
+            draft.refuse("variable-forbidden", variable, value)
     secured.refuse_without_options(draft)
 
 
@@ -150,8 +143,8 @@ def _refuse_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
     knows_kraft = draft.at_least("3.4").or_else(True)
     if kraft and knows_kraft:
         if draft.first_set("CLUSTER_ID") is None:
-            draft.refuse("CLUSTER_ID is not set", roles)
+            draft.refuse_unset("CLUSTER_ID", roles)
     elif draft.at_least("4.0").or_else(False):
-        draft.refuse("KAFKA_PROCESS_ROLES is not set", draft.first_set("KAFKA_ZOOKEEPER_CONNECT"))
+        draft.refuse_unset("KAFKA_PROCESS_ROLES", draft.first_set("KAFKA_ZOOKEEPER_CONNECT"))
     elif draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
-        draft.refuse("KAFKA_ZOOKEEPER_CONNECT is not set", roles)
+        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT", roles)

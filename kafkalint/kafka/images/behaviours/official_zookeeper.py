@@ -28,8 +28,7 @@ def apply(draft: ImageConfiguration) -> None:
             if key.startswith("server.") and value.is_known and ";" in value.data
         ]
         if with_port:
-            text = "ZooKeeper 3.4 cannot read the client port after a semicolon in its servers"
-            draft.refuse(text, *with_port)
+            draft.refuse("server-port-unsupported", "", *with_port)
     flags = draft.first_set("SERVER_JVMFLAGS"), draft.first_set("JVMFLAGS")
     draft.jvm_options += [value for value in flags if value is not None]
 
@@ -70,5 +69,5 @@ def _append(draft: ImageConfiguration, lines: Value[str]) -> None:
     for line in lines.data.split():
         key, equals, text = line.partition("=")
         if not equals and ":" in key:
-            draft.refuse(f"{key} in ZOO_SERVERS has no server.N= in front", lines)
+            draft.refuse("server-prefix-missing", "ZOO_SERVERS", lines, entry=key)
         draft.settings[key] = Value(text, lines.origins)

@@ -94,11 +94,11 @@ def _separator(value: Value[str] | None) -> str:
 
 def _refuse(draft: ImageConfiguration) -> None:
     if draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
-        draft.refuse("KAFKA_ZOOKEEPER_CONNECT is not set")
+        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT")
     if draft.first_set("KAFKA_LISTENERS", "KAFKA_ADVERTISED_HOST_NAME") is not None:
         return
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None:
-        draft.refuse("KAFKA_LISTENERS must be set with KAFKA_ADVERTISED_LISTENERS", advertised)
+        draft.refuse_unset("KAFKA_LISTENERS", advertised)
     elif draft.first_set("HOSTNAME_COMMAND") is None:
-        draft.refuse("KAFKA_LISTENERS is not set")
+        draft.refuse_unset("KAFKA_LISTENERS")

@@ -7,7 +7,6 @@ from typing import NamedTuple, TypeVar
 
 from kafkalint.containers.container_files import join
 from kafkalint.findings import Notice
-from kafkalint.formats import flat_settings
 from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Entry, Mapping, Node, Scalar
 from kafkalint.kafka.secrets import is_sensitive
@@ -73,7 +72,6 @@ class Project:
         self._followers: dict[str, list[str]] | None = None
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
-        self._outlines: list[tuple[str, Value[str]]] = []
 
     def take(self, path: str, root: Mapping, scope: Scope) -> None:
         """Make the file at `path` a part of the project."""
@@ -192,16 +190,6 @@ class Project:
                     for name in dependencies(node):
                         self._followers.setdefault(name, []).append(other.key.text)
         return tuple(self._followers.get(service, ()))
-
-    def outlines(self) -> list[tuple[str, Value[str]]]:
-        """All services by their names, each as lines of its options."""
-        if not self._outlines:
-            for name, entry in self.services.items():
-                options = flat_settings.below(entry.value)
-                lines = (f"name={name}", *(f"{key}={value.text}" for key, value in options))
-                where = place(entry, f"services.{name}")
-                self._outlines.append((name, known("\n".join(lines), where)))
-        return self._outlines
 
     def is_conditional(self, written: Node) -> bool:
         """A template's condition or loop may leave it out, or repeat it."""

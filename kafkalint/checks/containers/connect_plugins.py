@@ -7,11 +7,11 @@ Until 3.3, everything was in the class path.
 
 from __future__ import annotations
 
-from kafkalint.facts import fact
+from kafkalint.checks import Problem, Problems, check
 from kafkalint.kafka import versions
 from kafkalint.model import Container, RelatedService
 from kafkalint.regex import regex
-from kafkalint.values import Value, absent, known, unknown
+from kafkalint.values import absent, known
 
 _CONFLUENTS = regex(r"(?:\A|/)confluentinc/cp-(?:kafka|server)-connect(?:-base)?\Z")
 _DEBEZIUMS = regex(r"(?:\A|/)debezium/connect(?:-base)?\Z")
@@ -23,19 +23,19 @@ _HUB = "/usr/share/java,/usr/share/confluent-hub-components"
 _CLASS_PATH = "/etc/kafka-connect/jars"
 
 
-@fact
-def unfound_plugins(related_service: RelatedService) -> Value[str]:
-    """Why a Connect worker finds no connectors, or not those mounted into it; "" if it does."""
+@check
+def plugin_path(related_service: RelatedService) -> Problems:
+    """Yield the mounted plugins outside a worker's plugin path, or the lack of such a path."""
     container = related_service.container
     if not isinstance(container, Container) or container.image is None or container.is_built:
-        return known("", related_service.anchor)
+        return
     variables = {variable.name: variable.value for variable in container.variables}
     repository, tag = container.image.repository, container.image.tag.or_else("latest")
     if "CLASSPATH" in variables or not (container.command.is_absent and not container.partial):
-        return unknown("its start may find them in another place", related_service.anchor)
+        return  # A custom start may load plugins from anywhere.
     path, searched = variables.get("CONNECT_PLUGIN_PATH", absent()), ""
     if path.is_unknown:
-        return unknown(path.reason, *path.origins)
+        return
     if _DEBEZIUMS.search(repository):
         home = variables.get("KAFKA_CONNECT_PLUGINS_DIR", known("/kafka/connect"))
         searched = str(path.data or home.or_else("/"))
@@ -43,19 +43,25 @@ def unfound_plugins(related_service: RelatedService) -> Value[str]:
         is_old = (4, 0) <= (versions.parts(tag) or (99, 0)) < (5, 4)
         searched = f"{path.data or ('' if is_old else _HUB)},{_CLASS_PATH}"
     else:
-        return known("", related_service.anchor)
-    folders = [part.strip().rstrip("/") for part in searched.split(",") if part.strip()]
+        return
+    directories = [part.strip().rstrip("/") for part in searched.split(",") if part.strip()]
     for mount in container.mounts:
         target = str(mount.target.or_else("") or "").rstrip("/")
-        is_on_plugin_path = any(_overlap(target, folder) for folder in folders)
+        is_on_plugin_path = any(_overlap(target, directory) for directory in directories)
         if _PLUGINS.search(target) and not is_on_plugin_path:
-            text = f"the plugin path does not include {target}, only {', '.join(folders)}"
-            return known(text, mount.origin, *path.origins)
-    if folders == [_CLASS_PATH] and repository.endswith(_WITH_CONNECTORS) and not container.mounts:
-        text = f"CONNECT_PLUGIN_PATH is not set, and the image has no default before 5.4 ({tag})"
-        return known(text, related_service.anchor)
-    return known("", related_service.anchor)
+            yield Problem(
+                "outside-plugin-path",
+                (mount.origin, *path.origins),
+                target,
+                directories=tuple(directories),
+            )
+    if (
+        directories == [_CLASS_PATH]
+        and repository.endswith(_WITH_CONNECTORS)
+        and not container.mounts
+    ):
+        yield Problem("plugin-path-missing", tag=tag)
 
 
-def _overlap(target: str, folder: str) -> bool:
-    return f"{target}/".startswith(f"{folder}/") or f"{folder}/".startswith(f"{target}/")
+def _overlap(target: str, directory: str) -> bool:
+    return f"{target}/".startswith(f"{directory}/") or f"{directory}/".startswith(f"{target}/")

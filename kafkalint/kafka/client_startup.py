@@ -1,4 +1,4 @@
-"""Settings of producers and consumers with which these do not start.
+"""The validation that Kafka's producers and consumers apply to their settings at startup.
 
 Sources: ProducerConfig.postProcessParsedConfig, KafkaProducer.configureDeliveryTimeout and
 Heartbeat of Kafka's Java client.
@@ -12,6 +12,8 @@ from kafkalint.formats.numbers import whole_number
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import versions
 from kafkalint.kafka.definitions import validation
+from kafkalint.kafka.definitions.settings import definition
+from kafkalint.model.startup import StartupError
 from kafkalint.regex import regex
 from kafkalint.values import Value, all_origins
 
@@ -29,13 +31,13 @@ _REQUEST = 30_000
 Settings = Mapping[str, Value[str]]
 
 
-def refused(settings: Settings) -> Iterator[Value[str]]:
-    """Why a producer or consumer does not start with what a file says."""
+def errors(settings: Settings) -> Iterator[StartupError]:
+    """Yield the errors of a producer or consumer that is configured by one file."""
     if any(key.startswith("spring.kafka.") for key in settings):
         for client in _CLIENTS:
-            yield from _faults(_of_spring(settings, client), (client,))
+            yield from _client_errors(_of_spring(settings, client), (client,))
     elif "bootstrap.servers" in settings:
-        yield from _faults(settings, _CLIENTS)
+        yield from _client_errors(settings, _CLIENTS)
 
 
 def _of_spring(settings: Settings, client: str) -> dict[str, Value[str]]:
@@ -49,7 +51,7 @@ def _of_spring(settings: Settings, client: str) -> dict[str, Value[str]]:
     return applied
 
 
-def _faults(settings: Settings, clients: tuple[str, ...]) -> Iterator[Value[str]]:
+def _client_errors(settings: Settings, clients: tuple[str, ...]) -> Iterator[StartupError]:
     known = {k: v for k, v in settings.items() if v.data and not placeholder(str(v.data))}
     for key, value in known.items():
         faults = [
@@ -59,38 +61,46 @@ def _faults(settings: Settings, clients: tuple[str, ...]) -> Iterator[Value[str]
             if key not in _OTHERWISE and validation.is_particular(key, version, client)
         ]
         if faults and all(faults):
-            yield Value(f"{key} {faults[-1]}", value.origins)
+            definitions = filter(
+                None, (definition(key, versions.NEWEST, client) for client in clients)
+            )
+            allowed = next((entry.valid or entry.type for entry in definitions), "")
+            yield StartupError(
+                "client-value-invalid", key, value.origins, {"value": value, "allowed": allowed}
+            )
     yield from _of_producer(known) if "producer" in clients else ()
     yield from _of_consumer(known) if "consumer" in clients else ()
 
 
-def _of_producer(settings: Settings) -> Iterator[Value[str]]:
+def _of_producer(settings: Settings) -> Iterator[StartupError]:
     wanted, identity = settings.get("enable.idempotence"), settings.get("transactional.id")
     acks, open_requests = settings.get("acks"), "max.in.flight.requests.per.connection"
     if identity and not wanted and acks and acks.data in ("0", "1"):
-        text = f"transactions need acks=all, and acks is {acks.data}"
-        yield Value(text, all_origins((acks, identity)))
+        yield _conflict(settings, "acks", "transactional.id", "all")
     if wanted and wanted.data == "true":
         if acks and acks.data in ("0", "1"):
-            text = f"enable.idempotence needs acks=all, but acks is {acks.data}"
-            yield Value(text, all_origins((acks, wanted)))
-        if (number := _number(settings, open_requests, 5)) > 5:
-            text = f"enable.idempotence allows at most 5 for {open_requests}, which is {number}"
-            yield Value(text, all_origins((settings[open_requests], wanted)))
+            yield _conflict(settings, "acks", "enable.idempotence", "all")
+        if _number(settings, open_requests, 5) > 5:
+            yield _conflict(settings, open_requests, "enable.idempotence", "5")
     if wanted and identity and wanted.data == "false":
-        text = "transactional.id needs enable.idempotence=true"
-        yield Value(text, all_origins((wanted, identity)))
+        yield _conflict(settings, "enable.idempotence", "transactional.id", "true")
     least = _number(settings, "request.timeout.ms", _REQUEST) + _number(settings, "linger.ms", 0)
     if _number(settings, "delivery.timeout.ms", least) < least:
-        text = f"delivery.timeout.ms is less than request.timeout.ms and linger.ms ({least} ms)"
-        yield Value(text, settings["delivery.timeout.ms"].origins)
+        origins = settings["delivery.timeout.ms"].origins
+        yield StartupError("delivery-timeout-short", "", origins, {"minimum": least})
 
 
-def _of_consumer(settings: Settings) -> Iterator[Value[str]]:
+def _conflict(settings: Settings, key: str, cause: str, required: str) -> StartupError:
+    origins = all_origins((settings[key], settings[cause]))
+    details = {"value": settings[key].data, "cause": cause, "required": required}
+    return StartupError("producer-settings-conflict", key, origins, details)
+
+
+def _of_consumer(settings: Settings) -> Iterator[StartupError]:
     session = _number(settings, "session.timeout.ms", _SESSION)
     if _number(settings, "heartbeat.interval.ms", 0) >= session:
-        text = f"heartbeat.interval.ms is not below session.timeout.ms ({session} ms)"
-        yield Value(text, settings["heartbeat.interval.ms"].origins)
+        origins = settings["heartbeat.interval.ms"].origins
+        yield StartupError("heartbeat-interval-long", "", origins, {"timeout": session})
 
 
 def _number(settings: Settings, key: str, default: int) -> int:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from kafkalint.facts import Problems, problem
+from kafkalint.checks import Problem, Problems, check
 from kafkalint.facts.containers.service_ports import listening_ports, usual_port
 from kafkalint.facts.listeners.published_ports import has_own_network
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.zookeeper.administration import admin_port
 from kafkalint.formats.numbers import whole_number
 from kafkalint.model import Cluster, Container, Node, RelatedService
-from kafkalint.values import Origin, known
+from kafkalint.values import Origin
 
 _ANY = frozenset({"", "0.0.0.0", "::"})
 _OWN_PORT = frozenset({"PORT", "SERVER_PORT", "HTTP_PORT"})
@@ -26,12 +26,12 @@ class _Need(NamedTuple):
     number: int
     address: str
     origins: tuple[Origin, ...]
-    purpose: str = ""
+    is_admin_server: bool = False
 
 
-@problem
+@check
 def port_conflict(cluster: Cluster) -> Problems:
-    """Which two services need the same port of the host; "" if none do."""
+    """Yield the host ports that several containers need."""
     needs: dict[int, list[_Need]] = {}
     members: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
     is_described = cluster.platform == "compose" and cluster.running is None
@@ -40,10 +40,20 @@ def port_conflict(cluster: Cluster) -> Problems:
         for need in _needs(member):
             for other in needs.get(need.number, ()):
                 if _exclude_each_other(need, other):
-                    names = f"{other.member}{other.purpose} and {need.member}"
-                    text = f"{names}{need.purpose} both need port {need.number} of the host"
-                    yield known(text, *need.origins, *other.origins)
+                    yield _conflict(need, other)
+                    break
             needs.setdefault(need.number, []).append(need)
+
+
+def _conflict(need: _Need, other: _Need) -> Problem:
+    first, second = (need, other) if need.is_admin_server else (other, need)
+    return Problem(
+        "admin-server" if first.is_admin_server else "shared-by-services",
+        (*need.origins, *other.origins),
+        str(need.number),
+        first=first.member,
+        second=second.member,
+    )
 
 
 def _own_copies(member: Node | RelatedService) -> Problems:
@@ -54,14 +64,14 @@ def _own_copies(member: Node | RelatedService) -> Problems:
     copies, targets = container.replicas, [port.target.data for port in container.ports]
     for port in container.ports:
         if port.published.is_known and copies.or_else(1) > targets.count(port.target.data):
-            text = f"the {copies.data} copies of {member} all need port {port.published.data}"
-            yield known(f"{text} of the host", port.origin, *copies.origins)
+            origins, number = (port.origin, *copies.origins), str(port.published.data)
+            yield Problem("shared-by-replicas", origins, number, service=member, count=copies.data)
 
 
 def _exclude_each_other(one: _Need, other: _Need) -> bool:
     """Whether both are started together, on the same machine, with overlapping addresses."""
     containers = one.member.container, other.member.container
-    profiles = [{*each.profiles} if each is not None else set() for each in containers]
+    profiles = [{*container.profiles} if container else set() for container in containers]
     is_apart = all(profiles) and not profiles[0] & profiles[1]
     is_same_file = one.member.anchor.path == other.member.anchor.path
     overlap = one.address == other.address or bool({one.address, other.address} & _ANY)
@@ -99,4 +109,4 @@ def _of_node(node: Node, container: Container) -> Iterator[_Need]:
         if listener.port.is_known and listener.host.is_known:
             yield _Need(node, listener.port.data, listener.host.data, listener.port.origins)
     if (port := admin_port(node)) is not None and container.image:
-        yield _Need(node, port, "", container.image.reference.origins, "'s AdminServer")
+        yield _Need(node, port, "", container.image.reference.origins, is_admin_server=True)

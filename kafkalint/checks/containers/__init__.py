@@ -1,0 +1,1 @@
+"""Checks of container images, their variables, and the services beside the brokers."""

@@ -1,0 +1,157 @@
+"""Checks of Connect workers, registries, exporters, clients and systemd units."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.containers.startup import startup_problems
+from kafkalint.containers.related_services import unprefixed_client_settings
+from kafkalint.facts.nodes.node_roles import brokers
+from kafkalint.facts.topics.topic_list import agreed
+from kafkalint.formats.numbers import whole_number
+from kafkalint.kafka import versions
+from kafkalint.model import RelatedService
+from kafkalint.model.client_routes import Routes
+from kafkalint.model.cluster import ChangeStream
+from kafkalint.values import absent, all_origins
+
+_CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")
+_WITHOUT_REST_PORT = (7, 0)
+"""The Confluent release with Kafka 3.0, which removed rest.port."""
+_DEFAULT_REST_PORT = 8083
+
+
+@check
+def service_startup(service: RelatedService) -> Problems:
+    """Yield the reasons why a service exits at startup."""
+    yield from startup_problems(service)
+    yield from _config_topic(service)
+    yield from _systemd_type(service)
+    yield from _early_exporter(service)
+
+
+@check
+def service_config(service: RelatedService) -> Problems:
+    """Yield the settings of a service that are ignored or cannot work."""
+    yield from _rest_port(service)
+    yield from _shared_change_streams(service)
+    yield from _routes(service.routes)
+    yield from _transaction_timeout(service)
+    for key, client in unprefixed_client_settings(service).items():
+        yield Problem("client-prefix-missing", service.settings[key].origins, key, client=client)
+    for peer, group in service.group_peers.items():
+        yield Problem("group-id-shared", group.origins, peer, group=group)
+    for setting in service.unparsed_jaas:
+        yield Problem("jaas-invalid", setting.origins, setting.data)
+
+
+def _config_topic(service: RelatedService) -> Problems:
+    """Check for the single partition that KafkaConfigBackingStore requires."""
+    name = service.settings.get("config.storage.topic", absent())
+    for topic in service.cluster.declared_topics:
+        if topic.name == name.or_else("") and topic.partitions.or_else(1) > 1:
+            yield Problem(
+                "config-topic-partitioned", all_origins([topic.partitions, name]), topic=topic
+            )
+
+
+def _systemd_type(service: RelatedService) -> Problems:
+    unit = service.settings
+    if service.role != "host" or "ExecStart" not in unit:
+        return
+    command, origins = unit["ExecStart"].or_else("") or "", unit["ExecStart"].origins
+    kind = unit["Type"].or_else("") if "Type" in unit else "simple"
+    is_daemon = " -daemon " in command
+    if is_daemon and kind in ("simple", "exec") and "RemainAfterExit" not in unit:
+        yield Problem("daemon-in-simple-unit", origins, kind=kind)
+    is_background = is_daemon or command.rstrip("'\" ").endswith("&")
+    if kind == "forking" and "-server-start.sh " in command and not is_background:
+        yield Problem("foreground-in-forking-unit", (*unit["Type"].origins, *origins))
+
+
+def _stock_image(service: RelatedService) -> tuple[str, str]:
+    """Return the image's name and tag; they are empty if it is built or may be overridden."""
+    container = service.container
+    if container is None or container.image is None or container.is_built or service.partial:
+        return "", ""
+    name, tag = container.image.repository.rpartition("/")[2], container.image.tag
+    return name, "" if tag.is_unknown else tag.data or "latest"
+
+
+def _early_exporter(service: RelatedService) -> Problems:
+    container, cluster = service.container, service.cluster
+    if container is None or _stock_image(service)[0] != "kafka-exporter":
+        return
+    policies = ((container.restart, "no"), (container.restart_policy, "none"))
+    may_restart = any(not value.is_absent and value.data != never for value, never in policies)
+    may_wait = container.waits_for_readiness or not container.entrypoint.is_absent
+    if cluster.platform == "compose" and brokers(cluster) and not (may_restart or may_wait):
+        yield Problem("exporter-not-restarted")
+
+
+def _rest_port(service: RelatedService) -> Problems:
+    name, tag = _stock_image(service)
+    if not name.startswith(_CONFLUENT_CONNECT) or "listeners" in service.settings:
+        return
+    value = service.settings.get("rest.port", absent())
+    port = whole_number(value.or_else("") or "")
+    is_removed = tag == "latest" or (versions.parts(tag) or (0, 0)) >= _WITHOUT_REST_PORT
+    if is_removed and port not in (None, _DEFAULT_REST_PORT):
+        yield Problem("rest-port-ignored", value.origins, port=port)
+
+
+def _shared_change_streams(service: RelatedService) -> Problems:
+    owners: dict[tuple[str, ...], ChangeStream] = {}
+    for stream in service.change_streams:
+        owner = owners.setdefault(
+            (stream.host, stream.port, stream.key, stream.position.data), stream
+        )
+        # Files with the same name or topic prefix are variants of one connector.
+        if owner.connector != stream.connector and owner.topic_prefix != stream.topic_prefix:
+            yield Problem(
+                "change-stream-shared",
+                stream.position.origins,
+                stream.connector,
+                other=owner.connector,
+                key=stream.key,
+                value=stream.position,
+                host=stream.host,
+            )
+
+
+def _routes(routes: Routes) -> Problems:
+    for redirect in routes.redirects:
+        yield Problem(
+            "redirected-to-localhost",
+            redirect.origins,
+            redirect.server,
+            port=redirect.port,
+            advertised=redirect.advertised,
+        )
+    for names in routes.mixed_brokers:
+        yield Problem("brokers-of-several-clusters", names.origins, names=names)
+    if (target := routes.service) is None:
+        return
+    origins, host, port = target.host.origins, target.host.data, target.port
+    if target.omitted_namespace:
+        yield Problem("namespace-missing", origins, host, qualifier=target.omitted_namespace)
+    if port not in target.ports:
+        yield Problem("port-without-listener", origins, host, port=port, ports=target.ports)
+    if target.missing_security:
+        yield Problem(
+            "security-missing", origins, host, port=port, required=target.missing_security
+        )
+
+
+def _transaction_timeout(service: RelatedService) -> Problems:
+    value = service.settings.get("producer.transaction.timeout.ms", absent())
+    timeout = whole_number(str(value.or_else("") or ""))
+    if timeout is None or not brokers(service.cluster):
+        return
+    maximum = agreed(service.cluster, "transaction.max.timeout.ms")
+    if timeout > maximum.or_else(timeout):
+        yield Problem(
+            "transaction-timeout-long",
+            all_origins((value, maximum)),
+            timeout=timeout,
+            maximum=maximum.data,
+        )

@@ -1,0 +1,84 @@
+"""Checks that each replica of a service has its own identity and keeps its data."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.listeners.advertised_ports import advertised_listeners
+from kafkalint.facts.quorum.node_ids import node_id
+from kafkalint.facts.storage.data_directories import directories, mount_of
+from kafkalint.facts.swarm.swarm_services import is_pinned
+from kafkalint.formats.placeholders import placeholder
+from kafkalint.model import Mount, Node
+from kafkalint.regex import regex
+from kafkalint.values import Undecided
+
+_ON_THE_NETWORK = regex(
+    r"(?i)(?:^|[/_-])(?:nfs|efs|gluster\w*|ceph\w*|cifs|smb|shared?)(?:[/_-]|\d*$)"
+)
+
+
+@check
+def identical_replicas(node: Node) -> Problems:
+    """Yield the ID, advertised host and data volume that all replicas of a service share."""
+    number = node_id(node)
+    if placeholder(number.or_else("${}")) is None:
+        yield Problem("same-id", number.origins, id=number.data)
+    for listener in advertised_listeners(node):
+        if (host := listener.advertised_host).or_else(""):
+            yield Problem("same-address", host.origins, host=host.data)
+    if not _has_one_replica_per_host(node):
+        for mount in _data_mounts(node):
+            if mount.source.is_known:
+                yield Problem("same-volume", (mount.origin,), volume=mount.source.data)
+
+
+def _has_one_replica_per_host(node: Node) -> bool:
+    container = node.container
+    if container is None or node.cluster.platform != "swarm":
+        return False
+    return container.max_replicas_per_node.or_else(0) == 1 or container.deploy_mode.data == "global"
+
+
+@check
+def unpinned_volume(node: Node) -> Problems:
+    """Yield a problem if Swarm can move a task away from its local volumes."""
+    container, pinned = node.container, is_pinned(node)
+    if container is None or container.deploy_mode.data == "global" or pinned.or_else(False):
+        return
+    local = [
+        mount
+        for mount in _data_mounts(node)
+        if not mount.shared_storage and mount.driver == "local"
+    ]
+    for mount in local:
+        if mount.external or (mount.kind == "bind" and not mount.source.is_known):
+            raise Undecided("the location of the volume is not known", mount.origin)
+        if mount.kind == "bind" and _ON_THE_NETWORK.search(mount.source.data):
+            raise Undecided(f"{mount.source.data} may be network storage", mount.origin)
+    if local:
+        pinned.need()
+        volumes = tuple(
+            dict.fromkeys(mount.source.or_else("") or mount.target.data for mount in local)
+        )
+        yield Problem("not-pinned", (local[0].origin, *pinned.origins), volumes=volumes)
+    elif any(
+        mount.kind in ("volume", "bind") and _is_directory(mount) for mount in container.mounts
+    ):
+        for directory in directories(node):  # which one of these mounts may hold
+            directory.path.get()
+
+
+def _data_mounts(node: Node) -> Iterator[Mount]:
+    """Volumes and folders of the host that contain the node's data."""
+    for directory in directories(node):
+        mount = mount_of(directory)
+        if mount is not None and mount.kind in ("volume", "bind"):
+            yield mount
+
+
+def _is_directory(mount: Mount) -> bool:
+    """Whether it is mounted as a folder; names with an extension are files or sockets."""
+    target: str = mount.target.or_else("") or ""
+    return "." not in target.rpartition("/")[2]
