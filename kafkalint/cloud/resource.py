@@ -65,7 +65,6 @@ class Resource(Record):
     """Protections against accidental deletion: "prevent_destroy", "retain"."""
     ignored_changes: str | None = None
     """What Terraform does not set back (`ignore_changes`), as it is written; None elsewhere."""
-    waits_for: str = ""  # what Terraform makes before (`depends_on`), as it is written
     uncertain: str = ""
     """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
 

@@ -56,9 +56,6 @@ def clusters(stack: Stack) -> Reading:
         from kafkalint.cloud.platforms.kafka_provider import with_their_topics
 
         reading.clusters[:] = with_their_topics(stack, reading.clusters)
-    from kafkalint.cloud import resource_mistakes
-
-    reading.clusters[:] = resource_mistakes.with_checks(stack, reading.clusters)
     for resource in stack.of_type(*_UNREAD):
         message = f"{_UNREAD[resource.type]} is not checked"
         reading.notices.append(

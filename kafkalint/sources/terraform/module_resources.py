@@ -119,7 +119,6 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
         identities=identities(arguments),
         guards=_guards(module, block, scope),
         ignored_changes=_ignored_changes(block),
-        waits_for=waited.source if (waited := block.body.expression("depends_on")) else "",
         uncertain=uncertain.reason if uncertain is not None else "",
     )
 
