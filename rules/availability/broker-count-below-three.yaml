@@ -1,5 +1,5 @@
 id: broker-count-below-three
-title: The cluster has fewer than three brokers
+title: Cluster has fewer than three brokers
 impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -8,20 +8,67 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.sizes_itself
 require: cluster.shown_broker_count >= 3 || cluster.described_brokers >= 3
-message: 'the cluster has {cluster.shown_broker_count} {cluster.shown_broker_count == 1 ? "broker" : "brokers"}: {cluster.shown_broker_count == 1 ? "if it fails, the cluster stops and all data can be lost" : "losing one leaves at most one copy of each record"}'
+message: >-
+  The cluster has {cluster.shown_broker_count} of the 3 brokers that it needs to tolerate a failure
+  safely.
 guide: "8"
 references:
   - https://kafka.apache.org/documentation/#replication
 peers: [axonops/infra.broker_count.below_three, kube-linter/minimum-three-replicas]
-why: |
-  With one broker, every restart is an outage and a lost disk loses all records. With two brokers,
-  losing one leaves a single copy, and min.insync.replicas=2 then blocks all acks=all writes.
+why: >-
+  With one broker, every restart is an outage and a lost disk loses all records. With two, losing
+  one leaves a single copy, and min.insync.replicas=2 then blocks acks=all writes.
 fix:
-  summary: Run at least three brokers, each in a zone of its own
-  note: >-
-    Then give existing topics three replicas with kafka-reassign-partitions, and set
-    min.insync.replicas=2 when all of them have three.
-  by-hand: more machines are needed
+  summary: Run at least three brokers, each in a different zone
+  note:
+    - >-
+      Then give existing topics three replicas with kafka-reassign-partitions. Raise
+      min.insync.replicas to 2 only when the new replicas are in sync, or acks=all writes can fail
+      during the copy.
+  platforms:
+    strimzi: >-
+      Run three brokers by adding a KafkaNodePool with only the broker role, and do not resize pools
+      with the controller role (without node pools, raise spec.kafka.replicas)
+    helm:
+      summary: >-
+        Run three brokers, without raising replicaCount of controllers that already have data
+      code: |
+        broker:  # up to chart 23: top-level replicaCount
+          replicaCount: 3
+    cfk:
+      summary: Run three brokers in the Kafka resource
+      code: |
+        spec:
+          replicas: 3
+    koperator: List three brokers under spec.brokers
+    msk terraform: Raise number_of_broker_nodes to a multiple of the number of subnets, at least 3
+    msk cloudformation: >-
+      Raise NumberOfBrokerNodes to a multiple of the number of subnets, at least 3
+    compose: >-
+      Run at least three brokers on different hosts, each with its own ID, advertised address and
+      volume
+ko:
+  title: 브로커가 세 대 미만입니다
+  message: 장애를 안전하게 견디려면 브로커 3대가 필요하지만 {cluster.shown_broker_count}대뿐입니다.
+  why: >-
+    브로커가 한 대면 재시작할 때마다 중단되고 디스크를 잃으면 모든 레코드를 잃습니다. 두 대면 한 대의 장애로 사본이 하나만
+    남고 min.insync.replicas=2에서 acks=all 쓰기가 멈춥니다.
+  fix:
+    summary: 브로커를 세 대 이상, 서로 다른 영역에서 실행합니다
+    note:
+      - >-
+        그다음 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘립니다. 복사 중 acks=all
+        쓰기가 실패하지 않도록 min.insync.replicas는 새 복제본이 동기화된 뒤에만 2로 높이십시오.
+    platforms:
+      strimzi: >-
+        controller 역할의 풀은 그대로 두고 broker 역할만 있는 KafkaNodePool을 추가해 브로커 세 대를
+        실행합니다(노드 풀이 없으면 spec.kafka.replicas를 높입니다)
+      helm: 데이터가 있는 컨트롤러의 replicaCount는 높이지 말고 브로커 세 대를 실행합니다
+      cfk: Kafka 리소스에서 브로커 세 대를 실행합니다
+      koperator: spec.brokers에 브로커 세 대를 적습니다
+      msk terraform: number_of_broker_nodes를 3 이상인 서브넷 수의 배수로 높입니다
+      msk cloudformation: NumberOfBrokerNodes를 3 이상인 서브넷 수의 배수로 높입니다
+      compose: 브로커 세 대 이상을 서로 다른 호스트에서 각자의 ID, 광고 주소, 볼륨으로 실행합니다
 examples:
   - bad: compose
     name: one broker
@@ -51,24 +98,6 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-  - good: compose
-    name: dedicated controllers do not count as brokers
-    text: |
-      x-broker: &broker
-        image: apache/kafka:4.1.1
-      services:
-        controller:
-          <<: *broker
-          environment: {KAFKA_PROCESS_ROLES: controller, KAFKA_NODE_ID: 9, KAFKA_CONTROLLER_QUORUM_VOTERS: "9@controller:9093", KAFKA_LISTENERS: "CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
-        kafka1:
-          <<: *broker
-          environment: {KAFKA_PROCESS_ROLES: broker, KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "9@controller:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
-        kafka2:
-          <<: *broker
-          environment: {KAFKA_PROCESS_ROLES: broker, KAFKA_NODE_ID: 2, KAFKA_CONTROLLER_QUORUM_VOTERS: "9@controller:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
-        kafka3:
-          <<: *broker
-          environment: {KAFKA_PROCESS_ROLES: broker, KAFKA_NODE_ID: 3, KAFKA_CONTROLLER_QUORUM_VOTERS: "9@controller:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
   - bad: main.tf
     text: |
       resource "aws_msk_cluster" "this" {

@@ -8,21 +8,76 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !has(cluster.managed) && cluster.needs_racks
 require: cluster.brokers_without_rack == 0
-message: "broker.rack is missing on {cluster.brokers_without_rack} of {cluster.described_brokers} broker{cluster.described_brokers == 1 ? '' : 's'}: all replicas of a partition can land in one zone and fail together"
+message: >-
+  broker.rack is missing on {cluster.brokers_without_rack} of {cluster.described_brokers} brokers.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks
   - https://kafka.apache.org/documentation/#brokerconfigs_broker.rack
 peers: [axonops/infra.rack.missing, superstream/rack-awareness]
-why: |
-  Without racks, Kafka ignores zones when it places replicas, so all copies of a partition can be in
-  one zone. If only some brokers have a rack, ZooKeeper mode refuses to create topics, and KRaft
-  treats the brokers without one as a rack of their own.
+why: >-
+  Without racks, Kafka can place all replicas of a partition in one zone. If only some brokers have
+  a rack, topic creation fails in ZooKeeper mode, and KRaft treats the others as one more rack.
 fix:
   summary: On every broker, set broker.rack to its zone
-  effect: rolling-restart
-  note: Replicas that exist already stay where they are until kafka-reassign-partitions moves them.
-  by-hand: which zone each machine is in is not in the file
+  note:
+    - Existing replicas stay where they are until you move them with kafka-reassign-partitions.
+  platforms:
+    strimzi:
+      summary: Read each broker's rack from the zone label of its Kubernetes node
+      code: |
+        spec:
+          kafka:
+            rack:
+              topologyKey: topology.kubernetes.io/zone
+      note:
+        - >-
+          First check the label with `kubectl get nodes -L topology.kubernetes.io/zone`. Brokers
+          cannot start on nodes without it.
+        - >-
+          Existing replicas stay where they are until you move them with kafka-reassign-partitions.
+    cfk:
+      summary: Read each broker's rack from the zone label of its Kubernetes node
+      code: |
+        spec:
+          rackAssignment:
+            nodeLabels:
+              - topology.kubernetes.io/zone
+    koperator:
+      summary: Read each broker's rack from the zone label of its Kubernetes node
+      code: |
+        spec:
+          rackAwareness:
+            labels:
+              - topology.kubernetes.io/zone
+    helm: >-
+      Set broker.rack to each broker's zone, on AWS and Azure with brokerRackAwareness (up to chart
+      31, brokerRackAssignment)
+    vm, compose, live:
+      effect: rolling-restart
+ko:
+  title: 브로커에 랙이 설정되어 있지 않습니다
+  message: 브로커 {cluster.described_brokers}대 중 {cluster.brokers_without_rack}대에 broker.rack이 없습니다.
+  why: >-
+    랙이 없으면 파티션의 모든 복제본이 한 영역에 놓일 수 있습니다. 일부 브로커에만 랙이 있으면 ZooKeeper 모드에서는
+    토픽 생성이 실패하고 KRaft는 나머지를 별도의 랙으로 취급합니다.
+  fix:
+    summary: 모든 브로커에서 broker.rack을 해당 영역으로 설정합니다
+    note:
+      - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
+    platforms:
+      strimzi:
+        summary: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
+        note:
+          - >-
+            먼저 `kubectl get nodes -L topology.kubernetes.io/zone`으로 레이블을
+            확인하십시오. 레이블이 없는 노드에서는 브로커가 시작되지 않습니다.
+          - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
+      cfk: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
+      koperator: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
+      helm: >-
+        broker.rack을 각 브로커의 영역으로 설정합니다. AWS와 Azure에서는
+        brokerRackAwareness(차트 31까지는 brokerRackAssignment)를 사용합니다
 examples:
   - bad: files
     name: two brokers without a rack
@@ -36,19 +91,6 @@ examples:
         process.roles=broker,controller
         node.id=2
         controller.quorum.voters=1@k1:9093,2@k2:9093
-  - good: compose
-    name: a single Docker host is one zone
-    text: |
-      services:
-        zk:
-          image: confluentinc/cp-zookeeper:7.6.1
-          environment: {ZOOKEEPER_CLIENT_PORT: 2181}
-        kafka1:
-          image: confluentinc/cp-kafka:7.6.1
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_BROKER_ID: 1, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka1:9092"}
-        kafka2:
-          image: confluentinc/cp-kafka:7.6.1
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_BROKER_ID: 2, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka2:9092"}
   - bad: compose
     name: one broker has a rack and the other has none
     text: |
@@ -86,3 +128,12 @@ examples:
     finds: ["broker 2 · broker.rack"]
     text: |
       brokers: [{id: 1, host: kafka-1, rack: a}, {id: 2, host: kafka-2}]
+  - good: server.properties
+    name: the rack is the zone
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      broker.rack=eu-west-1a
+      default.replication.factor=3
+      min.insync.replicas=2

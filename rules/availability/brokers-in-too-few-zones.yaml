@@ -1,5 +1,5 @@
 id: brokers-in-too-few-zones
-title: The brokers are in fewer than three zones
+title: Brokers are in fewer than three zones
 impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -8,21 +8,43 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && !cluster.has_one_broker
 require: cluster.zone_count >= 3 || (cluster.zone_count == 2 && cluster.two_zones_suffice)
-message: "{cluster.zone_count == 1 ? 'all brokers are in one zone: losing that zone stops the cluster' : 'the brokers are in only two zones: losing one zone can leave a partition with a single replica'}"
+message: >-
+  The brokers are in only {cluster.zone_count} of the 3 zones that are needed to tolerate a zone
+  outage.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks
 peers: [axonops/infra.rack.spread]
-why: |
-  With RF 3 over two zones, one zone holds two replicas of some partitions. If that zone fails,
-  min.insync.replicas=2 blocks acks=all writes to them. Only with three zones does the cluster
-  survive the loss of any one.
+why: >-
+  A cluster in one zone fails with that zone. With three replicas in two zones, a zone outage leaves
+  some partitions with one replica, and min.insync.replicas=2 blocks acks=all writes to them.
 fix:
-  summary: >-
-    {has(cluster.managed) ? "Create a new cluster in three zones and move the data there: the zones of a cluster cannot be changed" : "Run the same number of brokers in each of three zones, and set broker.rack to the zone"}
-  note: >-
-    {has(cluster.managed) ? "" : "Replicas that exist already stay where they are until kafka-reassign-partitions moves them."}
-  by-hand: machines in other zones are needed
+  summary: Run the same number of brokers in each of three zones, and set broker.rack to the zone
+  note:
+    - Existing replicas stay where they are until you move them with kafka-reassign-partitions.
+  platforms:
+    msk, confluent-cloud, aiven:
+      summary: Create a new cluster in three zones, and migrate the data and clients to it
+      note:
+        - Do not change the zones in place, which can replace the cluster and delete its data.
+    strimzi: >-
+      Spread the pods over three zones with topologySpreadConstraints, and set spec.kafka.rack
+ko:
+  title: 브로커가 세 개 미만의 영역에 있습니다
+  message: 영역 장애를 견디려면 영역 3개가 필요하지만 브로커가 {cluster.zone_count}개 영역에만 있습니다.
+  why: >-
+    한 영역에만 있는 클러스터는 그 영역과 함께 중단됩니다. 복제본 셋이 두 영역에 있으면 영역 장애 시 일부 파티션에 복제본이
+    하나만 남아 min.insync.replicas=2에서 acks=all 쓰기가 멈춥니다.
+  fix:
+    summary: 세 영역에서 같은 수의 브로커를 실행하고 broker.rack을 해당 영역으로 설정합니다
+    note:
+      - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
+    platforms:
+      msk, confluent-cloud, aiven:
+        summary: 세 영역에 새 클러스터를 만들고 데이터와 클라이언트를 옮깁니다
+        note:
+          - 기존 클러스터의 영역을 직접 바꾸지 마십시오. 클러스터가 교체되어 데이터가 삭제될 수 있습니다.
+      strimzi: topologySpreadConstraints로 파드를 세 영역에 분산하고 spec.kafka.rack을 설정합니다
 examples:
   - bad: files
     name: three brokers, two zones
@@ -51,16 +73,22 @@ examples:
         node.id=1
         controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
         broker.rack=eu-west-1a
+        default.replication.factor=3
+        min.insync.replicas=2
       kafka-2/server.properties: |
         process.roles=broker,controller
         node.id=2
         controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
         broker.rack=eu-west-1b
+        default.replication.factor=3
+        min.insync.replicas=2
       kafka-3/server.properties: |
         process.roles=broker,controller
         node.id=3
         controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
         broker.rack=eu-west-1c
+        default.replication.factor=3
+        min.insync.replicas=2
   - undecided: server.properties
     name: one file describes one broker in one zone
     text: |

@@ -1,11 +1,10 @@
 id: cannot-lose-one-broker
-title: The cluster does not survive the loss of one broker
+title: Cluster does not survive the loss of one broker
 impact: outage
 severity: {production: critical, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
-require: cluster.survives_broker_loss
-message: "losing one broker causes an outage: {join(cluster.broker_loss_causes, '; ')}"
+check: availability.losses.broker_loss
 yields-to:
   - replication-factor-below-two
   - replication-factor-below-three
@@ -16,18 +15,80 @@ references:
   - https://kafka.apache.org/documentation/#replication
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas
 peers: [karafka/topics-health]
-why: |
-  Every upgrade, patch and crash takes a broker down for a while. A partition accepts acks=all
-  writes only if the remaining in-sync replicas reach min.insync.replicas. If brokers are also
-  controllers, the remaining ones must be a majority.
-fix:
-  summary: >-
-    Run three brokers and three controllers or ZooKeeper servers. Give every topic, internal ones
-    included, 3 replicas and min.insync.replicas=2
-  note: >-
-    Add voters one at a time: two empty ones would be a majority, and could elect a leader without your
-    topics.
-  by-hand: it sums up other findings, which have their own changes
+why: >-
+  Every upgrade, patch and crash takes a broker down. A partition accepts acks=all writes only while
+  its remaining in-sync replicas reach min.insync.replicas.
+problems:
+  writes-stop:
+    title: Losing one broker stops writes
+    message: >-
+      Losing one broker stops acks=all writes to {topic.name}, with replication factor
+      {topic.replication_factor} and min.insync.replicas={topic.min_isr}.
+    fix:
+      summary: Run three brokers, and give every topic three replicas and min.insync.replicas=2
+      settings: |
+        default.replication.factor=3
+        min.insync.replicas=2
+        offsets.topic.replication.factor=3
+        transaction.state.log.replication.factor=3
+        transaction.state.log.min.isr=2
+      note:
+        - when: count > 1
+          text: Other topics are affected as well.
+        - >-
+          On a running cluster, first add replicas to existing topics with
+          kafka-reassign-partitions. Keep or set min.insync.replicas=1 on topics with one replica
+          until the new replicas are in sync, and raise it only then. Otherwise acks=all writes fail
+          during the copy.
+  quorum-lost:
+    title: Losing one broker stops the controller quorum
+    message: >-
+      Losing one broker that is also a controller leaves the quorum of {voters} without a majority.
+    why: >-
+      Without a majority of the voters, no partition leader can be elected, and partitions whose
+      leader failed stay offline.
+    fix:
+      summary: Run three controllers
+      note:
+        - >-
+          Add voters one at a time. Two empty voters are a majority and could elect a leader without
+          the existing metadata.
+      platforms:
+        strimzi:
+          summary: Create a cluster with three controllers, and migrate the data and clients to it
+          note:
+            - Strimzi cannot change the number of controllers of an existing cluster.
+ko:
+  title: 브로커 한 대의 장애를 견디지 못합니다
+  why: 업그레이드, 패치, 장애 때마다 브로커가 멈춥니다. 파티션은 남은 동기화 복제본이 min.insync.replicas 이상일 때만 acks=all 쓰기를 받습니다.
+  problems:
+    writes-stop:
+      title: 브로커 한 대의 장애로 쓰기가 중단됩니다
+      message: >-
+        브로커 한 대가 멈추면 복제 계수 {topic.replication_factor},
+        min.insync.replicas={topic.min_isr}인 {topic.name}의 acks=all 쓰기가
+        중단됩니다.
+      fix:
+        summary: 브로커 세 대를 실행하고 모든 토픽에 복제본 세 개와 min.insync.replicas=2를 설정합니다
+        note:
+          - 다른 토픽도 영향을 받습니다.
+          - >-
+            운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 늘립니다.
+            복제본이 하나인 토픽은 새 복제본이 동기화될 때까지 min.insync.replicas=1로 두고 그 뒤에만
+            높이십시오. 그러지 않으면 복사 중에 acks=all 쓰기가 실패합니다.
+    quorum-lost:
+      title: 브로커 한 대의 장애로 컨트롤러 쿼럼이 중단됩니다
+      message: 컨트롤러를 겸하는 브로커 한 대가 멈추면 {voters}대로 구성된 쿼럼이 과반수를 잃습니다.
+      why: 투표자의 과반수가 없으면 파티션 리더를 선출할 수 없어 리더를 잃은 파티션이 오프라인으로 남습니다.
+      fix:
+        summary: 컨트롤러를 세 대 실행합니다
+        note:
+          - 투표자는 한 대씩 추가하십시오. 빈 투표자 두 대가 과반수가 되어 기존 메타데이터가 없는 리더를 선출할 수 있습니다.
+        platforms:
+          strimzi:
+            summary: 컨트롤러가 세 대인 클러스터를 만들고 데이터와 클라이언트를 옮깁니다
+            note:
+              - Strimzi는 기존 클러스터의 컨트롤러 수를 바꿀 수 없습니다.
 examples:
   - good: files
     name: RF 3, min.insync.replicas 2 and three voters survive any one
@@ -35,6 +96,7 @@ examples:
       kafka-1/server.properties: |
         process.roles=broker,controller
         node.id=1
+        broker.rack=a
         controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093
         default.replication.factor=3
         min.insync.replicas=2
@@ -43,7 +105,7 @@ examples:
     text: |
       process.roles=broker,controller
       node.id=1
-      # finding:
+      # finding: quorum-lost
       controller.quorum.voters=1@kafka-1:9093,2@kafka-2:9093
       listeners=PLAINTEXT://:9092,CONTROLLER://:9093
       controller.listener.names=CONTROLLER
@@ -63,3 +125,16 @@ examples:
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@c1.example.com:9093,2@c2.example.com:9093,3@c3.example.com:9093
             KAFKA_DEFAULT_REPLICATION_FACTOR: ${REPLICAS}
             KAFKA_MIN_INSYNC_REPLICAS: 2
+  - bad: compose
+    name: the only broker holds the only replica of the offsets
+    text: |
+      services:
+        zk: {image: "zookeeper:3.9"}
+        kafka:
+          image: confluentinc/cp-kafka:7.9.0
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+            KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+            # finding: writes-stop
+            KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1

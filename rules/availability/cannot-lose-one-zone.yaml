@@ -1,25 +1,78 @@
 id: cannot-lose-one-zone
-title: The cluster does not survive the loss of one zone
+title: Cluster does not survive the loss of one zone
 impact: outage
 severity: {production: critical, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0 && !cluster.is_on_one_machine && !cluster.spreads_itself && cluster.zone_count >= 2
-require: cluster.survives_any_zone_loss
-message: "losing one of {cluster.zone_count} zones stops the cluster: {join(cluster.zone_loss_causes, '; ')}"
+check: availability.losses.zone_loss
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks
   - https://kafka.apache.org/documentation/#kraft_deployment
-why: |
-  Kafka spreads the replicas of a partition over the zones as evenly as it can. After the loss of a
-  zone, the remaining replicas must still reach min.insync.replicas, and the remaining voters must
-  still be a majority. With two zones, one of them always holds too many voters.
-fix:
-  summary: Spread the brokers and the voters over three zones, and give every topic 3 replicas
-  note: >-
-    Brokers in two zones are enough if a third zone has a voter, and every topic has 4 replicas and
-    min.insync.replicas=2.
-  by-hand: it sums up other findings, which have their own changes
+why: >-
+  A zone outage takes down all replicas in that zone at once. Producers fail while fewer than
+  min.insync.replicas remain.
+problems:
+  writes-stop:
+    title: Losing one zone stops writes
+    message: >-
+      Losing one of {cluster.zone_count} zones stops acks=all writes to {topic.name}, with
+      replication factor {topic.replication_factor} and min.insync.replicas={topic.min_isr}.
+    fix:
+      summary: >-
+        Spread the brokers over three zones, and give every topic three replicas and
+        min.insync.replicas=2
+      note:
+        - when: count > 1
+          text: Other topics are affected as well.
+        - >-
+          Brokers in two zones are enough if every topic has two replicas in each, and a third zone
+          has a voter.
+      platforms:
+        msk:
+          summary: >-
+            Give every topic two replicas in each zone and min.insync.replicas=2, or migrate to a
+            new cluster in three zones
+          note:
+            - Do not change the zones in place, which can replace the cluster and delete its data.
+  quorum-lost:
+    title: Losing one zone stops the quorum
+    message: Losing one zone leaves the quorum of {voters} voters without a majority.
+    why: >-
+      Without a majority of the voters, no partition leader can be elected, and partitions whose
+      leader failed stay offline.
+    fix:
+      summary: Spread the voters evenly over three zones
+      note:
+        - Move one voter at a time with its data, and wait until it has caught up.
+ko:
+  title: 영역 하나의 장애를 견디지 못합니다
+  why: 영역 장애는 그 영역의 모든 복제본을 한꺼번에 중단시킵니다. 남은 복제본이 min.insync.replicas보다 적은 동안 프로듀서가 실패합니다.
+  problems:
+    writes-stop:
+      title: 영역 하나의 장애로 쓰기가 중단됩니다
+      message: >-
+        영역 {cluster.zone_count}개 중 하나가 멈추면 복제 계수
+        {topic.replication_factor}, min.insync.replicas={topic.min_isr}인
+        {topic.name}의 acks=all 쓰기가 중단됩니다.
+      fix:
+        summary: 브로커를 세 영역에 분산하고 모든 토픽에 복제본 세 개와 min.insync.replicas=2를 설정합니다
+        note:
+          - 다른 토픽도 영향을 받습니다.
+          - 모든 토픽의 복제본이 영역마다 둘씩 있고 세 번째 영역에 투표자가 있으면 브로커는 두 영역으로도 충분합니다.
+        platforms:
+          msk:
+            summary: 모든 토픽에 영역당 복제본 두 개와 min.insync.replicas=2를 설정하거나 세 영역의 새 클러스터로 옮깁니다
+            note:
+              - 기존 클러스터의 영역을 직접 바꾸지 마십시오. 클러스터가 교체되어 데이터가 삭제될 수 있습니다.
+    quorum-lost:
+      title: 영역 하나의 장애로 쿼럼이 중단됩니다
+      message: 영역 하나가 멈추면 투표자 {voters}대의 쿼럼이 과반수를 잃습니다.
+      why: 투표자의 과반수가 없으면 파티션 리더를 선출할 수 없어 리더를 잃은 파티션이 오프라인으로 남습니다.
+      fix:
+        summary: 투표자를 세 영역에 고르게 분산합니다
+        note:
+          - 투표자는 데이터와 함께 한 대씩 옮기고 동기화될 때까지 기다리십시오.
 examples:
   - bad: files
     name: RF 3 over two zones leaves one replica
@@ -28,7 +81,8 @@ examples:
         process.roles=broker,controller
         node.id=1
         controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093,4@k4:9093
-        # finding: cannot-lose-one-zone
+        # finding: writes-stop
+        # finding: quorum-lost
         broker.rack=a
         default.replication.factor=3
         min.insync.replicas=2

@@ -1,24 +1,42 @@
 id: single-host-deployment
-title: All brokers run on one machine
+title: All brokers run on one host
 impact: outage
 severity: {production: critical, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0 && !has(cluster.managed)
 require: cluster.host_count > 1
-message: "all brokers run on one machine: if it fails, the whole cluster is down"
+message: Every broker of the cluster runs on the same host.
 guide: "3"
 references:
   - https://kafka.apache.org/documentation/#replication
   - https://docs.docker.com/compose/
-why: |
-  Docker Compose runs all containers on one machine. Three brokers there share power, disk and
-  network, so replication protects only against a crashed process.
+why: >-
+  A host failure or reboot stops the whole cluster, and a lost disk can destroy every replica.
+  Replication on one host only protects against a crashed process.
 fix:
-  summary: Run the brokers on different machines in different zones
-  note: >-
-    Docker Compose runs all containers on one machine. Amazon MSK, Strimzi on Kubernetes or one
-    virtual machine for each broker do not.
-  by-hand: more machines are needed
+  summary: Run at least three brokers on separate hosts in different zones
+  note:
+    - >-
+      On a running cluster, add the new brokers first, move the replicas to them with
+      kafka-reassign-partitions, and remove an old broker only when it is empty.
+  platforms:
+    swarm: Pin each broker to a different node with deploy.placement.constraints
+    compose: Run one Compose project with one broker on each of three hosts in different zones
+    kubernetes, helm, strimzi, cfk, koperator: >-
+      Schedule the brokers on different nodes, with pod anti-affinity on kubernetes.io/hostname
+ko:
+  title: 모든 브로커가 한 호스트에서 실행됩니다
+  message: 클러스터의 모든 브로커가 같은 호스트에서 실행됩니다.
+  why: 호스트 장애나 재부팅으로 클러스터 전체가 멈추고 디스크를 잃으면 모든 복제본이 사라질 수 있습니다. 한 호스트 안의 복제는 프로세스 장애만 막아 줍니다.
+  fix:
+    summary: 브로커 세 대 이상을 서로 다른 영역의 별도 호스트에서 실행합니다
+    note:
+      - 운영 중인 클러스터에서는 새 브로커를 먼저 추가하고 kafka-reassign-partitions로 복제본을 옮긴 뒤, 비워진 기존 브로커만 제거합니다.
+    platforms:
+      swarm: deploy.placement.constraints로 각 브로커를 서로 다른 노드에 고정합니다
+      compose: 서로 다른 영역의 호스트 세 대에서 브로커가 하나인 Compose 프로젝트를 각각 실행합니다
+      kubernetes, helm, strimzi, cfk, koperator: >-
+        kubernetes.io/hostname 기준 파드 안티 어피니티로 브로커를 서로 다른 노드에 배치합니다
 examples:
   - bad: compose
     name: three brokers on one Docker host
@@ -48,29 +66,12 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk-a.example.com:2181,zk-b.example.com:2181,zk-c.example.com:2181
             KAFKA_BROKER_ID: 1
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-a.example.com:9092
-  - good: files
-    name: two property files of one cluster on two machines
-    files:
-      kafka-a/server.properties: |
-        process.roles=broker,controller
-        node.id=1
-        controller.quorum.voters=1@kafka-a:9093,2@kafka-b:9093
-        listeners=PLAINTEXT://kafka-a:9092,CONTROLLER://kafka-a:9093
-        controller.listener.names=CONTROLLER
-        broker.rack=a
-      kafka-b/server.properties: |
-        process.roles=broker,controller
-        node.id=2
-        controller.quorum.voters=1@kafka-a:9093,2@kafka-b:9093
-        listeners=PLAINTEXT://kafka-b:9092,CONTROLLER://kafka-b:9093
-        controller.listener.names=CONTROLLER
-        broker.rack=b
   - good: main.tf
     name: MSK runs each broker on its own machine
     text: |
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
-        number_of_broker_nodes = 2
+        number_of_broker_nodes = 3
       }
   - bad: snapshot.yaml
     name: brokers that reach each other at one address

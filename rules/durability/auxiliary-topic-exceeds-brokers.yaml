@@ -1,5 +1,5 @@
 id: auxiliary-topic-exceeds-brokers
-title: An application wants more replicas for its topic than there are brokers
+title: Application needs more replicas than there are brokers
 impact: broken
 severity: {production: critical, test: critical, development: high}
 escalate:
@@ -7,19 +7,34 @@ escalate:
     severity: {production: medium, test: medium, development: medium}
 for: auxiliary-topic
 require: auxiliary_topic.has_enough_brokers
-message: "{auxiliary_topic.owner} cannot create an internal topic: the replication factor is {auxiliary_topic.replicas}, but the cluster has only {cluster.broker_count} {cluster.broker_count == 1 ? 'broker' : 'brokers'}"
+message: >-
+  {auxiliary_topic.owner} cannot create an internal topic because replication factor
+  {auxiliary_topic.replicas} in {auxiliary_topic.key} exceeds the broker count of
+  {cluster.broker_count}.
 references:
   - https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor
-why: |
-  Kafka refuses to create a topic with more replicas than brokers. Connect keeps its connectors, offsets
-  and status in topics with 3 replicas by default, and stops if it cannot create them. Confluent
-  Server does the same for its licence, balancer and cluster links.
+why: >-
+  Kafka cannot create a topic with more replicas than brokers. The application or broker feature
+  that keeps its state there fails to start.
 fix:
   summary: Lower the replication factor to the number of brokers
   set:
     "{auxiliary_topic.key}": "{cluster.broker_count}"
   effect: restart
-  note: In production, run three brokers instead.
+  note:
+    - when: cluster.broker_count < 3
+      text: In production, run three brokers instead.
+ko:
+  title: 애플리케이션에 필요한 복제본이 브로커보다 많습니다
+  message: >-
+    {auxiliary_topic.key} 값은 {auxiliary_topic.replicas}인데 브로커가
+    {cluster.broker_count}대뿐이어서 {auxiliary_topic.owner}에서 내부 토픽을 만들 수
+    없습니다.
+  why: Kafka는 브로커보다 복제본이 많은 토픽을 만들 수 없습니다. 그 토픽에 상태를 보관하는 애플리케이션이나 브로커 기능이 시작되지 않습니다.
+  fix:
+    summary: 복제 계수를 브로커 수에 맞게 낮춥니다
+    note:
+      - 운영 환경에서는 대신 브로커를 세 대 실행하십시오.
 examples:
   - bad: compose
     name: the topic of Confluent's metrics reporter
@@ -105,12 +120,13 @@ examples:
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
   - good: compose
     name: debezium/connect starts with 1
+    environment: development
     text: |
       services:
         zk: {image: "zookeeper:3.9"}
         kafka:
           image: confluentinc/cp-kafka:7.9.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092", KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1}
         connect:
           image: debezium/connect:2.7
           environment: {BOOTSTRAP_SERVERS: "kafka:9092", CONFIG_STORAGE_TOPIC: configs, OFFSET_STORAGE_TOPIC: offsets}

@@ -1,34 +1,73 @@
 id: auxiliary-topic-rf-low
-title: An application keeps its state in a topic with too few replicas
+title: Application's state topic has too few replicas
 impact: data-loss
 severity: {production: high, test: medium, development: off}
-escalate:
-  - when: auxiliary_topic.takes_all_writes == false
-    severity: {production: critical, test: critical, development: critical}
-    impact: broken
 for: auxiliary-topic
 when: "!(is_known(cluster.broker_count) && cluster.broker_count == 1)"
-require: auxiliary_topic.replicas >= auxiliary_topic.needed || auxiliary_topic.replicas == -1
-message: "{auxiliary_topic.key}={auxiliary_topic.replicas} on {auxiliary_topic.owner}: {auxiliary_topic.consequence}"
+check: durability.replicas.auxiliary_replicas
 references:
   - https://kafka.apache.org/documentation/#connectconfigs_config.storage.replication.factor
-why: |
-  Kafka Connect, Schema Registry, ksqlDB and similar applications keep offsets, schemas and other
-  state in topics. If such a topic has a single replica and its broker is down, the application
-  stops working or cannot start.
+why: >-
+  Kafka Connect, Schema Registry and similar applications keep their state in topics. One broker
+  failure can stop them, and a lost disk can lose that state.
 fix:
-  summary: Use {auxiliary_topic.needed} replicas
+  summary: Set {auxiliary_topic.key} to {auxiliary_topic.needed}, with at least as many brokers
   set:
-    "{auxiliary_topic.key}": '{is_known(cluster.broker_count) && cluster.broker_count < auxiliary_topic.needed ? "" : auxiliary_topic.needed}'
+    "{auxiliary_topic.key}": >-
+      {is_known(cluster.broker_count) && cluster.broker_count < auxiliary_topic.needed ? "" : auxiliary_topic.needed}
   effect: restart
-  note: A topic that exists already gets more replicas only by kafka-reassign-partitions.
+  note:
+    - >-
+      On a running cluster, first add replicas to existing topics with kafka-reassign-partitions.
+      Keep or set min.insync.replicas=1 on topics with one replica until the new replicas are in
+      sync, and raise it only then. Otherwise acks=all writes fail during the copy.
+problems:
+  replicas-low:
+    message: >-
+      {auxiliary_topic.key}={replicas} on {auxiliary_topic.owner} is below the recommended
+      {auxiliary_topic.needed} replicas.
+  writes-rejected:
+    title: Application cannot write to its state topic
+    impact: broken
+    severity: {production: critical, test: critical, development: critical}
+    message: >-
+      {auxiliary_topic.key}={replicas} on {auxiliary_topic.owner} is below the brokers'
+      min.insync.replicas.
+    why: >-
+      Before Kafka 3.7, a topic with fewer replicas than min.insync.replicas rejects every acks=all
+      write, including offset commits and transactions.
+ko:
+  title: 애플리케이션 상태 토픽의 복제본이 너무 적습니다
+  why: >-
+    Kafka Connect, Schema Registry 등은 상태를 토픽에 보관합니다. 브로커 한 대의 장애로 멈출 수 있고
+    디스크를 잃으면 상태도 잃을 수 있습니다.
+  fix:
+    summary: "{auxiliary_topic.key} 값을 {auxiliary_topic.needed}까지 높이고 브로커도 그 수 이상 실행합니다"
+    note:
+      - >-
+        운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 늘립니다. 복제본이
+        하나인 토픽은 새 복제본이 동기화될 때까지 min.insync.replicas=1로 두고 그 뒤에만 높이십시오. 그러지
+        않으면 복사 중에 acks=all 쓰기가 실패합니다.
+  problems:
+    replicas-low:
+      message: >-
+        {auxiliary_topic.owner}의 {auxiliary_topic.key}={replicas} 값이 권장
+        복제본 수({auxiliary_topic.needed})보다 작습니다.
+    writes-rejected:
+      title: 애플리케이션이 상태 토픽에 쓸 수 없습니다
+      message: >-
+        {auxiliary_topic.owner}의 {auxiliary_topic.key}={replicas} 값이 브로커의
+        min.insync.replicas보다 작습니다.
+      why: >-
+        Kafka 3.7 이전에는 복제본이 min.insync.replicas보다 적은 토픽이 오프셋 커밋과 트랜잭션을 포함한
+        모든 acks=all 쓰기를 거부합니다.
 examples:
   - bad: streams.properties
     name: state of Kafka Streams with a single copy
     text: |
       application.id=order-totals
       bootstrap.servers=kafka-1.example.net:9092,kafka-2.example.net:9092,kafka-3.example.net:9092
-      # finding:
+      # finding: replicas-low
       replication.factor=1
   - bad: connect-distributed.properties
     name: a worker whose brokers are described elsewhere
@@ -40,11 +79,11 @@ examples:
       config.storage.topic=connect-configs
       offset.storage.topic=connect-offsets
       status.storage.topic=connect-status
-      # finding:
+      # finding: replicas-low
       config.storage.replication.factor=1
-      # finding:
+      # finding: replicas-low
       offset.storage.replication.factor=1
-      # finding:
+      # finding: replicas-low
       status.storage.replication.factor=1
   - bad: server.properties
     name: the state of an application of Kafka Streams
@@ -56,7 +95,7 @@ examples:
       streams.properties: |
         application.id=invoices
         bootstrap.servers=kafka1:9092,kafka2:9092,kafka3:9092
-        # finding:
+        # finding: replicas-low
         replication.factor=1
   - bad: compose
     text: |
@@ -75,7 +114,7 @@ examples:
           image: confluentinc/cp-kafka-connect:7.9.0
           environment:
             CONNECT_BOOTSTRAP_SERVERS: kafka1:9092,kafka2:9092
-            # finding:
+            # finding: replicas-low
             CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: 1
             CONNECT_OFFSET_STORAGE_REPLICATION_FACTOR: -1
             CONNECT_STATUS_STORAGE_REPLICATION_FACTOR: 3
@@ -111,33 +150,8 @@ examples:
             targetCluster: central
             sourceConnector:
               config:
-                # finding:
+                # finding: writes-rejected
                 replication.factor: 1
-  - good: compose
-    name: a single broker cannot hold more replicas, which another rule reports
-    text: |
-      services:
-        zk: {image: "zookeeper:3.9"}
-        kafka:
-          image: confluentinc/cp-kafka:7.9.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
-        connect:
-          image: confluentinc/cp-kafka-connect:7.9.0
-          environment:
-            CONNECT_BOOTSTRAP_SERVERS: kafka:9092
-            CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: 1
-  - good: compose
-    name: Connect uses 3 replicas by default
-    text: |
-      services:
-        zk: {image: "zookeeper:3.9"}
-        kafka1:
-          image: confluentinc/cp-kafka:7.9.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka1:9092"}
-        connect:
-          image: confluentinc/cp-kafka-connect:7.9.0
-          environment:
-            CONNECT_BOOTSTRAP_SERVERS: kafka1:9092
   - undecided: compose
     text: |
       services:
@@ -153,3 +167,15 @@ examples:
           environment:
             CONNECT_BOOTSTRAP_SERVERS: kafka1:9092,kafka2:9092
             CONNECT_CONFIG_STORAGE_REPLICATION_FACTOR: ${REPLICAS}
+  - good: connect-distributed.properties
+    text: |
+      bootstrap.servers=kafka-1.example.net:9092,kafka-2.example.net:9092,kafka-3.example.net:9092
+      group.id=connect
+      key.converter=org.apache.kafka.connect.json.JsonConverter
+      value.converter=org.apache.kafka.connect.json.JsonConverter
+      config.storage.topic=connect-configs
+      offset.storage.topic=connect-offsets
+      status.storage.topic=connect-status
+      config.storage.replication.factor=3
+      offset.storage.replication.factor=3
+      status.storage.replication.factor=3

@@ -1,5 +1,5 @@
 id: internal-topic-durability
-title: Kafka's internal topics have too few replicas
+title: Internal topic has too few replicas
 impact: data-loss
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -10,26 +10,73 @@ escalate:
     impact: upkeep
 for: topic
 when: topic.kind == "internal" && !(topic.replication_factor == 2 && is_known(topic.min_isr) && topic.min_isr == 2)
-require: topic.replication_factor > cluster.required_min_isr && !topic.has_low_own_min_isr
-message: "{topic.name}: {topic.replication_summary}, so one broker failure {is_known(topic.replication_factor) && topic.replication_factor == 2 ? 'leaves only one copy of' : 'can lose'} {topic.internal_contents}"
+check: durability.replicas.internal_topic
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor
   - https://kafka.apache.org/documentation/#brokerconfigs_transaction.state.log.replication.factor
 peers: [axonops/config.txn.log_rf, axonops/config.txn.log_min_isr]
-why: |
-  Committed offsets, open transactions and share-group state are stored in internal topics. With one
-  replica, losing its broker stops the consumer groups and transactions that depend on it, and
-  losing its disk loses their state. Changing the settings does not change topics that already
-  exist.
-fix:
-  summary: Use replication factor 3 for {topic.name}, on three brokers
-  set:
-    "{topic.replication_keys}": "{topic.durable_replicas}"
-    min.insync.replicas: "{topic.durable_min_isr}"
-  effect: rolling-restart
-  unsafe: true
-  note: This applies when {topic.name} is created. If it exists already, first give it more replicas with kafka-reassign-partitions.
+why: >-
+  Internal topics store committed offsets, transactions and share-group state. One broker failure
+  can stop the clients that depend on them, and a lost disk can lose that state.
+problems:
+  replicas-low:
+    message: The replication factor of {topic.name} is {replicas}.
+    fix:
+      summary: Use replication factor 3 for {topic.name}, on at least three brokers
+      set:
+        "{topic.replication_keys}": "{topic.durable_replicas}"
+        min.insync.replicas: "{topic.durable_min_isr}"
+      effect: rolling-restart
+      unsafe: true
+      note:
+        - when: "!topic.is_placed && !has(topic.durable_replicas)"
+          text: "With three brokers running, set:"
+          settings: |
+            {topic.replication_key}=3
+            {topic.min_isr_key}=2
+        - >-
+          On a running cluster, first add replicas to existing topics with
+          kafka-reassign-partitions. Keep or set min.insync.replicas=1 on topics with one replica
+          until the new replicas are in sync, and raise it only then. Otherwise acks=all writes fail
+          during the copy.
+  min-isr-low:
+    title: Internal topic acknowledges writes on one replica
+    message: "{topic.min_isr_key} is {min_isr} for {topic.name}."
+    fix:
+      summary: Set {topic.min_isr_key}=2 for {topic.name}, with three replicas
+      set:
+        "{topic.replication_keys}": "{topic.durable_replicas}"
+        min.insync.replicas: "{topic.durable_min_isr}"
+      effect: rolling-restart
+      unsafe: true
+      note:
+        - >-
+          If the topic already exists, set min.insync.replicas=2 on it with kafka-configs once three
+          replicas are in sync.
+ko:
+  title: 내부 토픽의 복제본이 너무 적습니다
+  why: >-
+    내부 토픽에는 커밋된 오프셋, 트랜잭션, 공유 그룹 상태가 저장됩니다. 브로커 한 대의 장애로 클라이언트가 멈출 수 있고
+    디스크를 잃으면 그 상태도 잃을 수 있습니다.
+  problems:
+    replicas-low:
+      message: "{topic.name}의 복제 계수가 {replicas}입니다."
+      fix:
+        summary: 브로커 세 대 이상에서 {topic.name}의 복제 계수를 3으로 설정합니다
+        note:
+          - "브로커 세 대가 실행 중일 때 다음과 같이 설정합니다:"
+          - >-
+            운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 늘립니다.
+            복제본이 하나인 토픽은 새 복제본이 동기화될 때까지 min.insync.replicas=1로 두고 그 뒤에만
+            높이십시오. 그러지 않으면 복사 중에 acks=all 쓰기가 실패합니다.
+    min-isr-low:
+      title: 내부 토픽이 복제본 하나만으로 쓰기를 승인합니다
+      message: "{topic.name}의 {topic.min_isr_key} 값이 {min_isr}입니다."
+      fix:
+        summary: "{topic.name}에 복제본 세 개와 {topic.min_isr_key}=2를 설정합니다"
+        note:
+          - 토픽이 이미 있으면 복제본 세 개가 동기화된 뒤 kafka-configs로 토픽에 min.insync.replicas=2를 설정합니다.
 examples:
   - bad: compose
     name: the file lowers Kafka's default of 3 to 1
@@ -40,14 +87,14 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: replicas-low
             KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
   - bad: compose
     name: the bitnami image starts with Kafka's sample file, which sets 1 twice
     text: |
       services:
-        # finding:
-        # finding:
+        # finding: replicas-low
+        # finding: replicas-low
         kafka:
           image: bitnamilegacy/kafka:3.9
           environment:
@@ -61,14 +108,8 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-  - good: server.properties
-    name: if both copies are required, a lost broker stops writes and loses nothing
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      offsets.topic.replication.factor=2
-      min.insync.replicas=2
+            KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+            KAFKA_MIN_INSYNC_REPLICAS: 2
   - good: controller.properties
     name: the setting has no effect on a controller
     text: |
@@ -86,7 +127,7 @@ examples:
       offsets.topic.replication.factor=${REPLICAS}
   - bad: snapshot.yaml
     name: an existing topic counts as it is, not as the brokers would create it
-    finds: [topic __consumer_offsets]
+    finds: ["topic __consumer_offsets [replicas-low]"]
     text: |
       brokers:
         - id: 1
@@ -100,3 +141,13 @@ examples:
         - name: __consumer_offsets
           internal: true
           partitions: [{id: 0, leader: 1, replicas: [1], isr: [1]}]
+  - bad: server.properties
+    name: three replicas, of which one acknowledges a write
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      default.replication.factor=3
+      min.insync.replicas=2
+      # finding: min-isr-low
+      transaction.state.log.min.isr=1

@@ -5,14 +5,14 @@ severity: {production: high, test: medium, development: off}
 for: cluster
 when: cluster.has_dedicated_controllers && cluster.platform != "strimzi"
 require: size(cluster.mismatched_on_controllers) == 0
-message: "controllers and brokers have different values for {join(cluster.mismatched_on_controllers, ', ')}: new topics get the controllers' values"
+message: Controllers and brokers have different values for {cluster.mismatched_on_controllers}.
 references:
   - https://kafka.apache.org/documentation/#kraft_role
   - https://kafka.apache.org/documentation/#security_authz
-why: |
-  In KRaft, the active controller creates topics and enforces policies by its own configuration. A
-  topic created without a replication factor gets the controller's default of 1 even if the brokers
-  have 3, and a controller without an authorizer accepts every request.
+why: >-
+  In KRaft, the active controller creates topics and enforces policies with its own configuration.
+  New topics can get one replica although the brokers default to three, and a controller without an
+  authorizer accepts every request.
 fix:
   summary: Set the same values on the controllers as on the brokers
   set:
@@ -24,9 +24,21 @@ fix:
     log.retention.hours: '{cluster.topic_defaults["log.retention.hours"]}'
     log.retention.bytes: '{cluster.topic_defaults["log.retention.bytes"]}'
   effect: rolling-restart
-  note: >-
-    An authorizer or policy of your own needs its jar on the controllers. Before you add an
-    authorizer, allow everything that connects to them.
+  note:
+    - when: cluster.mismatched_on_controllers.exists(key, key.endsWith(".class.name"))
+      text: >-
+        Install the jar of a custom authorizer or policy on the controllers. Before you add an
+        authorizer, authorize every node that connects to them.
+ko:
+  title: 브로커에 있는 설정이 컨트롤러에 없습니다
+  message: 컨트롤러와 브로커의 {cluster.mismatched_on_controllers} 값이 다릅니다.
+  why: >-
+    KRaft에서는 활성 컨트롤러가 자신의 설정으로 토픽을 만들고 정책을 적용합니다. 브로커 기본값이 3이어도 새 토픽의 복제본이
+    하나일 수 있고, 인가자가 없는 컨트롤러는 모든 요청을 허용합니다.
+  fix:
+    summary: 컨트롤러에 브로커와 같은 값을 설정합니다
+    note:
+      - 사용자 정의 인가자나 정책의 jar를 컨트롤러에 설치합니다. 인가자를 추가하기 전에 컨트롤러에 연결하는 모든 노드에 권한을 부여하십시오.
 examples:
   - bad: compose
     text: |
@@ -49,19 +61,6 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://:9092
             # finding:
             KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-  - good: compose
-    name: a combined node has one configuration for both roles
-    text: |
-      services:
-        kafka:
-          image: apache/kafka:4.1.1
-          environment:
-            KAFKA_PROCESS_ROLES: broker,controller
-            KAFKA_NODE_ID: 1
-            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
-            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-            KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
-            KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   - undecided: compose
     text: |
       services:
@@ -82,3 +81,12 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_LISTENERS: PLAINTEXT://:9092
             KAFKA_DEFAULT_REPLICATION_FACTOR: ${REPLICAS}
+  - good: server.properties
+    name: a combined node has one configuration for both roles
+    text: |
+      process.roles=broker,controller
+      node.id=1
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      controller.listener.names=CONTROLLER
+      default.replication.factor=3
+      min.insync.replicas=2

@@ -5,30 +5,65 @@ severity: {production: high, test: medium, development: low}
 escalate:
   - when: "!topic.is_used"
     severity: {production: low, test: low, development: low}
-  - when: topic.is_writable == false
-    severity: {production: critical, test: critical, development: critical}
-    impact: broken
 for: topic
 when: topic.replication_factor >= 2 || topic.is_writable == false
-require: topic.min_isr < topic.replication_factor
-message: "{topic.name}: {topic.replication_factor} replica{topic.replication_factor == 1 ? '' : 's'}{topic.min_isr == topic.replication_factor ? ' and' : ', but'} min.insync.replicas={topic.min_isr}, so {topic.blocked_writes}"
+check: durability.replicas.blocked_writes
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas
   - https://issues.apache.org/jira/browse/KAFKA-15583
 peers: [kafka-utils/min_isr, karafka/topics-health, superstream/min-isr]
-why: |
-  Every restart, patch and crash takes one replica out of sync. If min.insync.replicas equals the
-  replication factor, acks=all writes then fail with NOT_ENOUGH_REPLICAS until the replica is back.
-  Before Kafka 3.7, a value above the replication factor makes all of them fail from the start.
+why: >-
+  Every restart or crash takes one replica out of sync. Writes with acks=all then fail with
+  NOT_ENOUGH_REPLICAS until it is back.
 fix:
   summary: >-
-    {topic.possible_replicas > topic.replication_factor ? "Raise the replication factor above min.insync.replicas" : "Set min.insync.replicas below the replication factor, or to 1 if there is one replica"}
+    Use replication factor {topic.possible_replicas} and
+    min.insync.replicas={topic.possible_min_isr} for {topic.name}
   set:
     replication.factor: "{topic.possible_replicas}"
     min.insync.replicas: "{topic.possible_min_isr}"
   effect: rolling-restart
-  note: Topics that exist already keep their replicas until kafka-reassign-partitions gives them more.
+  note:
+    - when: topic.possible_replicas > topic.replication_factor
+      text: Add replicas to existing topics with kafka-reassign-partitions.
+problems:
+  no-spare-replica:
+    message: >-
+      With replication factor {replicas} and min.insync.replicas={min_isr}, losing one broker stops
+      acks=all writes to {topic.name}.
+  writes-rejected:
+    title: min.insync.replicas exceeds the replication factor
+    impact: broken
+    severity: {production: critical, test: critical, development: critical}
+    message: >-
+      With replication factor {replicas} and min.insync.replicas={min_isr}, every acks=all write to
+      {topic.name} fails.
+    why: >-
+      Before Kafka 3.7, a topic with fewer replicas than min.insync.replicas rejects every acks=all
+      write, including offset commits and transactions.
+ko:
+  title: min.insync.replicas에 여유 복제본이 없습니다
+  why: 재시작이나 장애 때마다 복제본 하나가 동기화에서 빠집니다. 복구될 때까지 acks=all 쓰기가 NOT_ENOUGH_REPLICAS로 실패합니다.
+  fix:
+    summary: >-
+      {topic.name}에 복제 계수 {topic.possible_replicas},
+      min.insync.replicas={topic.possible_min_isr} 설정을 사용합니다
+    note:
+      - 기존 토픽의 복제본은 kafka-reassign-partitions로 늘립니다.
+  problems:
+    no-spare-replica:
+      message: >-
+        복제 계수 {replicas}, min.insync.replicas={min_isr} 설정에서는 브로커 한 대만 멈춰도
+        {topic.name}의 acks=all 쓰기가 중단됩니다.
+    writes-rejected:
+      title: min.insync.replicas가 복제 계수보다 큽니다
+      message: >-
+        복제 계수 {replicas}, min.insync.replicas={min_isr} 설정에서는
+        {topic.name}의 모든 acks=all 쓰기가 실패합니다.
+      why: >-
+        Kafka 3.7 이전에는 복제본이 min.insync.replicas보다 적은 토픽이 오프셋 커밋과 트랜잭션을 포함한
+        모든 acks=all 쓰기를 거부합니다.
 examples:
   - bad: server.properties
     text: |
@@ -36,7 +71,7 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       default.replication.factor=3
-      # finding:
+      # finding: no-spare-replica
       min.insync.replicas=3
       transaction.state.log.min.isr=2
       offsets.topic.replication.factor=4
@@ -51,10 +86,11 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
-            # finding:
+            # finding: writes-rejected
             KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
   - good: compose
     name: since Kafka 3.7, min.insync.replicas is capped at the replication factor
+    environment: development
     text: |
       services:
         kafka:
@@ -97,7 +133,7 @@ examples:
         name              = "orders"
         server_properties = <<-EOT
           default.replication.factor = 3
-          # finding:
+          # finding: no-spare-replica
           min.insync.replicas = 3
         EOT
       }

@@ -8,26 +8,58 @@ escalate:
 for: topic
 when: "!is_known(topic.replication_factor) || topic.replication_factor >= 3"
 require: topic.min_isr >= cluster.required_min_isr
-message: "{topic.name}: min.insync.replicas is {topic.min_isr}, so an acknowledged record may be on only one disk, and is lost if that disk fails"
+message: min.insync.replicas is {topic.min_isr} for {topic.name}.
 yields-to: [rf-exceeds-brokers, internal-topic-durability]
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas
 peers: [strimzi/KafkaMinInsyncReplicas, axonops/topics.replication.min_isr_weak, conduktor/AVAIL-001]
-why: |
-  With min.insync.replicas=1, an acks=all write is acknowledged even if the leader is the only
-  in-sync replica. If that broker is lost before the others catch up, acknowledged records are lost.
+why: >-
+  An acks=all write is acknowledged even if the leader is the only in-sync replica. If that broker
+  is lost before the others catch up, acknowledged records are lost.
 fix:
   summary: Set min.insync.replicas to 2
   set:
     min.insync.replicas: "{topic.durable_min_isr}"
-  stages:
-    - '{topic.topics_to_copy_first == "" ? "" : "Raise the replication factor to 3 for " + topic.topics_to_copy_first + ", in the configuration, and with kafka-reassign-partitions for topics that exist already. Otherwise they refuse acks=all writes after the next step."}'
-    - '{topic.topics_to_copy_first == "" ? "" : "Set min.insync.replicas to 2."}'
   effect: rolling-restart
-  note: >-
-    First reassign existing topics that have two replicas to three: they would reject acks=all
-    writes during every restart.
+  stages:
+    - when: size(topic.topics_to_copy_first) > 0
+      text: >-
+        Raise the replication factor to 3 for {topic.topics_to_copy_first} and any other topic with
+        fewer replicas, in the configuration and with kafka-reassign-partitions. Otherwise they can
+        reject acks=all writes after the next step.
+    - when: size(topic.topics_to_copy_first) > 0
+      text: When the new replicas are in sync, set min.insync.replicas to 2.
+  note:
+    - when: cluster.platform == "helm" && topic.kind != "declared"
+      text: >-
+        Set it in the chart's values (up to chart 23, as KAFKA_CFG_MIN_INSYNC_REPLICAS in
+        extraEnvVars):
+      settings: |
+        min.insync.replicas=2
+    - when: size(topic.topics_to_copy_first) == 0
+      text: >-
+        On a running cluster, first give existing topics three replicas with
+        kafka-reassign-partitions, and wait until they are in sync. With fewer replicas,
+        min.insync.replicas=2 stops acks=all writes whenever a broker restarts.
+ko:
+  title: 복제본 하나만으로 쓰기가 승인됩니다
+  message: "{topic.name}의 min.insync.replicas가 {topic.min_isr}입니다."
+  why: 리더만 동기화된 상태에서도 acks=all 쓰기가 승인됩니다. 다른 복제본이 따라잡기 전에 그 브로커를 잃으면 승인된 레코드가 유실됩니다.
+  fix:
+    summary: min.insync.replicas를 2로 설정합니다
+    stages:
+      - >-
+        {topic.topics_to_copy_first} 등 복제본이 부족한 모든 토픽의 복제 계수를 설정과
+        kafka-reassign-partitions에서 3으로 높입니다. 그러지 않으면 다음 단계 후 acks=all 쓰기가
+        거부될 수 있습니다.
+      - 새 복제본이 동기화되면 min.insync.replicas를 2로 설정합니다.
+    note:
+      - "차트의 values에 설정합니다(차트 23까지는 extraEnvVars의 KAFKA_CFG_MIN_INSYNC_REPLICAS):"
+      - >-
+        운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘리고
+        동기화를 기다립니다. 복제본이 더 적으면 min.insync.replicas=2에서 브로커를 재시작할 때마다
+        acks=all 쓰기가 멈춥니다.
 examples:
   - bad: server.properties
     name: Kafka defaults to 1
@@ -45,24 +77,6 @@ examples:
       default.replication.factor=3
       # finding:
       min.insync.replicas=1
-  - good: server.properties
-    name: with RF 2, a value of 1 keeps writes available
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      default.replication.factor=2
-      offsets.topic.replication.factor=2
-      min.insync.replicas=1
-  - good: server.properties
-    name: internal-topic-durability reports Kafka's own topic
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      default.replication.factor=3
-      min.insync.replicas=2
-      transaction.state.log.min.isr=1
   - undecided: server.properties
     text: |
       broker.id=0
@@ -70,3 +84,11 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       default.replication.factor=3
       min.insync.replicas=${MIN_ISR}
+  - good: server.properties
+    name: two of three replicas acknowledge a write
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      default.replication.factor=3
+      min.insync.replicas=2

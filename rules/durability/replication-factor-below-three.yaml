@@ -1,28 +1,69 @@
 id: replication-factor-below-three
-title: Two replicas give either availability or durability
+title: Topics have only two replicas
 impact: data-loss
 severity: {production: high, test: low, development: off}
 for: topic
 when: topic.kind != "internal" && topic.replication_factor >= 2
 require: topic.replication_factor > cluster.required_min_isr
-message: "{topic.name}: 2 replicas, so losing one broker {!is_known(topic.min_isr) ? 'leaves a single copy; with min.insync.replicas=2, it also stops acks=all writes' : topic.min_isr >= 2 ? 'leaves fewer than min.insync.replicas and stops acks=all writes' : 'leaves a single copy'}"
+message: The replication factor of {topic.name} is {topic.replication_factor}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor
   - https://kafka.apache.org/documentation/#topicconfigs_min.insync.replicas
 peers: [conduktor/AVAIL-001, tflint-ruleset-kafka-config/msk_topic_config]
-why: |
-  With RF 2 and min.insync.replicas=1, an acknowledged record may exist only on the broker that is
-  lost. With min.insync.replicas=2, losing either broker stops all acks=all writes. Only RF 3 with
-  min.insync.replicas=2 avoids both.
+why: >-
+  With two replicas, losing one broker either stops acks=all writes (min.insync.replicas=2) or
+  leaves acknowledged records on a single disk (min.insync.replicas=1).
 fix:
-  summary: Use replication factor 3 on three brokers, and min.insync.replicas=2
+  summary: Use replication factor 3 and min.insync.replicas=2, on at least three brokers
   set:
     "{topic.replication_keys}": "{topic.durable_replicas}"
     min.insync.replicas: "{topic.durable_min_isr}"
   effect: rolling-restart
   unsafe: true
-  note: 'Raise existing topics first, with kafka-reassign-partitions: with 2 replicas and min.insync.replicas=2, they refuse acks=all writes while a broker restarts.'
+  note:
+    - when: >-
+        topic.kind == "default" && (cluster.platform == "helm" || !has(topic.durable_replicas))
+      text: "With three brokers running, set:"
+      settings: |
+        default.replication.factor=3
+        min.insync.replicas=2
+    - when: topic.kind == "default" && cluster.platform == "helm"
+      text: >-
+        Up to chart 23, set defaultReplicationFactor, and KAFKA_CFG_MIN_INSYNC_REPLICAS in
+        extraEnvVars.
+    - >-
+      On a running cluster, first give existing topics three replicas with
+      kafka-reassign-partitions, and wait until they are in sync. With fewer replicas,
+      min.insync.replicas=2 stops acks=all writes whenever a broker restarts.
+  platforms:
+    aiven:
+      summary: Set replication to 3 on the topic, and min_insync_replicas to 2
+      effect: now
+      note:
+        - >-
+          On an existing topic, keep min_insync_replicas at 1 until the new replicas are in sync, or
+          acks=all writes can fail during the copy.
+ko:
+  title: 토픽의 복제본이 두 개뿐입니다
+  message: "{topic.name}의 복제 계수가 {topic.replication_factor}입니다."
+  why: >-
+    복제본이 둘이면 브로커 한 대의 장애로 acks=all 쓰기가 멈추거나(min.insync.replicas=2) 승인된
+    레코드가 디스크 하나에만 남습니다(min.insync.replicas=1).
+  fix:
+    summary: 브로커 세 대 이상에서 복제 계수 3과 min.insync.replicas=2를 사용합니다
+    note:
+      - "브로커 세 대가 실행 중일 때 다음과 같이 설정합니다:"
+      - 차트 23까지는 defaultReplicationFactor와 extraEnvVars의 KAFKA_CFG_MIN_INSYNC_REPLICAS를 설정합니다.
+      - >-
+        운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘리고
+        동기화를 기다립니다. 복제본이 더 적으면 min.insync.replicas=2에서 브로커를 재시작할 때마다
+        acks=all 쓰기가 멈춥니다.
+    platforms:
+      aiven:
+        summary: 토픽의 replication을 3으로, min_insync_replicas를 2로 설정합니다
+        note:
+          - 기존 토픽에서는 복사 중 acks=all 쓰기가 실패하지 않도록 새 복제본이 동기화될 때까지 min_insync_replicas를 1로 두십시오.
 examples:
   - bad: server.properties
     text: |
@@ -31,13 +72,6 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       # finding:
       default.replication.factor=2
-  - good: server.properties
-    name: RF 1 is reported by another rule
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      default.replication.factor=1
   - good: compose
     text: |
       services:
@@ -47,6 +81,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+            KAFKA_MIN_INSYNC_REPLICAS: 2
   - undecided: server.properties
     text: |
       broker.id=0

@@ -5,22 +5,62 @@ severity: {production: critical, test: high, development: off}
 for: topic
 when: topic.kind != "internal"
 require: topic.replication_factor >= 2
-message: "{topic.name}: the replication factor is {topic.replication_factor}, so losing one broker takes partitions offline and can lose records"
+message: The replication factor of {topic.name} is {topic.replication_factor}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_default.replication.factor
 peers: [strimzi/KafkaDefaultReplicationFactor, axonops/topics.replication.rf_one, karafka/topics-health]
-why: |
-  With one replica there is no failover. Restarting the broker stops reads and writes of its
-  partitions, and losing its disk loses their records for good.
+why: >-
+  With one replica there is no failover. Restarting the broker takes its partitions offline, and
+  losing its disk loses their records permanently.
 fix:
-  summary: Use replication factor 3 on three brokers, and min.insync.replicas=2
+  summary: Use replication factor 3 and min.insync.replicas=2, on at least three brokers
   set:
     "{topic.replication_keys}": "{topic.durable_replicas}"
     min.insync.replicas: "{topic.durable_min_isr}"
   effect: rolling-restart
   unsafe: true
-  note: Raise existing topics first, with kafka-reassign-partitions. Before Kafka 3.7, topics with a single replica refuse acks=all writes if min.insync.replicas is 2.
+  note:
+    - when: >-
+        topic.kind == "default" && (cluster.platform == "helm" || !has(topic.durable_replicas))
+      text: "With three brokers running, set:"
+      settings: |
+        default.replication.factor=3
+        min.insync.replicas=2
+    - when: topic.kind == "default" && cluster.platform == "helm"
+      text: >-
+        Up to chart 23, set defaultReplicationFactor, and KAFKA_CFG_MIN_INSYNC_REPLICAS in
+        extraEnvVars.
+    - >-
+      On a running cluster, first add replicas to existing topics with kafka-reassign-partitions.
+      Keep or set min.insync.replicas=1 on topics with one replica until the new replicas are in
+      sync, and raise it only then. Otherwise acks=all writes fail during the copy.
+  platforms:
+    aiven:
+      summary: Set replication to 3 on the topic, and min_insync_replicas to 2
+      effect: now
+      note:
+        - >-
+          On an existing topic, keep min_insync_replicas at 1 until the new replicas are in sync, or
+          acks=all writes can fail during the copy.
+ko:
+  title: 토픽의 복제본이 하나뿐입니다
+  message: "{topic.name}의 복제 계수가 {topic.replication_factor}입니다."
+  why: 복제본이 하나면 장애 조치가 불가능합니다. 브로커를 재시작하면 파티션이 오프라인이 되고 디스크를 잃으면 레코드가 영구히 사라집니다.
+  fix:
+    summary: 브로커 세 대 이상에서 복제 계수 3과 min.insync.replicas=2를 사용합니다
+    note:
+      - "브로커 세 대가 실행 중일 때 다음과 같이 설정합니다:"
+      - 차트 23까지는 defaultReplicationFactor와 extraEnvVars의 KAFKA_CFG_MIN_INSYNC_REPLICAS를 설정합니다.
+      - >-
+        운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 늘립니다. 복제본이
+        하나인 토픽은 새 복제본이 동기화될 때까지 min.insync.replicas=1로 두고 그 뒤에만 높이십시오. 그러지
+        않으면 복사 중에 acks=all 쓰기가 실패합니다.
+    platforms:
+      aiven:
+        summary: 토픽의 replication을 3으로, min_insync_replicas를 2로 설정합니다
+        note:
+          - 기존 토픽에서는 복사 중 acks=all 쓰기가 실패하지 않도록 새 복제본이 동기화될 때까지 min_insync_replicas를 1로 두십시오.
 examples:
   - bad: server.properties
     name: Kafka defaults to 1
@@ -49,6 +89,7 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       default.replication.factor=3
+      min.insync.replicas=2
   - undecided: compose
     text: |
       services:
@@ -79,14 +120,3 @@ examples:
           partitions:
             - {id: 0, leader: 1, replicas: [1, 2, 3], isr: [1, 2, 3]}
             - {id: 1, leader: 1, replicas: [1], isr: [1]}
-  - good: snapshot.yaml
-    name: a reassignment that is moving the second replica
-    text: |
-      brokers:
-        - {id: 1, host: kafka-1, configs: &configs {default.replication.factor: {value: "3", source: STATIC_BROKER_CONFIG}}}
-        - {id: 2, host: kafka-2, configs: *configs}
-        - {id: 3, host: kafka-3, configs: *configs}
-      topics:
-        - name: orders
-          partitions: [{id: 0, leader: 1, replicas: [1, 3, 2], isr: [1, 2]}]
-      reassignments: [{topic: orders, partition: 0, replicas: [1, 3, 2], adding: [3], removing: [2]}]

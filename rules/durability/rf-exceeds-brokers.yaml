@@ -1,5 +1,5 @@
 id: rf-exceeds-brokers
-title: The replication factor exceeds the number of brokers
+title: Replication factor exceeds the number of brokers
 impact: broken
 severity: {production: critical, test: critical, development: high}
 escalate:
@@ -12,20 +12,36 @@ escalate:
 for: topic
 when: is_known(cluster.broker_count) && cluster.broker_count >= 1
 require: topic.replication_factor <= cluster.broker_count
-message: "{topic.name}: replication factor {topic.replication_factor} exceeds the number of brokers ({cluster.broker_count}), so {topic.name == '__consumer_offsets' ? 'consumer groups cannot work' : topic.name == '__transaction_state' ? 'transactions fail' : 'Kafka cannot create the topic'}"
+message: >-
+  Kafka cannot create {topic.name} because replication factor {topic.replication_factor} exceeds the
+  broker count of {cluster.broker_count}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.topic.replication.factor
 peers: [strimzi/KafkaCluster, superstream/rf-exceeds-brokers]
-why: |
-  Kafka refuses to create a topic with more replicas than brokers. Without __consumer_offsets,
-  consumer groups cannot start, and without __transaction_state, transactions cannot.
+why: >-
+  Clients that need the topic fail. Consumer groups cannot work without __consumer_offsets, nor
+  transactions without __transaction_state.
 fix:
   summary: Lower the replication factor to the number of brokers
   set:
     replication.factor: "{topic.possible_replicas}"
     min.insync.replicas: "{topic.possible_min_isr}"
   effect: rolling-restart
-  note: In production, run three brokers instead.
+  note:
+    - when: cluster.broker_count < 3
+      text: In production, run three brokers instead.
+ko:
+  title: 복제 계수가 브로커 수보다 큽니다
+  message: >-
+    복제 계수({topic.replication_factor})가 브로커 수({cluster.broker_count})보다 커서
+    {topic.name} 생성에 실패합니다.
+  why: >-
+    해당 토픽이 필요한 클라이언트가 실패합니다. __consumer_offsets가 없으면 컨슈머 그룹이,
+    __transaction_state가 없으면 트랜잭션이 동작하지 않습니다.
+  fix:
+    summary: 복제 계수를 브로커 수에 맞게 낮춥니다
+    note:
+      - 운영 환경에서는 대신 브로커를 세 대 실행하십시오.
 examples:
   - bad: compose
     name: cp-kafka uses Kafka's default of 3 for the offsets topic
@@ -42,6 +58,7 @@ examples:
             KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
   - good: compose
     name: the bitnami image sets 1
+    environment: development
     text: |
       services:
         zk: {image: "zookeeper:3.9"}
@@ -50,6 +67,7 @@ examples:
           environment:
             KAFKA_CFG_ZOOKEEPER_CONNECT: zk:2181
   - good: compose
+    environment: development
     text: |
       services:
         zk: {image: "zookeeper:3.9"}
@@ -62,6 +80,7 @@ examples:
             KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1
   - good: compose
     name: share groups are off by default before Kafka 4.2
+    environment: development
     text: |
       services:
         kafka:
@@ -81,6 +100,8 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      default.replication.factor=3
+      min.insync.replicas=2
   - undecided: compose
     text: |
       services:

@@ -1,23 +1,27 @@
 id: unclean-leader-election-enabled
-title: An out-of-sync replica can become leader
+title: Out-of-sync replica can become leader
 impact: data-loss
 severity: {production: high, test: medium, development: off}
 for: topic
 when: topic.kind != "internal" && !topic.uses_platform_leader_election
 require: "!topic.unclean_election"
-message: "{topic.name}: unclean.leader.election.enable=true lets an out-of-sync replica become leader, so acknowledged records can be lost"
+message: unclean.leader.election.enable=true applies to {topic.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_unclean.leader.election.enable
 peers: [axonops/config.election.unclean, conduktor/OPS-002, superstream/unclean]
-why: |
-  If all in-sync replicas are down, Kafka elects one that has fallen behind. The partition is
-  available again, but the records that this replica lacks are lost without an error, even if they
-  were acknowledged.
+why: >-
+  If all in-sync replicas are down, Kafka elects one that has fallen behind. The records that it
+  lacks are lost without an error, even if they were acknowledged.
 fix:
   summary: Disable unclean leader election
   set:
     unclean.leader.election.enable: false
+ko:
+  title: 동기화되지 않은 복제본이 리더가 될 수 있습니다
+  message: "{topic.name}에 unclean.leader.election.enable=true가 적용됩니다."
+  why: 동기화된 복제본이 모두 멈추면 Kafka가 뒤처진 복제본을 리더로 선출합니다. 그 복제본에 없는 레코드는 승인되었더라도 오류 없이 유실됩니다.
+  fix: 언클린 리더 선출을 끕니다
 examples:
   - bad: server.properties
     text: |
@@ -41,6 +45,8 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      default.replication.factor=3
+      min.insync.replicas=2
   - undecided: server.properties
     text: |
       broker.id=0

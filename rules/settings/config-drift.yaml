@@ -1,26 +1,34 @@
 id: config-drift
-title: Brokers have different values for a setting they must share
+title: Setting differs between brokers
 impact: outage
 severity: {production: medium, test: medium, development: low}
 escalate:
   - when: config_mismatch.name in ["inter.broker.listener.name", "zookeeper.connect"]
     severity: {production: high, test: high, development: medium}
 for: config-mismatch
-require: config_mismatch.is_consistent
-message: "{config_mismatch.name} differs between brokers: {config_mismatch.values_by_broker}"
+check: settings.consistency.config_drift
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs
   - https://kafka.apache.org/documentation/#dynamicbrokerconfigs
-why: |
-  Topic defaults and client permissions then depend on which broker handles the request or leads the
-  partition. The difference often shows only after a failover, when leadership moves.
+why: >-
+  Topic defaults and client permissions depend on which broker handles a request. The difference
+  often shows only after a failover moves partition leaders.
 fix:
-  summary: >-
-    Keep what all brokers share in one place, and give each broker only its ID, rack, addresses and
-    directories
+  summary: Set {item} to the same value on all brokers
   set:
     "{config_mismatch.name}": "{config_mismatch.common_value}"
   effect: rolling-restart
+problems:
+  values-differ:
+    message: >-
+      {item} differs between brokers, with {value} on {nodes} and {other_values} on {other_nodes}.
+ko:
+  title: 브로커마다 설정이 다릅니다
+  why: 요청을 처리하는 브로커에 따라 토픽 기본값과 클라이언트 권한이 달라집니다. 이 차이는 장애 조치로 리더가 바뀐 뒤에야 드러나는 경우가 많습니다.
+  fix: 모든 브로커에서 {item} 값을 같게 설정합니다
+  problems:
+    values-differ:
+      message: "{item} 값이 {nodes}에서는 {value}, {other_nodes}에서는 {other_values}입니다."
 examples:
   - bad: compose
     text: |
@@ -34,7 +42,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1:9092
             KAFKA_DEFAULT_REPLICATION_FACTOR: 3
-            # finding: config-drift
+            # finding: values-differ
             KAFKA_MIN_INSYNC_REPLICAS: 1
         kafka-2:
           <<: *kafka
@@ -62,7 +70,7 @@ examples:
             KAFKA_BROKER_ID: 1
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1:9092
-            # finding: config-drift
+            # finding: values-differ
             KAFKA_MESSAGE_MAX_BYTES: 4000000
         kafka-2:
           image: confluentinc/cp-kafka:7.6.1
@@ -77,7 +85,7 @@ examples:
       kafka-1/server.properties: |
         broker.id=1
         log.dirs=/var/lib/kafka
-        # finding:
+        # finding: values-differ
         zookeeper.connect=zk-1.example.net:2181,zk-2.example.net:2181,zk-3.example.net:2181
       kafka-2/server.properties: |
         broker.id=2

@@ -1,23 +1,46 @@
 id: config-provider-missing
-title: A setting refers to a config provider that is not defined
+title: Config provider is not defined
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: config-reference
-require: config_reference.provider_gap == ""
-message: '{config_reference.owner.name}: the value of {config_reference.keys} stays the literal text {"${" + config_reference.name + ":…}"}, because {config_reference.provider_gap}'
+check: settings.providers.undefined_provider
 references:
   - https://kafka.apache.org/documentation/#config_providers
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-421%3A+Automatically+resolve+external+configurations
-why: |
-  Kafka resolves references like `${file:/path:key}` only with the providers that config.providers
-  lists and that have a class. Otherwise the reference itself is the value: a password that opens
-  no keystore, or a text where a number has to be. The process then fails at startup.
+why: >-
+  Kafka uses an unresolved reference as the literal value, such as a password that opens no
+  keystore. The process then fails to start.
 fix:
-  summary: Define the config provider {config_reference.name}
+  summary: List {config_reference.name} in config.providers, and set config.providers.{item}.class
   set:
     config.providers: "{config_reference.needed_providers}"
-    "config.providers.{config_reference.name}.class": "{config_reference.provider_class}"
+    config.providers.{config_reference.name}.class: "{config_reference.provider_class}"
   effect: restart
+problems:
+  not-listed:
+    message: >-
+      {config_reference.keys} on {config_reference.owner.name} refers to the provider
+      {config_reference.name}, which is not in config.providers.
+  class-missing:
+    title: Config provider has no class
+    message: >-
+      {config_reference.keys} on {config_reference.owner.name} refers to the provider
+      {config_reference.name}, but config.providers.{item}.class is not set.
+ko:
+  title: 설정 공급자가 정의되어 있지 않습니다
+  why: Kafka는 해석되지 않은 참조를 문자 그대로 값으로 사용합니다. 예를 들어 키스토어 비밀번호가 틀리게 되어 프로세스가 시작되지 않습니다.
+  fix: config.providers에 {config_reference.name} 항목을 넣고 config.providers.{item}.class를 설정합니다
+  problems:
+    not-listed:
+      message: >-
+        {config_reference.owner.name}의 {config_reference.keys} 설정이
+        config.providers에 없는 {config_reference.name} 공급자를 참조합니다.
+    class-missing:
+      title: 설정 공급자의 클래스가 없습니다
+      message: >-
+        {config_reference.owner.name}의 {config_reference.keys} 설정이
+        {config_reference.name} 공급자를 참조하지만 config.providers.{item}.class가
+        없습니다.
 examples:
   - bad: server.properties
     name: no provider at all
@@ -28,7 +51,7 @@ examples:
       listeners=SSL://:9093
       security.inter.broker.protocol=SSL
       ssl.keystore.location=/etc/kafka/kafka.p12
-      # finding:
+      # finding: not-listed
       ssl.keystore.password=${file:/etc/kafka/secrets.properties:keystore}
   - bad: server.properties
     name: one of two providers, and a class that is missing
@@ -37,9 +60,9 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       config.providers=file
-      # finding:
+      # finding: class-missing
       ssl.keystore.password=${file:/etc/kafka/secrets.properties:keystore}
-      # finding:
+      # finding: not-listed
       ssl.truststore.password=${directory:/run/secrets:truststore}
   - bad: server.properties
     name: a provider that Kafka does not have
@@ -48,7 +71,7 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding:
+      # finding: not-listed
       ssl.keystore.password=${securepass:/etc/kafka/secrets.properties:server.properties/ssl.keystore.password}
   - bad: compose
     name: a broker and a worker of Connect
@@ -60,13 +83,13 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: SSL://kafka:9092
             KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
-            # finding:
+            # finding: not-listed
             KAFKA_SSL_KEYSTORE_PASSWORD: $${env:KEYSTORE_PASSWORD}
         connect:
           image: confluentinc/cp-kafka-connect:7.6.1
           environment:
             CONNECT_BOOTSTRAP_SERVERS: kafka:9092
-            # finding:
+            # finding: not-listed
             CONNECT_SSL_TRUSTSTORE_PASSWORD: $${file:/run/secrets/connect.properties:truststore}
   - good: server.properties
     text: |

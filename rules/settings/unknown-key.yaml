@@ -2,34 +2,107 @@ id: unknown-key
 title: Kafka has no such setting
 impact: upkeep
 severity: {production: low, test: low, development: low}
-escalate:
-  - when: invalid_setting.nearest_key != ""
-    impact: broken
-    severity: {production: medium, test: medium, development: low}
-  - when: invalid_setting.is_meant_for_brokers
-    impact: broken
-    severity: {production: medium, test: medium, development: low}
-  - when: environment == "development" && invalid_setting.is_client_key
-    impact: broken
-    severity: {development: low}
 for: invalid-setting
 when: invalid_setting.is_unknown_key
-require: invalid_setting.may_be_read_elsewhere
-message: "{invalid_setting.written_as} has no effect on {invalid_setting.node.name}: {invalid_setting.unknown_key_reason}"
+check: settings.keys.unknown_key
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs
 peers: [strimzi/KafkaConfiguration]
-why: |
-  Kafka ignores settings that it does not know and starts without an error. The intended setting
-  keeps its default although the file looks right: with one letter missing in min.insync.replicas, a
-  single replica is enough to acknowledge a write.
-fix:
-  summary: '{invalid_setting.nearest_key == "" ? "Remove the setting here, and set it in the program that reads it" : "Set "}{invalid_setting.nearest_key}{invalid_setting.nearest_key == "" ? "" : " instead"}'
-  set:
-    "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
-  unset: ["{invalid_setting.removable_key}"]
-  effect: rolling-restart
-  unsafe: true
+why: >-
+  Kafka ignores unknown settings without an error. The intended setting keeps its default, although
+  the configuration looks correct.
+problems:
+  misspelled:
+    title: Setting is misspelled
+    impact: broken
+    severity: {production: medium, test: medium, development: low}
+    message: >-
+      {invalid_setting.written_as} has no effect on {invalid_setting.node.name} and probably means
+      {intended}.
+    fix:
+      summary: Replace {item} with {intended}
+      set:
+        "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
+      unset:
+        - "{invalid_setting.removable_key}"
+      effect: rolling-restart
+      unsafe: true
+  command-line-option:
+    title: Command-line option is in a properties file
+    impact: broken
+    severity: {production: medium, test: medium, development: low}
+    message: >-
+      {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it is a
+      command-line option.
+    fix:
+      summary: Write the setting as key=value, without the option
+      set:
+        "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
+      unset:
+        - "{invalid_setting.removable_key}"
+      effect: rolling-restart
+      unsafe: true
+  client-setting:
+    title: Client setting is in the broker configuration
+    escalate:
+      - when: is_needed
+        impact: broken
+        severity: {production: medium, test: medium, development: low}
+      - when: environment == "development"
+        impact: broken
+        severity: {development: low}
+    message: >-
+      {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because it is a
+      setting for clients.
+    fix:
+      summary: Move {item} to the configuration of the clients
+      set:
+        "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
+      unset:
+        - "{invalid_setting.removable_key}"
+      effect: rolling-restart
+      unsafe: true
+      note:
+        - when: size(broker_keys) > 0
+          text: On brokers, use {broker_keys}.
+  unrecognized:
+    message: >-
+      {invalid_setting.written_as} has no effect on {invalid_setting.node.name} because brokers have
+      no such setting.
+    fix:
+      summary: Remove {item}, or move it to the program that reads it
+      set:
+        "{invalid_setting.replacing_keys}": "{invalid_setting.replacing_value}"
+      unset:
+        - "{invalid_setting.removable_key}"
+      effect: rolling-restart
+      unsafe: true
+ko:
+  title: Kafka에 없는 설정입니다
+  why: Kafka는 알 수 없는 설정을 오류 없이 무시합니다. 설정이 올바르게 보여도 의도한 항목은 기본값으로 남습니다.
+  problems:
+    misspelled:
+      title: 설정 이름에 오타가 있습니다
+      message: >-
+        {invalid_setting.node.name}의 {invalid_setting.written_as} 설정은 적용되지
+        않으며 {intended}의 오타로 보입니다.
+      fix: "{item} 대신 {intended} 설정을 사용합니다"
+    command-line-option:
+      title: properties 파일에 명령줄 옵션이 있습니다
+      message: "{invalid_setting.written_as} 항목은 명령줄 옵션이므로 {invalid_setting.node.name}에 적용되지 않습니다."
+      fix: 옵션 없이 key=value 형식으로 적습니다
+    client-setting:
+      title: 브로커 설정에 클라이언트 설정이 있습니다
+      message: "{invalid_setting.written_as} 설정은 클라이언트용이므로 {invalid_setting.node.name}에 적용되지 않습니다."
+      fix:
+        summary: "{item} 설정을 클라이언트 설정으로 옮깁니다"
+        note:
+          - 브로커에서는 {broker_keys} 설정을 사용합니다.
+    unrecognized:
+      message: >-
+        {invalid_setting.written_as} 설정은 브로커에 없는 설정이므로
+        {invalid_setting.node.name}에 적용되지 않습니다.
+      fix: "{item} 설정을 제거하거나 이를 읽는 프로그램으로 옮깁니다"
 examples:
   - bad: server.properties
     text: |
@@ -37,17 +110,17 @@ examples:
       node.id=10
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
       controller.listener.names=CONTROLLER
-      # finding: unknown-key
+      # finding: misspelled
       min.insync.replica=2
-      # finding: unknown-key
+      # finding: misspelled
       default_replication_factor=3
-      # finding: unknown-key
+      # finding: misspelled
       auto.create.topics.enabled=false
-      # finding: unknown-key
+      # finding: misspelled
       listener.name.client.ssl.client.atuh=required
-      # finding: unknown-key
+      # finding: client-setting
       security.protocol=SSL
-      # finding: unknown-key
+      # finding: unrecognized
       broker.colour=blue
   - bad: server.properties
     name: an option of kafka-server-start.sh
@@ -57,7 +130,7 @@ examples:
       node.id=10
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
       controller.listener.names=CONTROLLER
-      # finding:
+      # finding: command-line-option
       --override log.dirs=/var/lib/kafka
   - bad: compose
     text: |
@@ -67,9 +140,9 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding: unknown-key
+            # finding: misspelled
             KAFKA_OFFSET_TOPIC_REPLICATION_FACTOR: 3
-            # finding: unknown-key
+            # finding: client-setting
             KAFKA_MAX_REQUEST_SIZE: 2000000
   - good: server.properties
     name: settings of Kafka, of its plug-ins and images, and of topics

@@ -1,20 +1,26 @@
 id: client-quotas-missing
-title: The cluster has no client quotas
+title: Cluster has no client quotas
 impact: outage
 severity: {production: off, test: off, development: off, large-scale: low}
 for: cluster
 when: cluster.platform == "live" && has(cluster.running)
 require: cluster.running.has_quotas
-message: "no client has a quota: one faulty client can use up the brokers' network and disks"
+message: No user or client of the cluster has a quota.
 references:
   - https://kafka.apache.org/documentation/#design_quotas
-why: |
-  Kafka sets no quotas by default. In a cluster that many applications share, a producer in a loop or
-  a consumer that reads a topic from its start then slows all other clients, and replication too.
-  Quotas are stored in the running cluster, so only `kafkalint live` can tell that there are none.
-fix:
-  summary: Set default quotas well above the busiest client's peak (kafka-configs.sh --entity-type users --entity-default)
-  by-hand: a quota below what a client needs would slow it, and only its metrics show that need
+why: >-
+  One client without a quota can saturate the brokers' network and disks, which slows all other
+  clients and replication.
+fix: >-
+  Set default quotas well above the busiest client's peak, with `kafka-configs.sh --entity-type
+  users --entity-default`
+ko:
+  title: 클러스터에 클라이언트 쿼터가 없습니다
+  message: 클러스터의 어떤 사용자나 클라이언트에도 쿼터가 없습니다.
+  why: 쿼터가 없는 클라이언트 하나가 브로커의 네트워크와 디스크를 독점해 다른 클라이언트와 복제를 느리게 할 수 있습니다.
+  fix: >-
+    `kafka-configs.sh --entity-type users --entity-default`로 가장 바쁜 클라이언트의
+    최대치보다 넉넉한 기본 쿼터를 설정합니다
 examples:
   - bad: snapshot.yaml
     environment: large-scale

@@ -1,21 +1,34 @@
 id: connect-topics-shared
-title: Two Kafka Connect clusters keep their state in one topic
+title: Kafka Connect clusters share internal topics
 impact: broken
 severity: {production: critical, test: high, development: medium}
 for: related-service
-require: related_service.shared_state == ""
-message: "{related_service.name} keeps its state in topic {related_service.shared_state}, but has another group.id: the two Connect clusters see each other's connectors and offsets"
+check: topics.clients.shared_connect_topics
 references:
   - https://kafka.apache.org/documentation/#connect_running
   - https://docs.confluent.io/platform/current/connect/userguide.html#distributed-mode
-why: |
-  Workers with one group.id form a cluster, and the topics for configurations, offsets and status belong
-  to it alone. A second cluster with the same topics starts the connectors of the first as well, and
-  both overwrite each other's offsets.
+why: >-
+  Connect clusters that share internal topics start each other's connectors and overwrite each
+  other's offsets.
 fix:
-  summary: Give each Connect cluster topics of its own, or all workers the same group.id
+  summary: Give each Connect cluster its own topics, or give all workers the same group.id
   effect: restart
-  by-hand: whether they are to be one cluster or two is not in the file
+  note:
+    - A cluster with new topics starts without connectors and source offsets. Export them first.
+problems:
+  topics-shared:
+    message: >-
+      {related_service.name} shares {topics} with {other.name}, which has a different group.id.
+ko:
+  title: 여러 Kafka Connect 클러스터가 내부 토픽을 공유합니다
+  why: 내부 토픽을 공유하는 Connect 클러스터는 서로의 커넥터를 실행하고 오프셋을 덮어씁니다.
+  fix:
+    summary: Connect 클러스터마다 별도의 토픽을 쓰거나 모든 워커의 group.id를 같게 합니다
+    note:
+      - 새 토픽을 쓰는 클러스터에는 커넥터와 소스 오프셋이 없습니다. 먼저 내보내십시오.
+  problems:
+    topics-shared:
+      message: "{related_service.name} 워커가 group.id가 다른 {other.name} 워커와 {topics} 토픽을 공유합니다."
 examples:
   - bad: compose
     text: |
@@ -28,7 +41,7 @@ examples:
           environment:
             BOOTSTRAP_SERVERS: kafka:9092
             GROUP_ID: sources
-            # finding:
+            # finding: topics-shared
             CONFIG_STORAGE_TOPIC: connect-configs
             OFFSET_STORAGE_TOPIC: sources-offsets
         connect-2:
@@ -36,7 +49,7 @@ examples:
           environment:
             BOOTSTRAP_SERVERS: kafka:9092
             GROUP_ID: sinks
-            # finding:
+            # finding: topics-shared
             CONFIG_STORAGE_TOPIC: connect-configs
             OFFSET_STORAGE_TOPIC: sinks-offsets
   - good: compose

@@ -1,23 +1,50 @@
 id: mirrors-in-circles
-title: Two clusters copy the same records to each other without end
+title: MirrorMaker copies records in a loop
 impact: broken
 severity: {production: critical, test: critical, development: high}
 for: cluster
 when: size(cluster.mirrors) > 0
-require: cluster.circling_mirror == ""
-message: "MirrorMaker copies records back to their source ({cluster.circling_mirror}): the records loop until the disks are full"
+check: topics.clients.mirror_loops
 references:
   - https://kafka.apache.org/documentation/#georeplication-flow-secure
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-382%3A+MirrorMaker+2.0
-why: |
-  MirrorMaker 2 tells a copy by the name of its topic, which begins with the name of the source. With
-  IdentityReplicationPolicy, copies have the names of the originals: in both directions, each copy is a new
-  record for the other side. Two names for the same cluster have that effect under any policy.
-fix:
-  summary: Use DefaultReplicationPolicy in both directions, or mirror different topics each way
-  effect: restart
-  unsafe: true
-  by-hand: consumers read other topics afterwards
+why: >-
+  MirrorMaker treats its own copies as new records and copies them again, until the disks are full.
+problems:
+  same-cluster:
+    title: Mirror has the same source and target
+    message: The source and target of {item} are the same cluster.
+    fix:
+      summary: Set the bootstrap servers of the target to those of the other cluster
+      effect: restart
+      unsafe: true
+  identity-policy:
+    message: >-
+      The same topics are mirrored in both directions with IdentityReplicationPolicy ({item}).
+    fix:
+      summary: >-
+        Use DefaultReplicationPolicy in both directions, or mirror different topics in each
+        direction
+      effect: restart
+      unsafe: true
+      note:
+        - >-
+          DefaultReplicationPolicy prefixes mirrored topics with the source alias. Subscribe the
+          consumers to the new names.
+ko:
+  title: MirrorMaker가 레코드를 순환 복제합니다
+  why: MirrorMaker가 자신의 복사본을 새 레코드로 보고 디스크가 찰 때까지 다시 복제합니다.
+  problems:
+    same-cluster:
+      title: 미러의 소스와 대상이 같습니다
+      message: "{item}의 소스와 대상이 같은 클러스터입니다."
+      fix: 대상의 부트스트랩 서버를 다른 클러스터의 주소로 설정합니다
+    identity-policy:
+      message: 같은 토픽을 IdentityReplicationPolicy로 양방향 복제합니다({item}).
+      fix:
+        summary: 양방향 모두 DefaultReplicationPolicy를 쓰거나 방향마다 다른 토픽을 복제합니다
+        note:
+          - DefaultReplicationPolicy는 복제된 토픽 이름 앞에 소스 별칭을 붙입니다. 컨슈머가 새 이름을 구독하게 하십시오.
 examples:
   - bad: server.properties
     name: both names lead to the same cluster
@@ -30,7 +57,7 @@ examples:
         listeners=PLAINTEXT://kafka-1.example.net:9092
       mm2.properties: |
         clusters=kafka,backup
-        # finding:
+        # finding: same-cluster
         kafka.bootstrap.servers=kafka-1.example.net:9092
         backup.bootstrap.servers=kafka-1.example.net:9092
         kafka->backup.enabled=true
@@ -52,7 +79,7 @@ examples:
         west.bootstrap.servers=west-1.example.net:9092
         east->west.enabled=true
         west->east.enabled=true
-        # finding:
+        # finding: identity-policy
         replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy
   - good: server.properties
     name: each topic goes one way

@@ -1,5 +1,5 @@
 id: offsets-retention-short
-title: Consumer groups lose their offsets too early
+title: Consumer offsets expire too early
 impact: data-loss
 severity: {production: high, test: low, development: off}
 escalate:
@@ -9,19 +9,23 @@ escalate:
     severity: {development: low}
 for: broker
 require: broker.offsets_retention_ms >= broker.needed_offsets_retention_ms
-message: "{broker.name}: committed offsets expire after {broker.offsets_retention_time}, so a consumer group that pauses longer loses its position and skips or rereads records"
+message: Committed offsets on {broker.name} expire after {broker.offsets_retention_time}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_offsets.retention.minutes
-why: |
-  A group without members keeps its offsets for offsets.retention.minutes; before Kafka 2.1, this
-  time counted from its last commit. Afterwards the group starts at the oldest or the newest record:
-  it processes everything again or skips what it has not read. Connectors for quiet topics lose their
-  offsets as well, if nothing arrives for that long and they are restarted.
+why: >-
+  A consumer group that is inactive for longer loses its position. It then processes all records
+  again or skips those that it has not read.
 fix:
-  summary: Keep offsets for as long as records, and at least for a week
+  summary: >-
+    Raise offsets.retention.minutes to the retention time of the records, and to at least a week
   set:
     offsets.retention.minutes: "{broker.needed_offsets_retention_ms / 60000}"
   effect: rolling-restart
+ko:
+  title: 컨슈머 오프셋이 너무 일찍 만료됩니다
+  message: "{broker.name}의 커밋된 오프셋이 {broker.offsets_retention_time} 뒤에 만료됩니다."
+  why: 그보다 오래 멈춘 컨슈머 그룹은 위치를 잃어 모든 레코드를 다시 처리하거나 읽지 않은 레코드를 건너뜁니다.
+  fix: offsets.retention.minutes를 레코드 보존 기간만큼, 최소 1주일로 높입니다
 examples:
   - bad: server.properties
     text: |

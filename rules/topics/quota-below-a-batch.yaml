@@ -1,20 +1,26 @@
 id: quota-below-a-batch
-title: A quota stops its clients
+title: Quota is smaller than one batch
 impact: outage
 severity: {production: high, test: medium, development: low}
 for: cluster
 when: size(cluster.quotas) > 0
-require: size(cluster.stifling_quotas) == 0
-message: "{join(cluster.stifling_quotas, ', ')}: a single batch of records uses up the quota, so brokers delay most requests"
+check: topics.clients.low_quotas
 references:
   - https://kafka.apache.org/documentation/#design_quotas
-why: |
-  Quotas are in bytes a second for each broker, not in kilobytes or records. A broker delays the
-  answers to a client that exceeds its quota, by seconds if one batch is larger than the quota, until
-  the client's own timeouts expire.
-fix:
-  summary: Raise the quota, which is in bytes per second, and leave room for the client's peaks
-  by-hand: what the client needs is in no file
+why: >-
+  Quotas are in bytes per second. Brokers delay the responses to a client that exceeds its quota,
+  until the client falls behind or times out.
+fix: Raise the quota above the client's peak rate in bytes per second
+problems:
+  quota-low:
+    message: The quota {item} is {rate}/s, less than one batch of 16 KiB.
+ko:
+  title: 쿼터가 배치 하나보다 작습니다
+  why: 쿼터의 단위는 초당 바이트입니다. 브로커가 쿼터를 넘은 클라이언트의 응답을 지연시켜 클라이언트가 뒤처지거나 시간 초과됩니다.
+  fix: 쿼터를 클라이언트의 최대 초당 바이트보다 높입니다
+  problems:
+    quota-low:
+      message: "{item} 쿼터가 초당 {rate}에 불과해 배치 하나(16 KiB)보다 작습니다."
 examples:
   - bad: strimzi
     text: |
@@ -28,11 +34,11 @@ examples:
       metadata: {name: app, labels: {strimzi.io/cluster: events}}
       spec:
         quotas:
-          # finding:
+          # finding: quota-low
           producerByteRate: 1024
           consumerByteRate: 10485760
   - bad: snapshot.yaml
-    finds: ["quota user app · producer_byte_rate"]
+    finds: ["quota user app · producer_byte_rate [quota-low]"]
     text: |
       brokers: [{id: 1, host: kafka-1}]
       quotas: [{entity: [{type: user, name: app}], values: {producer_byte_rate: 1024}}]
@@ -42,7 +48,7 @@ examples:
         entity_type = "user"
         entity_name = "app"
         config = {
-          # finding:
+          # finding: quota-low
           "producer_byte_rate" = "1024"
         }
       }

@@ -1,19 +1,28 @@
 id: quota-missing-for-some
-title: Some clients have a quota, and others can still use up the brokers
+title: Only some producers have a quota
 impact: outage
 severity: {production: low, test: off, development: off}
 for: cluster
 when: size(cluster.quotas) > 0
 require: size(cluster.unlimited_writers) == 0
-message: "{join(cluster.unlimited_writers, ', ')}: no producer quota, although other clients have one, so one client can slow down the rest"
+message: No producer quota applies to {cluster.unlimited_writers}, although other users have one.
 references:
   - https://kafka.apache.org/documentation/#design_quotas
-why: |
-  Quotas protect tenants from each other. A client without one, or with a fault that makes it send
-  without end, takes the network and the disks of the brokers from those that keep to theirs.
+why: >-
+  One client without a quota can saturate the brokers' network and disks, which slows all other
+  clients and replication.
 fix:
-  summary: Set a producer quota for these users, or one for all users by default (--entity-default)
-  by-hand: what the clients need is in no file
+  summary: Set producer_byte_rate for these users, or as a default for all users
+  platforms:
+    strimzi: Set spec.quotas.producerByteRate in each of these KafkaUser resources
+ko:
+  title: 일부 프로듀서에만 쿼터가 있습니다
+  message: 다른 사용자와 달리 {cluster.unlimited_writers}에는 프로듀서 쿼터가 없습니다.
+  why: 쿼터가 없는 클라이언트 하나가 브로커의 네트워크와 디스크를 독점해 다른 클라이언트와 복제를 느리게 할 수 있습니다.
+  fix:
+    summary: 이 사용자들에게, 또는 모든 사용자의 기본값으로 producer_byte_rate를 설정합니다
+    platforms:
+      strimzi: 해당 KafkaUser 리소스마다 spec.quotas.producerByteRate를 설정합니다
 examples:
   - bad: strimzi
     text: |

@@ -1,5 +1,5 @@
 id: record-size-mismatch
-title: Brokers refuse records of a size that is allowed elsewhere
+title: Record size limits do not match
 impact: outage
 severity: {production: high, test: medium, development: low}
 escalate:
@@ -10,24 +10,55 @@ escalate:
     severity: {development: low}
 for: record-flow
 when: record_flow.sent > 1048588
-require: record_flow.largest >= record_flow.sent
-message: "{record_flow.name}: {record_flow.refused_size}"
+check: topics.clients.record_sizes
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_message.max.bytes
   - https://kafka.apache.org/documentation/#producerconfigs_max.request.size
-why: |
-  Kafka refuses a record that is larger than max.request.size of the producer or message.max.bytes
-  of the broker. MirrorMaker and Kafka Connect stop at the first such record, and nothing after it
-  arrives.
-fix:
-  summary: Allow the same size at every step, on the target first
-  set:
-    message.max.bytes: '{record_flow.accepted < record_flow.sent ? record_flow.sent : ""}'
-  effect: rolling-restart
-  note: |
-    The producer of MirrorMaker 2 has its own limit, `TARGET.producer.max.request.size`, and
-    that of Kafka Connect and the REST Proxy, `producer.max.request.size`
-    (CONNECT_PRODUCER_MAX_REQUEST_SIZE, KAFKA_REST_PRODUCER_MAX_REQUEST_SIZE).
+why: >-
+  A record that exceeds any limit on its way is rejected. MirrorMaker and Kafka Connect stop at the
+  first such record.
+problems:
+  broker-limit:
+    title: Brokers reject records that a producer may send
+    message: >-
+      {record_flow.name} may send records of {sent}, but message.max.bytes allows only {limit}.
+    fix:
+      summary: Raise message.max.bytes to {record_flow.sent} on the receiving brokers
+      set:
+        message.max.bytes: "{record_flow.sent}"
+      effect: rolling-restart
+  producer-limit:
+    title: Producer rejects records that brokers allow
+    message: >-
+      {record_flow.name} cannot send records of {sent} because max.request.size allows only {limit}.
+    fix:
+      summary: Raise producer.max.request.size of {record_flow.name} to {record_flow.sent}
+      note:
+        - when: "!record_flow.is_likely"
+          text: >-
+            Set it for the target cluster of the mirror, as in `TARGET.producer.max.request.size`.
+        - when: record_flow.is_likely && cluster.platform in ["compose", "swarm", "kubernetes"]
+          text: >-
+            The variable is CONNECT_PRODUCER_MAX_REQUEST_SIZE for Connect, and
+            KAFKA_REST_PRODUCER_MAX_REQUEST_SIZE for the REST Proxy.
+ko:
+  title: 레코드 크기 제한이 서로 맞지 않습니다
+  why: 경로상의 제한을 하나라도 넘는 레코드는 거부됩니다. MirrorMaker와 Kafka Connect는 그런 레코드를 만나면 멈춥니다.
+  problems:
+    broker-limit:
+      title: 프로듀서가 보낼 수 있는 레코드를 브로커가 거부합니다
+      message: "{record_flow.name}에서 {sent} 크기의 레코드를 보낼 수 있지만 message.max.bytes는 {limit}까지만 허용합니다."
+      fix: 받는 쪽 브로커의 message.max.bytes를 {record_flow.sent}까지 높입니다
+    producer-limit:
+      title: 브로커가 허용하는 레코드를 프로듀서가 거부합니다
+      message: "{record_flow.name}의 max.request.size가 {limit}까지만 허용하여 {sent} 크기의 레코드를 보낼 수 없습니다."
+      fix:
+        summary: "{record_flow.name}의 producer.max.request.size를 {record_flow.sent}까지 높입니다"
+        note:
+          - "`TARGET.producer.max.request.size`처럼 미러의 대상 클러스터에 설정합니다."
+          - >-
+            환경 변수는 Connect에서 CONNECT_PRODUCER_MAX_REQUEST_SIZE, REST
+            Proxy에서 KAFKA_REST_PRODUCER_MAX_REQUEST_SIZE입니다.
 examples:
   - bad: compose
     name: the limit of Connect's producers is raised less than that of the brokers
@@ -45,7 +76,7 @@ examples:
           environment:
             CONNECT_BOOTSTRAP_SERVERS: kafka:9092
             CONNECT_GROUP_ID: connect
-            # finding:
+            # finding: producer-limit
             CONNECT_PRODUCER_MAX_REQUEST_SIZE: 2097152
   - bad: compose
     name: brokers take large records, and the producers of Connect do not
@@ -57,7 +88,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: producer-limit
             KAFKA_MESSAGE_MAX_BYTES: 20971520
         connect:
           image: confluentinc/cp-kafka-connect:7.9.0
@@ -78,7 +109,7 @@ examples:
         listeners=PLAINTEXT://orders-1.example.net:9092
         message.max.bytes=4194304
       analytics/server.properties: |
-        # finding:
+        # finding: broker-limit
         broker.id=1
         log.dirs=/var/lib/kafka
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181/analytics
@@ -99,7 +130,7 @@ examples:
         listeners=PLAINTEXT://orders-1.example.net:9092
       orders/topics.sh: |
         #!/bin/sh
-        # finding:
+        # finding: producer-limit
         kafka-configs.sh --bootstrap-server orders-1:9092 --alter --entity-type topics --entity-name documents --add-config max.message.bytes=4194304
       analytics/server.properties: |
         broker.id=1
@@ -110,7 +141,7 @@ examples:
     name: a producer sends larger records than the brokers take
     files:
       server.properties: |
-        # finding:
+        # finding: broker-limit
         broker.id=1
         log.dirs=/var/lib/kafka
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
@@ -137,7 +168,7 @@ examples:
       kind: Kafka
       metadata: {name: analytics}
       spec:
-        # finding:
+        # finding: broker-limit
         kafka:
           listeners: [{name: tls, port: 9093, type: internal, tls: true}]
       ---
@@ -166,7 +197,7 @@ examples:
     name: a connector's producer
     text: |
       services:
-        # finding:
+        # finding: broker-limit
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}

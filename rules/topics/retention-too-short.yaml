@@ -1,5 +1,5 @@
 id: retention-too-short
-title: Records are deleted before consumers can recover from an outage
+title: Retention is shorter than a day
 impact: data-loss
 severity: {production: medium, test: off, development: off}
 escalate:
@@ -10,19 +10,35 @@ escalate:
 for: topic
 when: topic.kind != "internal" && topic.deletes_by_time
 require: topic.retention_ms >= 86400000
-message: |-
-  {topic.name}: records are deleted after {topic.retention_time}, {topic.is_retention_in_seconds ? "but the value looks like " + topic.intended_retention_time + " written in seconds" : "whether or not consumers have read them"}
+message: >-
+  Records in {topic.name} are deleted after {topic.retention_time}, even before they are read.
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_retention.ms
-why: |
-  A consumer that stops or falls behind for longer than the retention time loses the records in
-  between, without an error. Repairs at night or over a weekend easily take longer than a few hours.
+why: >-
+  A consumer that stops or lags for longer than the retention time loses records without an error.
+  An outage at night or over a weekend easily lasts that long.
 fix:
-  summary: Keep records longer than any outage of a consumer, for example for {topic.intended_retention_time}
+  summary: >-
+    Raise the retention above the longest consumer outage, for example to
+    {topic.intended_retention_time}
   set:
     retention.ms: "{topic.intended_retention_ms}"
   unsafe: true
-  note: Check that the disks have room for them.
+  note:
+    - when: topic.is_retention_in_seconds
+      text: >-
+        The value looks like {topic.intended_retention_time} written in seconds, but its unit is
+        milliseconds.
+    - First check that the disks have room for the additional records.
+ko:
+  title: 보존 기간이 하루보다 짧습니다
+  message: "{topic.name}의 레코드는 읽지 않았더라도 {topic.retention_time} 뒤에 삭제됩니다."
+  why: 보존 기간보다 오래 멈추거나 뒤처진 컨슈머는 오류 없이 레코드를 잃습니다. 야간이나 주말 장애는 쉽게 그만큼 길어집니다.
+  fix:
+    summary: "보존 기간을 가장 긴 컨슈머 장애보다 길게 설정합니다(예: {topic.intended_retention_time})"
+    note:
+      - 이 값은 {topic.intended_retention_time} 기간을 초로 적은 것 같지만 단위는 밀리초입니다.
+      - 먼저 디스크에 여유 공간이 있는지 확인하십시오.
 examples:
   - bad: server.properties
     text: |

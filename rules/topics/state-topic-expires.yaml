@@ -1,30 +1,62 @@
 id: state-topic-expires
-title: Kafka deletes records that a program needs for good
+title: Retention deletes an application's state
 impact: data-loss
 severity: {production: critical, test: high, development: medium}
-escalate:
-  - when: topic.state_owner == "Kafka Connect"
-    severity: {production: critical, test: critical, development: high}
-    impact: broken
 for: topic
 when: topic.state_owner != ""
-require: topic.state_expiry == ""
-message: 'topic {topic.name}: records are deleted {topic.state_expiry}, {topic.state_owner == "Kafka Connect" ? "and Kafka Connect does not start without cleanup.policy=compact" : "and " + topic.state_owner + " loses its state with them"}'
+check: topics.retention.expiring_state
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_cleanup.policy
   - https://debezium.io/documentation/reference/stable/connectors/mysql.html
   - https://docs.confluent.io/platform/current/schema-registry/installation/config.html
-why: |
-  The Schema Registry, Kafka Connect, Debezium and consumer groups read such a topic from its
-  beginning at every start. If retention has deleted its oldest records, schemas, offsets or the
-  history of tables are gone, and nothing shows it until the next restart. Since Kafka 2.6, Connect
-  refuses to start with such a topic.
+why: >-
+  The application rebuilds its state from this topic at every start. Deleted schemas, offsets or
+  table history go unnoticed until the next restart.
 fix:
-  summary: Keep the records of this topic for good, whatever the brokers' default is
+  summary: Set cleanup.policy=compact on {topic.name}
   override:
-    cleanup.policy: '{topic.needs_every_record ? "" : "compact"}'
-    retention.ms: '{topic.needs_every_record ? "-1" : ""}'
+    cleanup.policy: compact
   effect: now
+problems:
+  not-compacted:
+    message: >-
+      Topic {topic.name} holds the state of {topic.state_owner}, but deletes records by {limits}.
+  connect-not-compacted:
+    title: Kafka Connect topic is not compact-only
+    impact: broken
+    severity: {production: critical, test: critical, development: high}
+    message: >-
+      Topic {topic.name} holds the state of {topic.state_owner}, but deletes records by {limits}.
+    why: >-
+      Since Kafka 2.6, Connect fails to start unless its internal topics have
+      cleanup.policy=compact. Earlier versions lose connectors and offsets.
+  history-expires:
+    title: Retention deletes an application's history
+    message: >-
+      Topic {topic.name} holds the state of {topic.state_owner}, but deletes records by {limits}.
+    fix:
+      summary: Set retention.ms and retention.bytes to -1 on {topic.name}, and do not compact it
+      override:
+        retention.ms: -1
+        retention.bytes: '{topic.retention_bytes >= 0 ? "-1" : ""}'
+      effect: now
+ko:
+  title: 보존 정책이 애플리케이션의 상태를 삭제합니다
+  why: 애플리케이션은 시작할 때마다 이 토픽에서 상태를 복원합니다. 스키마, 오프셋, 테이블 이력이 삭제되어도 다음 재시작까지 드러나지 않습니다.
+  fix: "{topic.name}에 cleanup.policy=compact를 설정합니다"
+  problems:
+    not-compacted:
+      message: "{topic.name} 토픽은 {topic.state_owner}의 상태를 보관하지만 {limits} 설정에 따라 레코드를 삭제합니다."
+    connect-not-compacted:
+      title: Kafka Connect 토픽이 컴팩션 전용이 아닙니다
+      message: "{topic.name} 토픽은 {topic.state_owner}의 상태를 보관하지만 {limits} 설정에 따라 레코드를 삭제합니다."
+      why: >-
+        Kafka 2.6부터 내부 토픽이 cleanup.policy=compact가 아니면 Connect가 시작되지 않습니다.
+        이전 버전은 커넥터와 오프셋을 잃습니다.
+    history-expires:
+      title: 보존 정책이 애플리케이션의 이력을 삭제합니다
+      message: "{topic.name} 토픽은 {topic.state_owner}의 상태를 보관하지만 {limits} 설정에 따라 레코드를 삭제합니다."
+      fix: "{topic.name}의 retention.ms와 retention.bytes를 -1로 설정하고 컴팩션은 사용하지 않습니다"
 examples:
   - bad: server.properties
     name: a script changes the topic of the groups' positions
@@ -36,7 +68,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       tune.sh: |
         #!/bin/sh
-        # finding:
+        # finding: not-compacted
         kafka-configs.sh --bootstrap-server kafka1:9092 --entity-type topics \
           --entity-name __consumer_offsets --alter --add-config cleanup.policy=delete
   - bad: main.tf
@@ -47,7 +79,7 @@ examples:
         partitions         = 1
         replication_factor = 3
         config = {
-          # finding:
+          # finding: not-compacted
           "cleanup.policy" = "delete"
           "retention.ms"   = "604800000"
         }
@@ -60,7 +92,7 @@ examples:
         partitions         = 25
         replication_factor = 3
         config = {
-          # finding:
+          # finding: connect-not-compacted
           "cleanup.policy" = "delete"
         }
       }
@@ -72,7 +104,7 @@ examples:
         partitions         = 1
         replication_factor = 3
         config = {
-          # finding:
+          # finding: history-expires
           "retention.ms" = "604800000"
         }
       }
@@ -123,7 +155,7 @@ examples:
         partitions         = 25
         replication_factor = 3
         config = {
-          # finding:
+          # finding: connect-not-compacted
           "cleanup.policy" = "compact,delete"
           "retention.ms"   = "1209600000"
         }

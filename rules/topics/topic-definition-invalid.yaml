@@ -4,21 +4,126 @@ impact: broken
 severity: {production: high, test: high, development: high}
 for: topic
 when: topic.kind == "declared"
-require: topic.problem == ""
-message: "topic {topic.name}: {topic.problem}"
+check: topics.definitions.invalid_definition
 references:
   - https://kafka.apache.org/documentation/#topicconfigs
 peers: [topicctl/check, jikkou/TopicConfigKeys]
-why: |
-  Kafka refuses to create a topic with an invalid name or invalid settings. Applications that expect
-  the topic fail, or automatic creation makes one with the broker defaults.
-fix:
-  summary: Give the topic a name and settings that Kafka accepts
-  set:
-    partitions: '{topic.partitions < 1 ? "1" : ""}'
-  note: |
-    A name has letters, digits, '.', '_' and '-', at most 249 of them; a topic has at least one
-    partition and one replica; cleanup.policy is delete, compact or both.
+why: >-
+  The topic is not created or updated. Applications that expect it fail, or create it automatically
+  with the broker defaults.
+fix: Set {item} to a value that Kafka accepts
+problems:
+  name-invalid:
+    title: Topic name is invalid
+    message: The topic name {topic.name} has invalid characters or an invalid length.
+    fix: Use a name of 1 to 249 ASCII letters, digits, dots, underscores and hyphens
+  partitions-invalid:
+    title: Partition count is invalid
+    message: Topic {topic.name} has no valid number of partitions.
+    fix:
+      summary: Set the number of partitions to a whole number of at least 1
+      set:
+        partitions: '{topic.partitions < 1 ? "1" : ""}'
+  replicas-invalid:
+    title: Replication factor is invalid
+    message: Topic {topic.name} has no valid number of replicas.
+    fix: Set the replication factor to a whole number between 1 and the number of brokers
+  key-unknown:
+    title: Topics have no such setting
+    message: Topic {topic.name} sets {item}, which is not a topic setting.
+    fix:
+      summary: Correct or remove {item}
+      note:
+        - when: intended != ""
+          text: The intended setting is probably {intended}.
+  key-unsupported:
+    title: Topic setting does not exist in this Kafka version
+    message: Topic {topic.name} sets {item}, which Kafka {version} does not have.
+    fix: Remove {item}
+  not-number:
+    title: Value is not a valid number
+    message: "{item}={value} on topic {topic.name} is not a number of type {expected}."
+  out-of-range:
+    title: Value is out of range
+    message: "{item}={value} on topic {topic.name} is outside the accepted range ({expected})."
+  not-allowed:
+    title: Value is not one of the accepted values
+    message: "{item}={value} on topic {topic.name} does not match the accepted values ({expected})."
+  empty:
+    title: Value or list entry is empty
+    message: "{item}={value} on topic {topic.name} is empty or has an empty entry."
+  compaction-lags-reversed:
+    title: Minimum compaction lag exceeds the maximum
+    message: >-
+      min.compaction.lag.ms={least} on topic {topic.name} exceeds max.compaction.lag.ms={most}.
+    fix: Lower min.compaction.lag.ms, or raise max.compaction.lag.ms
+  tiered-storage-disabled:
+    title: Topic needs tiered storage, which is disabled
+    message: >-
+      Topic {topic.name} sets remote.storage.enable=true, but the cluster has no tiered storage.
+    fix:
+      summary: Enable tiered storage on the cluster, or remove remote.storage.enable
+      platforms:
+        strimzi: Configure spec.kafka.tieredStorage, or remove remote.storage.enable
+        vm, compose, kubernetes, helm: >-
+          Configure a storage plug-in and remote.log.storage.system.enable=true on the brokers, or
+          remove remote.storage.enable
+ko:
+  title: Kafka가 토픽 정의를 거부합니다
+  why: 토픽이 생성되거나 변경되지 않습니다. 이를 사용하는 애플리케이션은 실패하거나 브로커 기본값으로 토픽을 자동 생성합니다.
+  fix: "{item} 설정을 Kafka가 허용하는 값으로 바꿉니다"
+  problems:
+    name-invalid:
+      title: 토픽 이름이 올바르지 않습니다
+      message: 토픽 이름({topic.name})의 문자나 길이가 올바르지 않습니다.
+      fix: 영문자, 숫자, 점, 밑줄, 하이픈으로 된 1~249자의 이름을 사용합니다
+    partitions-invalid:
+      title: 파티션 수가 올바르지 않습니다
+      message: "{topic.name} 토픽에 올바른 파티션 수가 없습니다."
+      fix: 파티션 수를 1 이상의 정수로 설정합니다
+    replicas-invalid:
+      title: 복제 계수가 올바르지 않습니다
+      message: "{topic.name} 토픽에 올바른 복제본 수가 없습니다."
+      fix: 복제 계수를 1 이상, 브로커 수 이하의 정수로 설정합니다
+    key-unknown:
+      title: 토픽에 없는 설정입니다
+      message: "{topic.name} 토픽의 {item} 항목은 토픽 설정이 아닙니다."
+      fix:
+        summary: "{item} 설정을 고치거나 제거합니다"
+        note:
+          - 의도한 설정은 아마 {intended}입니다.
+    key-unsupported:
+      title: 이 Kafka 버전에 없는 토픽 설정입니다
+      message: "{topic.name} 토픽의 {item} 설정은 Kafka {version}에 없습니다."
+      fix: "{item} 설정을 제거합니다"
+    not-number:
+      title: 값이 올바른 숫자가 아닙니다
+      message: "{topic.name} 토픽의 {item}={value} 값은 {expected} 타입의 숫자가 아닙니다."
+    out-of-range:
+      title: 값이 허용 범위를 벗어납니다
+      message: "{topic.name} 토픽의 {item}={value} 값은 허용 범위({expected})를 벗어납니다."
+    not-allowed:
+      title: 허용되지 않는 값입니다
+      message: "{topic.name} 토픽의 {item}={value} 값은 허용되는 값({expected})에 해당하지 않습니다."
+    empty:
+      title: 값이나 목록 항목이 비어 있습니다
+      message: "{topic.name} 토픽의 {item}={value} 값이 비어 있거나 빈 항목을 포함합니다."
+    compaction-lags-reversed:
+      title: 최소 컴팩션 지연이 최댓값보다 큽니다
+      message: >-
+        {topic.name} 토픽의 min.compaction.lag.ms={least} 값이
+        max.compaction.lag.ms={most} 값보다 큽니다.
+      fix: min.compaction.lag.ms를 낮추거나 max.compaction.lag.ms를 높입니다
+    tiered-storage-disabled:
+      title: 토픽에 필요한 계층형 스토리지가 꺼져 있습니다
+      message: "{topic.name} 토픽은 remote.storage.enable=true이지만 클러스터에 계층형 스토리지가 없습니다."
+      fix:
+        summary: 클러스터에서 계층형 스토리지를 켜거나 remote.storage.enable을 제거합니다
+        platforms:
+          strimzi: spec.kafka.tieredStorage를 설정하거나 remote.storage.enable을 제거합니다
+          vm, compose, kubernetes, helm: >-
+            브로커에 스토리지 플러그인과 remote.log.storage.system.enable=true를 설정하거나
+            remote.storage.enable을 제거합니다
 examples:
   - bad: compose
     by-hand: a name has to be chosen
@@ -30,7 +135,7 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            # finding:
+            # finding: name-invalid
             KAFKA_CREATE_TOPICS: "order events:3:1"
   - bad: compose
     name: a cleanup policy that does not exist
@@ -43,7 +148,7 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            # finding:
+            # finding: not-allowed
             KAFKA_CREATE_TOPICS: "orders:3:1:compaction"
   - bad: compose
     name: a name alone, where the image needs numbers
@@ -56,7 +161,7 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            # finding:
+            # finding: partitions-invalid
             KAFKA_CREATE_TOPICS: orders
   - bad: compose
     name: a quote that belongs to the number
@@ -69,7 +174,7 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
             - KAFKA_ZOOKEEPER_CONNECT=zk:2181
-            # finding:
+            # finding: replicas-invalid
             - KAFKA_CREATE_TOPICS=orders:3:1"
   - good: compose
     text: |
@@ -97,9 +202,45 @@ examples:
     name: no partitions, whatever the name
     text: |
       variable "name" {}
-      # finding:
+      # finding: partitions-invalid
       resource "kafka_topic" "events" {
         name               = var.name
         partitions         = 0
         replication_factor = 3
       }
+  - bad: strimzi
+    name: several invalid settings
+    by-hand: the intended values are not in the file
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: events}
+      spec: {kafka: {version: 4.3.1, listeners: []}}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: events}}
+      spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-claim, size: 1Gi}}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaTopic
+      metadata: {name: orders, labels: {strimzi.io/cluster: events}}
+      spec:
+        partitions: 6
+        replicas: 3
+        config:
+          # finding: key-unknown
+          retention.msec: 604800000
+          # finding: key-unsupported
+          message.format.version: "2.8"
+          # finding: not-number
+          segment.ms: 1d
+          # finding: out-of-range
+          min.insync.replicas: 0
+          # finding: empty
+          cleanup.policy: "compact,"
+          # finding: compaction-lags-reversed
+          min.compaction.lag.ms: 7200000
+          max.compaction.lag.ms: 3600000
+          # finding: tiered-storage-disabled
+          remote.storage.enable: true

@@ -1,27 +1,40 @@
 id: topic-replicas-not-rack-spread
-title: Replicas share a rack although other racks are free
+title: Replicas are not spread over the racks
 impact: outage
 severity: {production: high, test: medium, development: off}
 for: topic
 when: topic.is_placed
-require: size(topic.partitions_sharing_racks) == 0
-message: "{topic.name}: {topic.rack_overlap}, although other racks have none"
+check: topics.definitions.shared_racks
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_racks
   - https://kafka.apache.org/documentation/#basic_ops_increase_replication_factor
 peers: [cruise-control/RackAwareGoal]
-why: |
-  Kafka considers racks only when it places new partitions. Topics that are older than the racks and
-  manual reassignments keep their placement, so losing one rack can stop topics that look well
-  replicated.
+why: >-
+  Losing one rack takes down several replicas of a partition and can stop writes. Kafka considers
+  racks only when it creates partitions.
 fix:
-  summary: Reassign the partitions with Cruise Control, or with a plan that kafka-reassign-partitions generates
+  summary: >-
+    Reassign the partitions with Cruise Control, or with a plan from `kafka-reassign-partitions.sh
+    --generate`
   effect: now
-  by-hand: the plan depends on the load of each broker
+problems:
+  rack-shared:
+    message: >-
+      In topic {topic.name}, partition {partition} has {shared} of {replicas} replicas in rack
+      {rack} while another rack has none (affected partitions: {count}).
+ko:
+  title: 복제본이 랙에 분산되어 있지 않습니다
+  why: 랙 하나의 장애로 파티션의 여러 복제본이 중단되어 쓰기가 멈출 수 있습니다. Kafka는 파티션을 만들 때만 랙을 고려합니다.
+  fix: Cruise Control이나 `kafka-reassign-partitions.sh --generate`의 계획으로 파티션을 재할당합니다
+  problems:
+    rack-shared:
+      message: >-
+        {topic.name} 토픽의 {partition}번 파티션은 비어 있는 랙이 있는데도 복제본 {replicas}개 중
+        {shared}개가 {rack} 랙에 있습니다(해당 파티션 {count}개).
 examples:
   - bad: snapshot.yaml
-    finds: [topic orders]
+    finds: ["topic orders [rack-shared]"]
     text: |
       brokers:
         - {id: 1, host: kafka-1, rack: a}

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from kafkalint.checks.settings.consistency import config_drift
 from kafkalint.facts.settings.broker_differences import (
+    ConfigMismatch,
     common_value,
     config_mismatches,
-    is_consistent,
-    values_by_broker,
 )
 from kafkalint.model import Cluster
 
@@ -21,17 +21,21 @@ def of(*brokers: dict[str, str], roles: str = "broker,controller") -> Cluster:
     return cluster(*nodes)
 
 
+def values_by_broker(mismatch: ConfigMismatch) -> list[tuple[str, ...]]:
+    return [(value, *(node.name for node in nodes)) for value, nodes in mismatch.sides]
+
+
 def test_the_fewest_come_first() -> None:
     two, one = {"min__insync__replicas": "2"}, {"min__insync__replicas": "1"}
     [found] = config_mismatches(of(two, one, two))
-    assert values_by_broker(found) == "1 on kafka-2; 2 on kafka-1, kafka-3"
+    assert values_by_broker(found) == [("1", "kafka-2"), ("2", "kafka-1", "kafka-3")]
     assert found.described == "min.insync.replicas of c"
-    assert is_consistent(found).data is False
+    assert config_drift(found).problems[0].values["value"] == "1"
 
 
 def test_a_default_is_a_side_too() -> None:
     [found] = config_mismatches(of({"message__max__bytes": "4000000"}, {}))
-    assert values_by_broker(found) == "4000000 on kafka-1; 1048588 on kafka-2"
+    assert values_by_broker(found) == [("4000000", "kafka-1"), ("1048588", "kafka-2")]
 
 
 def test_the_default_written_out_is_no_difference() -> None:
@@ -45,7 +49,7 @@ def test_retention_is_compared_whatever_its_unit() -> None:
         )
     ]
     [found] = config_mismatches(of({"log__retention__hours": "24"}, {}))
-    assert values_by_broker(found) == "86400000 on kafka-1; 604800000 on kafka-2"
+    assert values_by_broker(found) == [("86400000", "kafka-1"), ("604800000", "kafka-2")]
 
 
 def test_order_is_no_difference() -> None:
@@ -74,12 +78,14 @@ def test_listeners_between_brokers() -> None:
 
 
 def test_any_server_leads_to_the_ensemble() -> None:
-    def connected(*texts: str) -> list[str]:
+    def connected(*texts: str) -> list[object]:
         nodes = (kafka(f"k{text}", "3.9", zookeeper__connect=text) for text in texts)
         return [values_by_broker(found) for found in config_mismatches(cluster(*nodes))]
 
     assert connected("zk1:2181/kafka", "zk2:2181,zk1:2181/kafka") == []
-    assert connected("zk1:2181/kafka", "zk2:2181") == ["/kafka on kzk1:2181/kafka; / on kzk2:2181"]
+    assert connected("zk1:2181/kafka", "zk2:2181") == [
+        [("/kafka", "kzk1:2181/kafka"), ("/", "kzk2:2181")]
+    ]
 
 
 def test_controllers_are_not_brokers() -> None:

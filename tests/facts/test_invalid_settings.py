@@ -4,22 +4,20 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.settings.keys import deprecated_key, missing_in_version, unknown_key
+from kafkalint.checks.settings.values import invalid_value
+from kafkalint.expression.builtin_functions import show
 from kafkalint.facts.nodes.possible_versions import possible_versions
 from kafkalint.facts.settings.ignored_keys import (
     is_unknown_key,
     may_be_read_elsewhere,
     nearest_key,
-    unknown_key_reason,
 )
 from kafkalint.facts.settings.invalid_settings import (
-    consequence,
-    correction_hint,
-    deprecation,
     invalid_settings,
     is_harmless_leftover,
     is_of_minor_importance,
-    missing_reason,
-    rejection_reason,
     successor,
 )
 from kafkalint.model import Node, Setting
@@ -97,8 +95,8 @@ class TestVersions:
 class TestKeysThatTheVersionDoesNotHave:
     def test_gone(self) -> None:
         gone = setting(log__message__timestamp__difference__max__ms="1")
-        assert missing_reason(gone).data == "removed in Kafka 4.0"
-        assert "an hour in the future" in consequence(gone)
+        assert missing_in_version(gone).codes == ["replaced"]
+        assert missing_in_version(gone).problems[0].values["version"] == "4.0"
         assert successor(gone).startswith("log.message.timestamp.before.max.ms and")
         assert not is_harmless_leftover(gone)
 
@@ -108,24 +106,27 @@ class TestKeysThatTheVersionDoesNotHave:
             advertised__host__name="k1",
             advertised__listeners="PLAINTEXT://k1:9092",
         )
-        assert missing_reason(old).data
+        assert missing_in_version(old).codes
         assert is_harmless_leftover(old)
 
     def test_not_yet_there(self) -> None:
         early = setting("3.5", log__message__timestamp__before__max__ms="1")
-        assert missing_reason(early).data == "it needs Kafka 3.6 or later, not 3.5"
+        assert missing_in_version(early).codes == ["too-new"]
+        assert missing_in_version(early).problems[0].values["since"] == "3.6"
         assert successor(early) == "log.message.timestamp.difference.max.ms"
-        assert consequence(early) == ""
 
     def test_an_unknown_version_is_none_that_is_too_old(self) -> None:
-        assert missing_reason(setting("", log__message__timestamp__before__max__ms="1")).data == ""
-        assert missing_reason(
+        assert (
+            missing_in_version(setting("", log__message__timestamp__before__max__ms="1"))
+            == CheckResult()
+        )
+        assert missing_in_version(
             setting("", log__message__timestamp__difference__max__ms="1")
-        ).is_unknown
-        assert missing_reason(setting("", zk__connect="zk:2181")).data
+        ).unknown
+        assert missing_in_version(setting("", zk__connect="zk:2181")).codes
 
     def test_a_node_that_needs_zookeeper_is_another_rules(self) -> None:
-        assert missing_reason(setting("4.1", zookeeper__connect="zk:2181")).data == ""
+        assert missing_in_version(setting("4.1", zookeeper__connect="zk:2181")) == CheckResult()
 
     def test_guards_matter(self) -> None:
         assert not is_of_minor_importance(setting(delegation__token__master__key="x"))
@@ -135,16 +136,22 @@ class TestKeysThatTheVersionDoesNotHave:
 
 class TestDeprecatedKeys:
     def test_while_they_work(self) -> None:
-        assert deprecation(setting("4.1", log__cleaner__enable="true")).data == "4.1"
-        assert deprecation(setting("4.0", log__cleaner__enable="true")).data == ""
+        assert (
+            deprecated_key(setting("4.1", log__cleaner__enable="true")).problems[0].values["since"]
+            == "4.1"
+        )
+        assert deprecated_key(setting("4.0", log__cleaner__enable="true")) == CheckResult()
 
     def test_gone_ones_are_another_rules(self) -> None:
-        assert deprecation(setting("4.1", log__message__format__version="3.0")).data == ""
+        assert deprecated_key(setting("4.1", log__message__format__version="3.0")) == CheckResult()
 
     def test_of_an_unknown_version(self) -> None:
-        said = deprecation(setting("", advertised__host__name="k1"))
-        assert said.data == "0.10 (removed in 3.0)"
-        assert deprecation(setting("", log__cleaner__enable="true")).is_unknown
+        said = deprecated_key(setting("", advertised__host__name="k1"))
+        assert (said.problems[0].values["since"], said.problems[0].values["removed"]) == (
+            "0.10",
+            "3.0",
+        )
+        assert deprecated_key(setting("", log__cleaner__enable="true")).unknown
 
 
 class TestKeysThatNobodyHas:
@@ -152,18 +159,16 @@ class TestKeysThatNobodyHas:
         slip = setting(min__insync__replica="2")
         assert is_unknown_key(slip)
         assert may_be_read_elsewhere(slip).data is False
-        assert unknown_key_reason(slip) == (
-            "Kafka has no such setting (probably intended: min.insync.replicas)"
-        )
+        assert unknown_key(slip).problems[0].values == {"intended": ["min.insync.replicas"]}
 
     def test_the_near_one_is_gone_itself(self) -> None:
         assert nearest_key(setting("4.1", advertised__hostname="k1")) == "advertised.listeners"
         assert nearest_key(setting("2.8", advertised__hostname="k1")) == "advertised.host.name"
 
     def test_a_clients_setting(self) -> None:
-        assert unknown_key_reason(setting(max__request__size="1")) == (
-            "it is a setting for producers (for brokers: message.max.bytes)"
-        )
+        assert unknown_key(setting(max__request__size="1")).problems[0].values["broker_keys"] == [
+            "message.max.bytes"
+        ]
 
     @pytest.mark.parametrize(
         "key", ["confluent__license", "retention__ms", "zk__connect", "cfg__listeners"]
@@ -191,22 +196,20 @@ class TestKeysThatNobodyHas:
 class TestValues:
     def test_what_kafka_refuses(self) -> None:
         odd = setting(min__insync__replicas="2 # of three")
-        assert rejection_reason(odd).data == (
-            "min.insync.replicas=2 # of three is not a whole number of at least 1"
-        )
-        assert correction_hint(odd) == " (the comment after 2 is part of the value)"
+        assert invalid_value(odd).codes == ["trailing-comment"]
+        assert invalid_value(odd).problems[0].values["intended"] == "2"
 
     def test_secrets_are_not_shown(self) -> None:
         odd = setting(offsets__topic__segment__bytes="mN4wq")
         hidden = Value("mN4wq", odd.value.origins, sensitive=True)
         secret = Setting(odd.key, odd.anchor, node=odd.node, value=hidden)
-        assert "mN4wq" not in rejection_reason(secret).data
-        assert correction_hint(secret) == ""
+        assert "mN4wq" not in show([*invalid_value(secret).problems[0].values.values()])
+        assert invalid_value(secret).problems[0].values["intended"] == ""
 
     def test_a_placeholder(self) -> None:
-        assert rejection_reason(setting(num__partitions="${PARTITIONS}")).is_unknown
-        assert rejection_reason(setting(num__partitions="to be overridden")).is_unknown
-        assert rejection_reason(setting(broker__rack="${RACK}")).data == ""
+        assert invalid_value(setting(num__partitions="${PARTITIONS}")).unknown
+        assert invalid_value(setting(num__partitions="to be overridden")).unknown
+        assert invalid_value(setting(broker__rack="${RACK}")) == CheckResult()
 
     @pytest.mark.parametrize(
         ("key", "text", "is_token"),
@@ -219,24 +222,24 @@ class TestValues:
         ],
     )
     def test_a_word_for_a_script_to_replace(self, key: str, text: str, is_token: bool) -> None:
-        assert rejection_reason(setting(**{key: text})).is_unknown is is_token
+        assert bool(invalid_value(setting(**{key: text})).unknown) is is_token
 
     def test_it_depends_on_the_version(self) -> None:
-        assert rejection_reason(setting("", log__segment__bytes="1000")).is_unknown
-        assert rejection_reason(setting("", log__segment__bytes="10")).data
+        assert invalid_value(setting("", log__segment__bytes="1000")).unknown
+        assert invalid_value(setting("", log__segment__bytes="10")).codes
 
     def test_of_listeners_that_there_are(self) -> None:
         key = "listener__name__internal__ssl__client__auth"
         there = setting(**{key: "yes"}, listeners="INTERNAL://:9092")
-        assert rejection_reason(there).data
-        assert rejection_reason(setting(**{key: "yes"}, listeners="OTHER://:9092")).data == ""
+        assert invalid_value(there).codes
+        assert invalid_value(setting(**{key: "yes"}, listeners="OTHER://:9092")) == CheckResult()
 
 
 class TestValuesTogether:
     def test_one_of_them_by_default(self) -> None:
         odd = setting(replica__fetch__wait__max__ms="40000")
-        assert rejection_reason(odd).data == (
-            "replica.fetch.wait.max.ms=40000 must not exceed replica.socket.timeout.ms=30000"
+        assert invalid_value(odd).problems[0].values["expected"] == (
+            "replica.socket.timeout.ms=30000",
         )
 
     def test_one_of_them_answers_for_both(self) -> None:
@@ -244,11 +247,12 @@ class TestValuesTogether:
         assert [one.key for one in invalid_settings(node(**both))] == ["replica.fetch.wait.max.ms"]
 
     def test_the_first_unit_that_is_set_decides(self) -> None:
-        assert rejection_reason(setting(log__retention__hours="0")).data
+        assert invalid_value(setting(log__retention__hours="0")).codes
         assert (
-            rejection_reason(setting(log__retention__hours="0", log__retention__ms="-1")).data == ""
+            invalid_value(setting(log__retention__hours="0", log__retention__ms="-1"))
+            == CheckResult()
         )
 
     def test_what_is_left_out_of_a_part_is_taken_to_fit(self) -> None:
         part = setting(partial="an overlay without its base", replica__lag__time__max__ms="10")
-        assert rejection_reason(part).data == ""
+        assert invalid_value(part) == CheckResult()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint import facts
+from kafkalint.checks.topics.definitions import shared_racks
 from kafkalint.facts.availability import failure_outcomes
 from kafkalint.facts.health import (
     broker_balance,
@@ -135,7 +136,13 @@ class TestRacks:
         topic = orders(WELL, Partition(1, 1, (1, 4, 2), (1, 4, 2)))
 
         assert partition_state.partitions_sharing_racks(topic).data == (1,)
-        assert partition_state.rack_overlap(topic) == "partition 1 has 2 of 3 replicas in rack a"
+        assert shared_racks(topic).problems[0].values == {
+            "partition": 1,
+            "rack": "a",
+            "shared": 2,
+            "replicas": 3,
+            "count": 1,
+        }
 
     def test_what_a_reassignment_takes_away_does_not_count(self) -> None:
         part = Partition(0, 1, (1, 4, 2, 3), (1, 2, 3), removing=(4,))

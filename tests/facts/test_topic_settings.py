@@ -4,39 +4,39 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts.storage.retention import problem
+from kafkalint.checks import CheckResult
+from kafkalint.checks.topics.definitions import invalid_definition
 from kafkalint.facts.topics.topic_list import topics
-from kafkalint.values import Value
 
 from .deployments import cluster, kafka, topic
 
 
-def said(version: str = "4.1", **settings: str) -> Value[str]:
+def said(version: str = "4.1", **settings: str) -> CheckResult:
     node = kafka("broker", version, process__roles="broker,controller", node__id="1")
-    return problem(topics(cluster(node, topics=(topic("orders", 3, **settings),)))[0])
+    return invalid_definition(topics(cluster(node, topics=(topic("orders", 3, **settings),)))[0])
 
 
 @pytest.mark.parametrize(
-    ("settings", "words"),
+    ("settings", "code"),
     [
-        ({"retention__ms": "7d"}, "retention.ms=7d is not a whole number of at least -1"),
-        ({"min__insync__replicas": "0"}, "min.insync.replicas=0 is not a whole number of at"),
-        ({"cleanup__policy": "compaction"}, "cleanup.policy=compaction contains compaction"),
+        ({"retention__ms": "7d"}, "not-number"),
+        ({"min__insync__replicas": "0"}, "out-of-range"),
+        ({"cleanup__policy": "compaction"}, "not-allowed"),
         (
             {"retention__msec": "1"},
-            "topics have no setting retention.msec (probably intended: retention.ms)",
+            "key-unknown",
         ),
-        ({"log__retention__ms": "1"}, "topics have no setting log.retention.ms"),
-        ({"message__format__version": "2.8"}, "Kafka 4.1 has no setting message.format.version"),
+        ({"log__retention__ms": "1"}, "key-unknown"),
+        ({"message__format__version": "2.8"}, "key-unsupported"),
         (
             {"min__compaction__lag__ms": "9", "max__compaction__lag__ms": "5"},
-            "min.compaction.lag.ms=9 must not exceed max.compaction.lag.ms=5",
+            "compaction-lags-reversed",
         ),
-        ({"remote__storage__enable": "true"}, "remote.storage.enable=true needs"),
+        ({"remote__storage__enable": "true"}, "tiered-storage-disabled"),
     ],
 )
-def test_it_is_refused(settings: dict[str, str], words: str) -> None:
-    assert said(**settings).data.startswith(words)
+def test_it_is_refused(settings: dict[str, str], code: str) -> None:
+    assert said(**settings).codes == [code]
 
 
 @pytest.mark.parametrize(
@@ -50,20 +50,23 @@ def test_it_is_refused(settings: dict[str, str], words: str) -> None:
     ],
 )
 def test_it_is_taken(settings: dict[str, str]) -> None:
-    assert said(**settings).data == ""
+    assert said(**settings) == CheckResult()
 
 
 def test_older_versions_take_other_settings() -> None:
-    assert said("3.6", message__format__version="2.8").data == ""
-    assert said("4.0", segment__bytes="1000").data == ""
-    assert "segment.bytes=1000" in said("4.1", segment__bytes="1000").data
+    assert said("3.6", message__format__version="2.8") == CheckResult()
+    assert said("4.0", segment__bytes="1000") == CheckResult()
+    assert "out-of-range" in said("4.1", segment__bytes="1000").codes
 
 
 def test_it_depends_on_a_version_that_is_not_known() -> None:
-    assert said("", segment__bytes="1000").is_unknown
-    assert said("", segment__bytes="10").data
+    assert said("", segment__bytes="1000").unknown
+    assert said("", segment__bytes="10").codes
 
 
 def test_a_placeholder_may_be_anything() -> None:
-    assert said(retention__ms="${RETENTION}").is_unknown
-    assert said(compression__type="zstd", follower__replication__throttled__replicas="").data == ""
+    assert said(retention__ms="${RETENTION}").unknown
+    assert (
+        said(compression__type="zstd", follower__replication__throttled__replicas="")
+        == CheckResult()
+    )

@@ -16,7 +16,7 @@ from harness.shapes import one_node
 from values import of_topics
 
 from kafkalint import facts
-from kafkalint.facts.storage import retention
+from kafkalint.checks.topics.definitions import invalid_definition
 from kafkalint.facts.topics import topic_list
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic
@@ -63,8 +63,8 @@ def claim(model: Model, settings: dict[str, str]) -> str:
     own = {key: Value(text, (model.anchor,)) for key, text in settings.items()}
     topic = Topic("orders", model.anchor, partitions=known(1), replicas=known(1), settings=own)
     made = replace(model, declared_topics=(topic,))
-    said = retention.problem(topic_list.topics(made)[0])
-    return str(said.or_else("unknown"))
+    result = invalid_definition(topic_list.topics(made)[0])
+    return ", ".join(result.codes) or ("unknown" if result.unknown else "")
 
 
 def test_kafka_agrees(cluster: Cluster, model: Model, say: Say) -> None:

@@ -41,7 +41,7 @@ from kafkalint.kafka.definitions import corrections, validation
 )
 def test_what_was_meant(key: str, text: str, meant: str) -> None:
     assert corrections.meaning(key, text, "4.1") == meant
-    assert not meant or validation.fault(key, meant, "4.1") == ""
+    assert not meant or validation.fault(key, meant, "4.1") is None
 
 
 def test_a_comment_behind_a_value() -> None:
@@ -59,4 +59,4 @@ KEYS = ("num.partitions", "log.retention.ms", "log.segment.bytes", "ssl.client.a
 )
 def test_any_text_gives_a_value_that_kafka_takes_or_none(key: str, text: str) -> None:
     meant = corrections.meaning(key, text, "4.1")
-    assert not meant or validation.fault(key, meant, "4.1") == ""
+    assert not meant or validation.fault(key, meant, "4.1") is None

@@ -8,33 +8,42 @@ from kafkalint.kafka.definitions import validation
 
 
 @pytest.mark.parametrize(
-    ("key", "text", "version", "words"),
+    ("key", "text", "version", "code", "expected"),
     [
-        ("num.partitions", "three", "4.1", "is not a whole number of at least 1"),
-        ("num.partitions", "3 # three", "4.1", "is not a whole number of at least 1"),
-        ("num.partitions", "0", "4.1", "is not a whole number of at least 1"),
-        ("num.partitions", "", "4.1", "is not a whole number of at least 1"),
-        ("auto.create.topics.enable", "yes", "4.1", "is not true or false"),
-        ("log.cleaner.min.cleanable.ratio", "1.5", "4.1", "is not a number from 0 to 1"),
-        ("compression.gzip.level", "0", "4.1", "is not a whole number from 1 to 9 (or -1)"),
+        ("num.partitions", "three", "4.1", "not-number", ("int",)),
+        ("num.partitions", "3 # three", "4.1", "not-number", ("int",)),
+        ("num.partitions", "0", "4.1", "out-of-range", (">= 1",)),
+        ("num.partitions", "", "4.1", "not-number", ("int",)),
+        ("auto.create.topics.enable", "yes", "4.1", "not-allowed", ("true", "false")),
+        ("log.cleaner.min.cleanable.ratio", "1.5", "4.1", "out-of-range", ("0..1",)),
+        ("compression.gzip.level", "0", "4.1", "out-of-range", ("1..9", "-1")),
         (
             "log.cleanup.policy",
             "retain",
             "4.1",
-            "contains retain, but Kafka accepts only compact and delete",
+            "not-allowed",
+            ("compact", "delete"),
         ),
-        ("ssl.client.auth", "Required", "4.1", "is not one of required, requested, none"),
-        ("inter.broker.protocol.version", "9.9", "3.9", "is not a Kafka version up to"),
-        ("principal.builder.class", "", "3.9", "is empty"),
-        ("principal.builder.class", "Builder", "3.9", "is not a full class name"),
-        ("offsets.topic.compression.codec", "5", "3.9", "is not a whole number from 0 to 4"),
-        ("ssl.cipher.suites", "TLS_AES_128_GCM_SHA256,", "4.2", "has an empty entry"),
-        ("log.segment.bytes", "1000", "4.0", "is not a whole number of at least 1048576"),
-        ("listener.name.internal.ssl.client.auth", "yes", "3.9", "is not one of required"),
+        ("ssl.client.auth", "Required", "4.1", "not-allowed", ("required", "requested", "none")),
+        ("inter.broker.protocol.version", "9.9", "3.9", "not-allowed", ("0.8.0", "...", "3.9")),
+        ("principal.builder.class", "", "3.9", "empty", ()),
+        ("principal.builder.class", "Builder", "3.9", "not-class-name", ()),
+        ("offsets.topic.compression.codec", "5", "3.9", "out-of-range", ("0..4",)),
+        ("ssl.cipher.suites", "TLS_AES_128_GCM_SHA256,", "4.2", "empty", ()),
+        ("log.segment.bytes", "1000", "4.0", "out-of-range", (">= 1048576",)),
+        (
+            "listener.name.internal.ssl.client.auth",
+            "yes",
+            "3.9",
+            "not-allowed",
+            ("required", "requested", "none"),
+        ),
     ],
 )
-def test_kafka_refuses_it(key: str, text: str, version: str, words: str) -> None:
-    assert validation.fault(key, text, version).startswith(words)
+def test_kafka_refuses_it(
+    key: str, text: str, version: str, code: str, expected: tuple[str, ...]
+) -> None:
+    assert validation.fault(key, text, version) == (code, expected)
 
 
 @pytest.mark.parametrize(
@@ -57,7 +66,7 @@ def test_kafka_refuses_it(key: str, text: str, version: str, words: str) -> None
     ],
 )
 def test_kafka_takes_it(key: str, text: str, version: str) -> None:
-    assert validation.fault(key, text, version) == ""
+    assert validation.fault(key, text, version) is None
 
 
 def test_whether_a_key_takes_any_text() -> None:

@@ -86,8 +86,7 @@ def is_durable(topic: Topic) -> Value[bool]:
     )
 
 
-@fact
-def broker_loss_cause(topic: Topic) -> Value[str]:
+def _broker_loss_cause(topic: Topic) -> Value[str]:
     """Why the topic does not survive the loss of one broker; "" if it does."""
     return derive(_cause, replication_factor(topic), min_isr(topic), unclean_election(topic))
 
@@ -127,15 +126,6 @@ def quorum_of_brokers(cluster: Cluster) -> Quorum | None:
     if any(is_combined(node).or_else(False) for node in brokers(cluster)):
         return quorum(cluster)
     return None
-
-
-@fact
-def blocked_writes(topic: Topic) -> str:
-    """The writes that fail because of too high min.insync.replicas, as the end of a sentence."""
-    if is_writable(topic).or_else(True):
-        return "losing one broker stops acks=all writes"
-    writes = "transactions" if topic.name == "__transaction_state" else "acks=all writes"
-    return f"{writes} fail until the brokers run Kafka 3.7 or later"
 
 
 @fact
@@ -305,7 +295,7 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
         if not _lacks_brokers(topic)
     }
     for name, topic in possible.items():
-        writes, cause = writes_survive_broker_loss(topic), broker_loss_cause(topic).or_else("")
+        writes, cause = writes_survive_broker_loss(topic), _broker_loss_cause(topic).or_else("")
         reads, durable = reads_survive_broker_loss(topic), is_durable(topic)
         result.append(Outcome("any broker", name, writes, reads, durable, cause, topic))
     votes = quorum(cluster)

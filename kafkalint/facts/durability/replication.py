@@ -1,4 +1,4 @@
-"""Causes of outages, topics of other applications, and settings that controllers lack."""
+"""Zone redundancy, topics of other applications, and settings that controllers lack."""
 
 from __future__ import annotations
 
@@ -8,23 +8,16 @@ from typing import Any
 from kafkalint.containers.addresses import mentioned
 from kafkalint.facts import fact, subject
 from kafkalint.facts.availability.failure_outcomes import (
-    broker_loss_cause,
     is_writable,
-    outcomes,
-    quorum_of_brokers,
     stays_replicated_after_zone_loss,
-    survives_voter_loss,
     survives_zone_loss,
     unseen_topics,
-    writes_survive_broker_loss,
-    writes_survive_zone_loss,
 )
-from kafkalint.facts.health.partition_state import is_placed, partitions_sharing_racks
 from kafkalint.facts.listeners.client_connections import leads_to
 from kafkalint.facts.nodes.node_roles import broker_count, brokers, controllers, is_broker
 from kafkalint.facts.quorum.voters import quorum
 from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.facts.topics.topic_list import min_isr, replication_factor, used_topics
+from kafkalint.facts.topics.topic_list import min_isr, used_topics
 from kafkalint.kafka.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Part, RelatedService, Topic
 from kafkalint.record import set_field
@@ -165,16 +158,6 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 
 
 @fact
-def consequence(auxiliary_topic: AuxiliaryTopic) -> str:
-    """What follows from too few replicas, as the end of a sentence."""
-    if takes_all_writes(auxiliary_topic).or_else(True):
-        return (
-            "its internal topic has too few replicas to stay safe and writable when a broker fails"
-        )
-    return "the brokers' min.insync.replicas is higher, so they reject all writes of this service"
-
-
-@fact
 def is_of_broker_feature(auxiliary_topic: AuxiliaryTopic) -> bool:
     """Whether only a part of Confluent Server needs it, and clients do not notice."""
     return auxiliary_topic.key.startswith(_FEATURES)
@@ -182,48 +165,6 @@ def is_of_broker_feature(auxiliary_topic: AuxiliaryTopic) -> bool:
 
 def _number(value: Value[str]) -> Value[int]:
     return kafka_settings.parse("num.partitions", value, "broker")  # any plain int key
-
-
-@fact
-def broker_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Why the loss of one broker causes an outage, each cause once."""
-    causes: dict[str, Value[Any]] = {}
-    for topic in used_topics(cluster):
-        writes = writes_survive_broker_loss(topic)
-        if writes.is_known and not writes.data:
-            causes.setdefault(broker_loss_cause(topic).or_else(""), writes)
-    votes = quorum_of_brokers(cluster)
-    if votes is not None and survives_voter_loss(votes).or_else(True) is False:
-        voters = f"{votes.size.data} voter{'' if votes.size.data == 1 else 's'}"
-        causes[f"{votes.name} ({voters}) loses its majority"] = votes.size
-    if not causes:
-        return known((), cluster.anchor)
-    return known(tuple(causes), *all_origins(causes.values()))
-
-
-def _zone_dependent_topics(cluster: Cluster) -> list[Topic]:
-    """Return the topics whose fate in a zone outage depends on the layout of the zones.
-
-    The others fail with a single broker already, or have replicas that a reassignment can spread.
-    Rules of their own report them.
-    """
-    return [
-        topic
-        for topic in used_topics(cluster)
-        if writes_survive_broker_loss(topic).or_else(True)
-        and not (is_placed(topic) and partitions_sharing_racks(topic).or_else(()))
-    ]
-
-
-@fact
-def survives_any_zone_loss(cluster: Cluster) -> Value[bool]:
-    """Whether the quorum, and topics that survive a broker's loss, also survive that of a zone."""
-    parts = [writes_survive_zone_loss(topic) for topic in _zone_dependent_topics(cluster)]
-    parts += unseen_topics(cluster)
-    votes = quorum(cluster)
-    if votes is not None and survives_voter_loss(votes).or_else(True):
-        parts.append(survives_zone_loss(votes))
-    return all_of(parts)
 
 
 @fact
@@ -235,19 +176,6 @@ def two_zones_suffice(cluster: Cluster) -> bool:
         votes = quorum(cluster)
         parts.append(known(False) if votes is None else survives_zone_loss(votes))
     return bool(all_of(parts).or_else(False))
-
-
-@fact
-def zone_loss_causes(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Why `survives_any_zone_loss` is false, each cause once."""
-    dependent = {*_zone_dependent_topics(cluster)}
-    causes = {
-        outcome.cause: outcome.writes
-        for outcome in outcomes(cluster)
-        if outcome.failure == "any zone" and outcome.writes.or_else(True) is False
-        if outcome.topic is None or outcome.topic in dependent
-    }
-    return known(tuple(causes), *(all_origins(causes.values()) or (cluster.anchor,)))
 
 
 @fact
@@ -295,22 +223,3 @@ def has_low_own_min_isr(topic: Topic) -> Value[bool]:
     if topic.name == "__consumer_offsets":
         return known(False)
     return min_isr(topic).map(lambda least: least < topic.cluster.required_min_isr)
-
-
-@fact
-def internal_contents(topic: Topic) -> str:
-    """The contents of an internal topic."""
-    return {
-        "__consumer_offsets": "committed offsets",
-        "__transaction_state": "open transactions",
-        "__share_group_state": "share-group state",
-    }.get(topic.name, "its records")
-
-
-@fact
-def replication_summary(topic: Topic) -> str:
-    """The known ones of both numbers: "1 replica and min.insync.replicas=1"."""
-    rf, least = replication_factor(topic), min_isr(topic)
-    parts = [f"{rf.data} replica{'' if rf.data == 1 else 's'}"] if rf.is_known else []
-    parts += [f"min.insync.replicas={least.data}"] if least.is_known else []
-    return " and ".join(parts)

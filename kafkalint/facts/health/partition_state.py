@@ -164,17 +164,3 @@ def racks(cluster: Cluster) -> Value[dict[int, str | None]]:
             return unknown(f"broker.rack is not set on {node.name}", *value.origins)
         by_broker[broker_id(node)] = value.data if value.is_known else None
     return known(by_broker, cluster.anchor)
-
-
-@fact
-def rack_overlap(topic: Topic) -> str:
-    """An example of replicas that share a rack: "partition 0 has 2 of 3 replicas in rack a"."""
-    by_broker, parts = racks(topic.cluster), partitions_sharing_racks(topic)
-    if not by_broker.is_known or not parts.or_else(()):
-        return ""
-    part = next(p for p in topic.placement.data if p.id == parts.data[0])
-    taken = [by_broker.data[number] for number in part.replicas if number not in part.removing]
-    worst = max(taken, key=lambda name: (taken.count(name), name))
-    count = f"{taken.count(worst)} of {len(taken)} replicas in rack {worst}"
-    more = f" (and {len(parts.data) - 1} more)" if len(parts.data) > 1 else ""
-    return f"partition {part.id} has {count}{more}"

@@ -60,7 +60,7 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
         if len(sides) > 1:
             ordered = sorted(sides.items(), key=lambda side: len(side[1]))
             pairs = tuple((text, tuple(nodes)) for text, nodes in ordered)
-            yield ConfigMismatch(key, _place(key, pairs[0][1][0]), cluster=cluster, sides=pairs)
+            yield ConfigMismatch(key, origin_of(key, pairs[0][1][0]), cluster=cluster, sides=pairs)
 
 
 def _value(node: Node, key: str) -> Value[Any]:
@@ -99,25 +99,10 @@ def _shown(key: str, value: Value[Any]) -> str:
     return "" if data is None else str(data).lower() if isinstance(data, bool) else str(data)
 
 
-def _place(key: str, node: Node) -> Origin:
+def origin_of(key: str, node: Node) -> Origin:
+    """Return where a node sets the key or an alternative to it, or else the node's location."""
     written = (node.settings[one].origins for one in alternatives(key) if one in node.settings)
     return next(iter(next(written, ())), node.anchor)
-
-
-@fact
-def is_consistent(config_mismatch: ConfigMismatch) -> Value[bool]:
-    """False, with the place of each value."""
-    places = (_place(config_mismatch.name, nodes[0]) for _, nodes in config_mismatch.sides)
-    return known(False, *dict.fromkeys(places))
-
-
-@fact
-def values_by_broker(config_mismatch: ConfigMismatch) -> str:
-    """The values and their brokers: "1 on kafka-1; 2 on kafka-2, kafka-3"."""
-    return "; ".join(
-        f"{text or 'not set'} on {', '.join(node.name for node in nodes)}"
-        for text, nodes in config_mismatch.sides
-    )
 
 
 @fact

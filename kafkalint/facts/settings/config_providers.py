@@ -10,14 +10,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from kafkalint.facts import Problems, fact, problem, subject
-from kafkalint.formats.placeholders import placeholder
+from kafkalint.facts import fact, subject
 from kafkalint.kafka import versions
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Entity, Node, RelatedService
 from kafkalint.record import field
 from kafkalint.regex import regex
-from kafkalint.values import Undecided, Value, absent, all_origins, known
+from kafkalint.values import Value, absent, all_origins
 
 _KEY = "config.providers"
 _REFERENCE = regex(r"\$\{([a-z][\w-]*):(?![-=?+])([^{}:]*)(:[^{}]+)?\}")
@@ -73,35 +72,10 @@ def _references(owner: Node | RelatedService) -> Iterator[ConfigReference]:
         yield ConfigReference(name, place, owner=owner, values=values)
 
 
-@problem
-def provider_gap(config_reference: ConfigReference) -> Problems:
-    """Why nothing resolves the references; "" if the provider is defined."""
-    owner, name = config_reference.owner, config_reference.name
-    origins = all_origins(config_reference.values.values())
-    for key in (_KEY, f"{_KEY}.{name}.class"):
-        value = owner.settings.get(key)
-        if value is None:
-            if reason := _hidden(owner):
-                raise Undecided(f"{key} is not set here: {reason}", *origins)
-            yield known(f"{key} is not set", *origins)
-        elif placeholder(value.need()):
-            raise Undecided(f"{key} has no value in these files", *value.origins)
-        elif key == _KEY and name not in _listed(owner):
-            yield known(f"{_KEY} does not list {name}", *origins, *value.origins)
-
-
-def _listed(owner: Node | RelatedService) -> list[str]:
+def listed_providers(owner: Node | RelatedService) -> list[str]:
+    """Return the names in config.providers."""
     names = (owner.settings.get(_KEY, absent()).or_else("") or "").split(",")
     return [name.strip() for name in names if name.strip()]
-
-
-def _hidden(owner: Node | RelatedService) -> str:
-    """Why the process may have settings that are not here."""
-    container, partial = owner.container, owner.partial if isinstance(owner, Node) else ""
-    if partial or container is None:
-        return partial
-    is_strange = container.image is None or not container.image.family or container.is_built
-    return container.partial or ("the image may set it" if is_strange else "")
 
 
 @fact
@@ -124,5 +98,5 @@ def needed_providers(config_reference: ConfigReference) -> str:
         for each in _references(owner)
         if provider_class(each) or f"{_KEY}.{each.name}.class" in owner.settings
     ]
-    wanted = dict.fromkeys([*_listed(owner), *usable])
+    wanted = dict.fromkeys([*listed_providers(owner), *usable])
     return ",".join(wanted) if config_reference.name in usable else ""

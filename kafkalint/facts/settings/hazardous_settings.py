@@ -27,11 +27,11 @@ _OF_TOPIC = {"message.max.bytes": "max.message.bytes"}
 """Bounds that a topic has for itself."""
 
 
-class _Hazard(NamedTuple):
+class Hazard(NamedTuple):
     """What a value `below` or `above` a bound does, where `is_replicated` to followers."""
 
     key: str
-    effect: str
+    code: str
     below: float | str | None = None
     above: float | str | None = None
     least: int = 1  # lower values have meanings of their own
@@ -76,17 +76,17 @@ class _Hazard(NamedTuple):
 
 
 @cache
-def _hazards() -> dict[str, list[_Hazard]]:
-    by_key: dict[str, list[_Hazard]] = {}
+def _hazards() -> dict[str, list[Hazard]]:
+    by_key: dict[str, list[Hazard]] = {}
     for entry in kafka_settings.hazards():
-        by_key.setdefault(entry["key"], []).append(_Hazard(**entry))
+        by_key.setdefault(entry["key"], []).append(Hazard(**entry))
     return by_key
 
 
 class HazardousSetting(Setting):
-    """A setting with what its value does."""
+    """A setting with the problem code of its value."""
 
-    effect: Value[str] = field(kw_only=True)
+    code: Value[str] = field(kw_only=True)
     advised: str = ""  # what to set instead; "" where that is the default
     is_minor: bool = False
     is_needed: bool = False
@@ -101,12 +101,12 @@ def hazardous_settings(cluster: Cluster) -> Iterable[HazardousSetting]:
 def _of_node(node: Node) -> Iterator[HazardousSetting]:
     written = [*_reached(node, lambda hazard: is_set(node, hazard.key))]
     yield from written
-    named = {place for each in written for place in each.effect.origins}
+    named = {place for each in written for place in each.code.origins}
     defaults = _reached(node, lambda hazard: _is_left_behind(hazard, node))
     yield from (each for each in defaults if each.anchor not in named)
 
 
-def _reached(node: Node, applies: Callable[[_Hazard], bool]) -> Iterator[HazardousSetting]:
+def _reached(node: Node, applies: Callable[[Hazard], bool]) -> Iterator[HazardousSetting]:
     """The worst hazard of each key."""
     for hazards in _hazards().values():
         for hazard in filter(applies, hazards):
@@ -115,7 +115,7 @@ def _reached(node: Node, applies: Callable[[_Hazard], bool]) -> Iterator[Hazardo
                 break
 
 
-def _is_left_behind(hazard: _Hazard, node: Node) -> bool:
+def _is_left_behind(hazard: Hazard, node: Node) -> bool:
     """Whether the bound is set to several times the default that the key still has."""
     bound = str(hazard.below)
     if not hazard.also_by_default or is_set(node, hazard.key) or not is_set(node, bound):
@@ -123,7 +123,7 @@ def _is_left_behind(hazard: _Hazard, node: Node) -> bool:
     return bool(effective(node, bound).or_else(0) > _TIMES * effective(node, hazard.key).or_else(0))
 
 
-def _setting(hazard: _Hazard, node: Node, places: tuple[Origin, ...]) -> HazardousSetting:
+def _setting(hazard: Hazard, node: Node, places: tuple[Origin, ...]) -> HazardousSetting:
     value, advised = node.settings.get(hazard.key), hazard.advised
     is_written = value is not None and is_set(node, hazard.key)
     if value is None or not is_written:
@@ -137,20 +137,11 @@ def _setting(hazard: _Hazard, node: Node, places: tuple[Origin, ...]) -> Hazardo
         *(hazard.key, places[0]),
         node=node,
         value=value,
-        effect=known(hazard.effect, *places),
+        code=known(hazard.code, *places),
         advised=advised,
         is_minor=hazard.is_minor or not is_written,
         is_needed=hazard.is_needed,
     )
-
-
-@fact
-def shown_default(hazardous_setting: HazardousSetting) -> str:
-    """Kafka's own value, to compare with: " (default: 18000)"."""
-    usual = kafka_settings.default(hazardous_setting.name, hazardous_setting.node.version)
-    if not is_set(hazardous_setting.node, hazardous_setting.name):
-        return " (the default)"
-    return f" (default: {usual.data})" if usual.is_known else ""
 
 
 @fact
@@ -161,7 +152,7 @@ def removable(hazardous_setting: HazardousSetting) -> str:
 
 
 @once
-def _of_topic(topic: Topic) -> dict[str, _Hazard]:
+def topic_hazards(topic: Topic) -> dict[str, Hazard]:
     """The hazards by the keys that the topic sets for itself; the log cleaner's if it compacts."""
     is_compacted = "compact" in cleanup_policy(topic).or_else(("compact",))
     return {
@@ -174,31 +165,3 @@ def _of_topic(topic: Topic) -> dict[str, _Hazard]:
             kafka_settings.parse(key, written, "topic").or_else(hazard.least), topic
         )
     }
-
-
-@fact
-def hazardous_keys(topic: Topic) -> Value[tuple[str, ...]]:
-    """The settings of its own that stop or slow the cluster by their value."""
-    keys = tuple(_of_topic(topic))
-    return known(keys, *(all_origins(topic.settings[key] for key in keys) or (topic.anchor,)))
-
-
-@fact
-def removable_keys(topic: Topic) -> str:
-    """Those of them that the topic can do without, separated by commas."""
-    return ", ".join(key for key, each in _of_topic(topic).items() if not each.is_needed)
-
-
-@fact
-def has_minor_hazards_only(topic: Topic) -> bool:
-    """Whether each of them only matters under unusual load."""
-    return all(each.is_minor for each in _of_topic(topic).values())
-
-
-@fact
-def hazard(topic: Topic) -> str:
-    """What each of them does: "segment.ms=100: the many small segments use up open files"."""
-    texts = (
-        f"{key}={topic.settings[key].data}: {each.effect}" for key, each in _of_topic(topic).items()
-    )
-    return "; ".join(texts)

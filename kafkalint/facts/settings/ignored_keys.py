@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.facts import fact, subject
+from kafkalint.facts import fact, once, subject
 from kafkalint.facts.nodes.possible_versions import possible_versions
 from kafkalint.facts.settings.effective_settings import is_set
 from kafkalint.facts.settings.invalid_settings import (
@@ -31,7 +31,7 @@ _PLUGIN_ENDS = (
     *("metric.reporters", "metrics.reporters", "security.providers"),
 )
 """How settings end that name classes, which may be plug-ins."""
-_OPTION = regex(r"--[a-z]")
+OPTION = regex(r"--[a-z]")
 _MOST = 100
 _KAFKAS_OWN = ("org.apache.kafka.", "kafka.", "com.sun.")
 
@@ -57,7 +57,7 @@ def is_unknown_key(setting: Setting) -> bool:
 def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
     """Whether another program may read the key; false for a misspelled one."""
     key, node, variable = setting.name, setting.node, variable_of(setting)
-    if _nearest(setting) or foreign_keys.clients(key) or _OPTION.match(key):
+    if similar_key(setting) or foreign_keys.clients(key) or OPTION.match(key):
         return known(False, setting.anchor)
     other = f"something else in the container may read {variable.name}" if variable else ""
     if reason := other or reading_plugin(node) or node.partial:
@@ -65,7 +65,7 @@ def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
     return known(key.startswith("listener.name."), setting.anchor)
 
 
-@fact
+@once
 def reading_plugin(node: Node) -> str:
     """Why a plug-in, which sees all settings, may read them; "" without plug-ins."""
     for key, value in node.settings.items():
@@ -76,16 +76,17 @@ def reading_plugin(node: Node) -> str:
     return "Confluent Server has settings of its own" if is_of_confluent(node) else ""
 
 
-@fact
+@once
 def nearest_key(setting: Setting) -> str:
     """The key that was probably intended, in the node's version; "" if that is unclear."""
-    key = "" if foreign_keys.clients(setting.name) else _nearest(setting)
+    key = "" if foreign_keys.clients(setting.name) else similar_key(setting)
     if key and kafka_settings.definition(key, possible_versions(setting.node)[-1]) is None:
         return history.advice(key).instead or key
     return key
 
 
-def _nearest(setting: Setting) -> str:
+def similar_key(setting: Setting) -> str:
+    """Return the key of any Kafka version that an unknown key resembles, or an empty string."""
     return foreign_keys.nearest(setting.name) if setting.name in guessed_keys(setting.node) else ""
 
 
@@ -93,43 +94,6 @@ def _nearest(setting: Setting) -> str:
 def guessed_keys(node: Node) -> frozenset[str]:
     """Unknown keys to correct, at most 100: a file full of them is no Kafka configuration."""
     return frozenset([one.key for one in invalid_settings(node) if is_unknown_key(one)][:_MOST])
-
-
-@fact
-def unknown_key_reason(setting: Setting) -> str:
-    """Why the key has no effect, with the intended key or the program that it belongs to."""
-    near, clients = nearest_key(setting), foreign_keys.clients(setting.name)
-    if _OPTION.match(setting.name):
-        return "it is a command-line option; a properties file takes only key=value"
-    if near:
-        return f"Kafka has no such setting (probably intended: {near})"
-    if not clients:
-        return "Kafka brokers have no such setting"
-    own = _of_brokers(setting)
-    whose = "clients" if "producers" in clients and "consumers" in clients else clients[0]
-    is_prefixed = setting.name.startswith("listener.name.")
-    what = kafka_settings.base_key(setting.name) if is_prefixed else "it"
-    return f"{what} is a setting for {whose}" + (f" (for brokers: {own})" if own else "")
-
-
-def _of_brokers(setting: Setting) -> str:
-    own: str = kafka_settings.relations()["of_brokers"].get(setting.name, "")
-    return own
-
-
-@fact
-def is_meant_for_brokers(setting: Setting) -> bool:
-    """Whether brokers have a setting for the same under another name, and it is not set."""
-    own = _of_brokers(setting)
-    if _OPTION.match(setting.name):
-        return True
-    return own != "" and " " not in own and not is_set(setting.node, own)
-
-
-@fact
-def is_client_key(setting: Setting) -> bool:
-    """Whether it is a setting of producers, consumers or other clients, without effect here."""
-    return bool(foreign_keys.clients(setting.name))
 
 
 @subject("setting")
@@ -166,7 +130,7 @@ _MILLISECONDS = {"ms": 1, "seconds": 1000, "mins": 60_000, "minutes": 60_000, "h
 @fact
 def replacing_keys(setting: Setting) -> Value[str]:
     """The keys that take its value, with commas between; absent if it does not fit them."""
-    keys, text = _keys(setting), replacing_value(setting).need()
+    keys, text = successor_keys(setting), replacing_value(setting).need()
     is_free = not any(is_set(setting.node, key) for key in keys)
     if keys and is_free and all(_takes(setting, key, text) for key in keys):
         return known(",".join(keys), setting.anchor)
@@ -178,7 +142,7 @@ def _instead(setting: Setting) -> str:
     return key or successor(setting)
 
 
-def _keys(setting: Setting) -> list[str]:
+def successor_keys(setting: Setting) -> list[str]:
     """The keys instead of it; none if that takes more than other keys."""
     instead = _instead(setting)
     return instead.split(" and ") if _KEYS.fullmatch(instead) else []
@@ -232,9 +196,9 @@ def _address(setting: Setting, key: str) -> Value[str]:
 @fact
 def removable_key(setting: Setting) -> Value[str]:
     """Its own key if nothing is lost without it; absent if its value needs another place."""
-    if _OPTION.match(setting.name):
+    if OPTION.match(setting.name):
         return absent(setting.anchor)
-    keys = _keys(setting)
+    keys = successor_keys(setting)
     is_replaced = bool(keys) and all(is_set(setting.node, key) for key in keys)
     is_moved = replacing_keys(setting).is_known
     if is_moved or is_replaced or is_harmless_leftover(setting) or not _instead(setting):

@@ -1,4 +1,4 @@
-"""Retention of topics, and problems of topic definitions."""
+"""Retention of topics."""
 
 from __future__ import annotations
 
@@ -7,12 +7,9 @@ from typing import Any
 from kafkalint.facts import fact
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.facts.storage.amounts import shown_bytes, shown_time
-from kafkalint.facts.topics.refused_topic_settings import settings_problem
+from kafkalint.facts.storage.amounts import shown_time
 from kafkalint.facts.topics.topic_list import (
     agreed,
-    partition_count,
-    replication_factor,
     topic_setting,
 )
 from kafkalint.model import Cluster, Topic
@@ -20,10 +17,7 @@ from kafkalint.regex import regex
 from kafkalint.values import Origin, Provenance, Value, absent, derive, known, unknown
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
-_CHECK = "log.retention.check.interval.ms"
-_SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1
 _DAY = 86_400_000
-_SHORTEST = 600_000  # shorter ones are for tests, or in another unit
 _CENTURY = 100 * 365 * _DAY
 _POLICY = "cleanup.policy"
 _LIMITS = ("retention.ms", "retention.bytes")
@@ -80,12 +74,6 @@ def intended_retention_time(topic: Topic) -> str:
 
 
 @fact
-def segment_time(topic: Topic) -> str:
-    """`segment_ms` as people write it: "7 days"."""
-    return shown_time(segment_ms(topic).or_else(0))
-
-
-@fact
 def retention_bytes(topic: Topic) -> Value[int]:
     """Retention size of a partition in bytes; -1 is unlimited."""
     return topic_setting(topic, "retention.bytes")
@@ -127,78 +115,9 @@ def deletes_in_time(topic: Topic) -> Value[bool]:
     return retention_ms(topic).map(lambda age: 0 <= age < _CENTURY)
 
 
-@fact
-def retention_obstacle(topic: Topic) -> Value[str]:
-    """The setting that keeps records for longer than retention says; "" if none does.
-
-    Kafka deletes whole segments (UnifiedLog.deleteOldSegments), looks for them every
-    log.retention.check.interval.ms, and closes a segment by size or time: 1 GiB and 7 days by
-    default. Where no time is set, these are meant together.
-    """
-    policy, age, size = cleanup_policy(topic), retention_ms(topic), retention_bytes(topic)
-    if policy.is_known and "delete" not in policy.data:
-        return known("", *policy.origins)
-    check = agreed(topic.cluster, _CHECK)
-    segment, segment_size = segment_ms(topic), topic_setting(topic, "segment.bytes")
-    if _is_above(check, age):
-        return known(_CHECK, *age.origins, *written(check))
-    if _is_above(segment_size.map(lambda bytes_: bytes_ + 1), size):
-        return known("segment.bytes", *size.origins, *written(segment_size))
-    is_chosen = not segment.is_default or (not age.is_default and age.or_else(0) >= _SHORTEST)
-    if is_chosen and _is_above(segment, age):
-        return known("segment.ms", *written(segment), *age.origins)
-    open_value = next((each for each in (policy, age, size, segment) if each.is_unknown), None)
-    if open_value is not None:
-        return unknown(open_value.reason, *open_value.origins)
-    return known("", topic.anchor)
-
-
-@fact
-def retention_is_only_late(topic: Topic) -> bool:
-    """Whether its limit takes effect in the end: segments are as large as it, or left at 7 days."""
-    obstacle, size = retention_obstacle(topic).or_else(""), topic_setting(topic, "segment.bytes")
-    if obstacle == "segment.bytes":
-        return bool(size.or_else(None) == retention_bytes(topic).or_else(0))
-    return obstacle == "segment.ms" and segment_ms(topic).is_default
-
-
-def _is_above(value: Value[int], limit: Value[int]) -> bool:
-    """Whether `value` is above a limit that is set."""
-    return value.is_known and limit.is_known and 0 <= limit.data < value.data
-
-
 def written(value: Value[Any]) -> tuple[Origin, ...]:
     """Where a value is written; nowhere if it is a default."""
     return () if value.is_default else value.origins
-
-
-@fact
-def prompt_retention(topic: Topic) -> Value[int]:
-    """The value of `retention_obstacle` with which records go when they should."""
-    key = retention_obstacle(topic).or_else("")
-    if key == "segment.bytes":
-        return retention_bytes(topic).map(lambda size: max(_SMALLEST_SEGMENT, size // 4))
-    return retention_ms(topic).map(lambda age: age if key == _CHECK else age // 4)
-
-
-@fact
-def retention_delay(topic: Topic) -> str:
-    """How much longer than retention says records are kept, and why."""
-    key = retention_obstacle(topic).or_else("")
-    if key == "segment.bytes":
-        limit = shown_bytes(retention_bytes(topic).or_else(0))
-        segment = shown_bytes(topic_setting(topic, key).or_else(0))
-        return (
-            f"a partition can exceed retention.bytes ({limit}) by up to segment.bytes ({segment})"
-        )
-    if key == _CHECK:
-        pause = shown_time(agreed(topic.cluster, key).or_else(0))
-        limit = retention_time(topic)
-        return f"records outlive their retention of {limit}, as cleanup runs only every {pause}"
-    return (
-        f"retention is {retention_time(topic)}, but records can stay for {segment_time(topic)}: "
-        "a segment stays open that long (segment.ms), and Kafka only deletes closed segments"
-    )
 
 
 def duration(cluster: Cluster, stem: str) -> Value[Any]:
@@ -242,22 +161,3 @@ def is_kept_twice(topic: Topic) -> Value[bool]:
         for unit in ("ms", "bytes")
     )
     return tiered.map(lambda text: text.strip().lower() == "true" and not is_limited)
-
-
-@fact
-def problem(topic: Topic) -> Value[str]:
-    """Why Kafka rejects the declared topic; "" if it does not (Topic.validate, LogConfig)."""
-    is_legal = topic.name not in (".", "..") and LEGAL_NAME.fullmatch(topic.name)
-    if not is_legal and not topic.unnamed:
-        return known(
-            "names may only contain letters, digits, '.', '_' and '-', up to 249 characters",
-            topic.anchor,
-        )
-    partitions, replicas = partition_count(topic), replication_factor(topic)
-    if partitions.or_else(1) < 1 or replicas.or_else(1) < 1:
-        what = "partition" if partitions.or_else(1) < 1 else "replica"
-        return known(f"the number of {what}s must be at least 1", topic.anchor)
-    invalid_setting = settings_problem(topic)
-    if topic.unnamed and not invalid_setting.or_else(""):
-        return unknown(f"the topic name is not known: {topic.unnamed}", topic.anchor)
-    return invalid_setting

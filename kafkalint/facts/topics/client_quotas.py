@@ -1,25 +1,10 @@
-"""Quotas of clients that are too small for their records."""
+"""Clients without a quota."""
 
 from __future__ import annotations
 
 from kafkalint.facts import fact
-from kafkalint.facts.storage.amounts import shown_bytes
 from kafkalint.model import Cluster
 from kafkalint.values import Value, all_origins, known
-
-_BATCH = 16384
-"""batch.size of producers (ProducerConfig): one full batch uses up such a quota for a second."""
-
-
-@fact
-def stifling_quotas(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Quotas that a single batch of records exceeds: "producer_byte_rate of user app (1 KiB)"."""
-    too_low = {name: rate for name, rate in cluster.quotas.items() if rate.or_else(_BATCH) < _BATCH}
-    unclear = next((rate for rate in cluster.quotas.values() if rate.is_unknown), None)
-    if unclear and not too_low:
-        return unclear.map(lambda _: ())
-    shown = tuple(f"{name} ({shown_bytes(int(rate.data))}/s)" for name, rate in too_low.items())
-    return known(shown, *(all_origins(too_low.values()) or (cluster.anchor,)))
 
 
 @fact

@@ -6,7 +6,6 @@ from collections.abc import Iterable
 
 from kafkalint.facts import fact, subject
 from kafkalint.facts.nodes.node_roles import brokers
-from kafkalint.facts.storage.amounts import shown_bytes
 from kafkalint.facts.topics.topic_list import agreed, topic_setting
 from kafkalint.kafka.definitions import settings
 from kafkalint.model import Cluster, Entity
@@ -89,18 +88,3 @@ def largest(record_flow: RecordFlow) -> Value[int]:
     if record_flow.is_likely and not record_flow.request.is_default:
         limits.reverse()  # the limit that is too low is set explicitly
     return derive(min, *limits)
-
-
-@fact
-def refused_size(record_flow: RecordFlow) -> str:
-    """What is refused, and by which setting."""
-    sent, request = record_flow.sent.or_else(0), record_flow.request.or_else(0)
-    accepted = record_flow.accepted.or_else(0)
-    keys = [
-        key
-        for key, limit in (("message.max.bytes", accepted), ("max.request.size", request))
-        if limit < sent
-    ]
-    limit = shown_bytes(largest(record_flow).or_else(0))
-    allowing = f"{' and '.join(keys)} allow{'s' if len(keys) == 1 else ''}"
-    return f"records of {shown_bytes(sent)} are refused: {allowing} {limit}"

@@ -9,18 +9,14 @@ from kafkalint.facts import fact, once
 from kafkalint.facts.settings.effective_settings import effective
 from kafkalint.facts.storage.amounts import shown_time
 from kafkalint.facts.storage.retention import (
-    cleanup_policy,
     duration,
-    retention_bytes,
-    retention_ms,
 )
-from kafkalint.facts.storage.retention import retention_time as time_of
-from kafkalint.model import Cluster, Node, RelatedService, Topic
+from kafkalint.model import Cluster, Node, Topic
 from kafkalint.regex import regex
-from kafkalint.values import Value, absent, all_origins, known, unknown
+from kafkalint.values import Value
 
 
-class _Program(NamedTuple):
+class Program(NamedTuple):
     """Whose topics have such names, or the one that a setting of `keys` has.
 
     `is_log` where it needs every record, not the last of a key. `expires_by_design` where it
@@ -35,22 +31,23 @@ class _Program(NamedTuple):
     keys: tuple[str, ...] = ()
 
 
+CONNECT = "Kafka Connect"
 _PROGRAMS = (
-    _Program(
-        "the Schema Registry",
+    Program(
+        "Schema Registry",
         regex(r"_schemas(?:[-_.].+)?"),
         has_one_partition=True,
         keys=("kafkastore.topic",),
     ),
-    _Program("ksqlDB", regex(r"_confluent-ksql-.+_command_topic"), True, is_log=True),
-    _Program(
-        "Kafka Connect",
+    Program("ksqlDB", regex(r"_confluent-ksql-.+_command_topic"), True, is_log=True),
+    Program(
+        CONNECT,
         regex(r"(?i)(?:.*[-_.])?(?:connect|mm2|mirror-?maker)(?:.*[-_.])?configs?(?:[-_.].+)?"),
         has_one_partition=True,
         keys=("config.storage.topic",),
     ),
-    _Program(
-        "Kafka Connect",
+    Program(
+        CONNECT,
         regex(
             r"(?i)(?:.*[-_.])?(?:connect|mm2|mirror-?maker)(?:[-_.]cluster)?[-_.]"
             r"(?:offsets?|status(?:es)?|storage[-_.]offsets?|offset-storage|status-storage)"
@@ -59,45 +56,40 @@ _PROGRAMS = (
         has_one_partition=False,
         keys=("offset.storage.topic", "status.storage.topic"),
     ),
-    _Program(
-        "Kafka Connect",
+    Program(
+        CONNECT,
         regex(r"(?i)(?:debezium|dbz)[-_](?:offsets?|configs?|status(?:es)?)"),
         has_one_partition=False,
     ),
-    _Program(
+    Program(
         "Debezium",
         regex(r"(?i)(?:.*[-_.])?(?:schema[-_.]?(?:history|changes)|db-?history)(?:[-_.].+)?"),
         has_one_partition=True,
         is_log=True,
         keys=("schema.history.internal.kafka.topic", "database.history.kafka.topic"),
     ),
-    _Program("Apicurio Registry", regex("kafkasql-journal"), has_one_partition=False, is_log=True),
-    _Program(
+    Program("Apicurio Registry", regex("kafkasql-journal"), has_one_partition=False, is_log=True),
+    Program(
         "Kafka Streams",
         regex(r".+-(?:store|(?:KSTREAM|KTABLE)-.+)-changelog"),
         has_one_partition=False,
         expires_by_design=True,
     ),
-    _Program(
-        "Confluent Platform", regex(r"_confluent-(?:license|command)"), has_one_partition=True
-    ),
-    _Program("every transactional producer", regex("__transaction_state"), has_one_partition=False),
-    _Program("every consumer group", regex("__consumer_offsets"), has_one_partition=False),
+    Program("Confluent Platform", regex(r"_confluent-(?:license|command)"), has_one_partition=True),
+    Program("Kafka", regex("__transaction_state"), has_one_partition=False),
+    Program("Kafka", regex("__consumer_offsets"), has_one_partition=False),
 )
 """Names that these programs' own documentation gives the topics."""
 
 
-_OF_CONNECT = ("config.storage.topic", "offset.storage.topic", "status.storage.topic")
-_KEYS = ("cleanup.policy", "retention.ms", "retention.bytes")
-
-
-def _program(topic: Topic) -> _Program | None:
+def state_program(topic: Topic) -> Program | None:
+    """Return the program that keeps its state in the topic, if one is known to."""
     named = _by_setting(topic.cluster).get(topic.name)
     return named or next((each for each in _PROGRAMS if each.topics.fullmatch(topic.name)), None)
 
 
 @once
-def _by_setting(cluster: Cluster) -> dict[str, _Program]:
+def _by_setting(cluster: Cluster) -> dict[str, Program]:
     """The programs beside a cluster by the topics that their own settings name."""
     return {
         service.settings[key].or_else("") or "": program
@@ -111,7 +103,7 @@ def _by_setting(cluster: Cluster) -> dict[str, _Program]:
 @fact
 def needs_single_partition(topic: Topic) -> bool:
     """Whether the program that keeps its state in the topic takes no more than one partition."""
-    program = _program(topic)
+    program = state_program(topic)
     return program is not None and program.has_one_partition
 
 
@@ -121,38 +113,9 @@ def state_owner(topic: Topic) -> str:
 
     Internal topics that do not exist yet are created as they have to be.
     """
-    program = _program(topic)
+    program = state_program(topic)
     is_expected = topic.kind == "internal" and topic.placement.is_absent
     return "" if program is None or is_expected else program.name
-
-
-@fact
-def needs_every_record(topic: Topic) -> bool:
-    """Whether the program needs all records, so that the topic must not be compacted either."""
-    program = _program(topic)
-    return program is not None and program.is_log
-
-
-@fact
-def state_expiry(topic: Topic) -> Value[str]:
-    """When its records are deleted: "after 7 days"; "" if they stay."""
-    policy, age, size = cleanup_policy(topic), retention_ms(topic), retention_bytes(topic)
-    own = [topic.settings[key] for key in _KEYS if key in topic.settings]
-    places = all_origins(own) or (topic.anchor,)
-    program = _program(topic)
-    is_compacted = policy.is_known and "compact" in policy.data
-    if program and program.expires_by_design and is_compacted:
-        return known("", *places)
-    if policy.is_known and "delete" not in policy.data:
-        return known("", *places)
-    if policy.is_known and age.is_known and age.data >= 0:
-        return known(f"after {time_of(topic)}", *places)
-    if policy.is_known and size.is_known and size.data >= 0:
-        return known("once the topic is large", *places)
-    open_value = next((each for each in (policy, age, size) if not each.is_known), None)
-    if open_value is not None:
-        return unknown(open_value.reason or "not set", *open_value.origins)
-    return known("", *age.origins)
 
 
 _MOST_MINUTES = 2**31 - 1  # of offsets.retention.minutes
@@ -176,19 +139,3 @@ def needed_offsets_retention_ms(node: Node) -> Value[int]:
     """As long as topics keep their records by default, if that has an end; a week at least."""
     kept = duration(node.cluster, "log.retention")
     return kept.map(lambda age: age if _WEEK < age < _MOST_MINUTES * 60_000 else _WEEK)
-
-
-@fact
-def shared_state(related_service: RelatedService) -> Value[str]:
-    """The topic that a Connect worker of another group uses as well: "configs, as connect-2 does".
-
-    "" without one.
-    """
-    own = related_service.settings
-    for other in related_service.cluster.related_services if "group.id" in own else ():
-        groups = [each.get("group.id", absent()).or_else("") for each in (own, other.settings)]
-        for key in _OF_CONNECT if all(groups) and groups[0] != groups[1] else ():
-            topic, theirs = own.get(key, absent()), other.settings.get(key, absent())
-            if topic.or_else("") and topic.data == theirs.or_else(""):
-                return known(f"{topic.data}, as {other.name} does", *all_origins([topic, theirs]))
-    return known("", related_service.anchor)

@@ -80,12 +80,10 @@ def replication_keys(topic: Topic) -> str:
 
 
 @fact
-def topics_to_copy_first(topic: Topic) -> str:
-    """Topics with too few replicas for `durable_min_isr`, which holds for them as well."""
+def topics_to_copy_first(topic: Topic) -> tuple[str, ...]:
+    """Up to three topics with too few replicas for `durable_min_isr`, which applies to them too."""
     groups = [others for _, others in _blocked_by(durable_min_isr(topic).or_else(0), topic)]
-    names = [each.name for others in groups for each in others[:_MOST_NAMED]][:_MOST_NAMED]
-    left = sum(map(len, groups)) - len(names)
-    return ", ".join([*names, *([f"{left} more"] if left else [])])
+    return tuple(other.name for others in groups for other in others[:_MOST_NAMED])[:_MOST_NAMED]
 
 
 def _blocked_by(least: int, topic: Topic) -> list[tuple[str, list[Topic]]]:

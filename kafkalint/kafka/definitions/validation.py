@@ -1,4 +1,4 @@
-"""What Kafka has against a value: its ConfigDef's type and validator, in words.
+"""Validation of values by the types and validators of Kafka's ConfigDef.
 
 Source: ConfigDef.parseType, ConfigDef.Range, ValidString, ValidList and their like in Kafka 0.10 to
 4.4, asked through `settings.definition`; tests/kafka holds this against Kafka's own classes.
@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from kafkalint.kafka import versions
 from kafkalint.kafka.definitions import settings
@@ -25,13 +25,7 @@ OF_OTHERS = frozenset(
 
 RANGE = regex(r"\[(-?[0-9.]+)?,?\.\.\.(?:,(-?[0-9.]+))?\]( or -1)?")
 _VERSION = regex(r"(0\.\d+\.\d+|\d+\.\d+)(?:\.\d+)*(-IV\d+)?")
-_KINDS = {
-    "boolean": "true or false",
-    "int": "a whole number",
-    "short": "a whole number",
-    "long": "a whole number",
-    "double": "a number",
-}
+_PARSED_TYPES = ("boolean", "int", "short", "long", "double")
 _ANY_VALUE = ("", "non-null string", "non-empty list")
 
 
@@ -57,20 +51,38 @@ _NEVER_EMPTY_SINCE_4_2 = frozenset(
 )
 
 
-@lru_cache(maxsize=8192)
-def fault(key: str, text: str, version: str, scope: str = "broker") -> str:
-    """What Kafka `version` has against `text` as the value of `key`, "" where it takes it.
+class Rejection(NamedTuple):
+    """The reason why Kafka rejects a value.
 
-    The words go on from the value: "is not true or false". Nothing is said of keys that the
-    version does not have, nor of what only a start can tell (classes, files).
+    Attributes:
+        code: "not-number", "out-of-range", "not-allowed", "empty", "not-class-name" or
+            "entry-missing".
+        expected: The type, ranges, values or entries that Kafka expects instead.
+    """
+
+    code: str
+    expected: tuple[str, ...] = ()
+
+
+@lru_cache(maxsize=8192)
+def fault(key: str, text: str, version: str, scope: str = "broker") -> Rejection | None:
+    """Return why Kafka `version` rejects `text` as the value of `key`, or None if it accepts it.
+
+    Keys that the version does not have are not checked, nor whether classes and files exist.
     """
     definition = settings.definition(key, version, scope)
     if definition is None or key in OF_OTHERS or key in _LENIENT:
-        return ""
+        return None
     try:
         data = read(text, definition.type)
     except NotOfTypeError:
-        return f"is not {_wanted(definition)}"
+        if definition.type == "boolean":
+            return Rejection("not-allowed", ("true", "false"))
+        if _WHOLE.fullmatch(text.strip()):
+            limit = 1 << _BITS[definition.type]
+            bound = f">= {-limit}" if "-" in text else f"<= {limit - 1}"
+            return Rejection("out-of-range", (bound,))
+        return Rejection("not-number", (definition.type,))
     return _against(definition, data, version)
 
 
@@ -85,31 +97,18 @@ def is_particular(key: str, version: str, scope: str = "broker") -> bool:
     if definition is None or key in OF_OTHERS or key in _LENIENT:
         return False
     return (
-        definition.type in _KINDS
+        definition.type in _PARSED_TYPES
         or bool(choices(definition.valid))
         or ", ..., " in definition.valid
     )
 
 
-def _wanted(definition: settings.Definition) -> str:
-    """What Kafka takes, in a few words: "a whole number of at least 1"."""
-    kind = _KINDS.get(definition.type, "")
-    bounds = RANGE.fullmatch(definition.valid)
-    if not bounds:
-        return kind
-    low, high, other = bounds.groups()
-    also = " (or -1)" if other else ""
-    if high is None:
-        return f"{kind} of at least {low}{also}"
-    return f"{kind} from {low} to {high}{also}"
-
-
-def _against(definition: settings.Definition, data: object, version: str) -> str:
+def _against(definition: settings.Definition, data: object, version: str) -> Rejection | None:
     if isinstance(data, (int, float)) and not isinstance(data, bool):
         return _out_of_range(definition, data, version)
     if isinstance(data, tuple):
         return _unlisted(definition, data, version)
-    return _unknown_word(definition, str(data), version) if isinstance(data, str) else ""
+    return _unknown_word(definition, str(data), version) if isinstance(data, str) else None
 
 
 def _is_within(version: str, since: str, until: str) -> bool:
@@ -118,19 +117,20 @@ def _is_within(version: str, since: str, until: str) -> bool:
     return parts >= (versions.parts(since) or versions.FIRST) and not (last and parts >= last)
 
 
-def _out_of_range(definition: settings.Definition, number: float, version: str) -> str:
+def _out_of_range(definition: settings.Definition, number: float, version: str) -> Rejection | None:
     since, until, least, most = _MORE_BOUNDS.get(definition.key, ("", "", 0, 0))
     if since and _is_within(version, since, until) and not least <= number <= most:
-        return f"is not a whole number from {least} to {most}"
+        return Rejection("out-of-range", (f"{least}..{most}",))
     if definition.valid.startswith(_POOL_OR_OLDER) and (number == 0 or number < -1):
-        return "is not a whole number of at least 1 (or -1)"
+        return Rejection("out-of-range", (">= 1", "-1"))
     bounds = RANGE.fullmatch(definition.valid)
     if not bounds or (bounds[3] and number == -1):
-        return ""
+        return None
     low, high = (float(text) if text else None for text in bounds.group(1, 2))
     if (low is not None and number < low) or (high is not None and number > high):
-        return f"is not {_wanted(definition)}"
-    return ""
+        span = f">= {bounds[1]}" if high is None else f"{bounds[1] or ''}..{bounds[2]}"
+        return Rejection("out-of-range", (span, "-1") if bounds[3] else (span,))
+    return None
 
 
 def choices(valid: str) -> tuple[str, ...]:
@@ -141,56 +141,58 @@ def choices(valid: str) -> tuple[str, ...]:
     return tuple(text.strip("[]").split(", "))
 
 
-def _unlisted(definition: settings.Definition, items: tuple[str, ...], version: str) -> str:
+def _unlisted(
+    definition: settings.Definition, items: tuple[str, ...], version: str
+) -> Rejection | None:
     if definition.key.endswith(".throttled.replicas"):
         fits = items == ("*",) or all(map(_REPLICA.fullmatch, items))
-        return "" if fits else "is not * or a list of partition:broker"
+        return None if fits else Rejection("not-allowed", ("*", "PARTITION:BROKER"))
     allowed, lists = choices(definition.valid), _is_within(version, "4.2", "")
     never = definition.key in _NEVER_EMPTY or (lists and definition.key in _NEVER_EMPTY_SINCE_4_2)
     if never and not any(items):
-        return "is empty"
+        return Rejection("empty")
     if lists and "" in items:
-        return "has an empty entry"
+        return Rejection("empty")
     if (
         definition.key == _CLASSIC_ALWAYS
         and "classic" not in items
         and _is_within(version, "3.7", "")
     ):
-        return "lacks classic, which Kafka requires"
+        return Rejection("entry-missing", ("classic",))
     if definition.key.endswith(".assignors") and _is_within(version, "3.6", ""):
-        plain = (item for item in items if item not in _ASSIGNORS and not _CLASS.fullmatch(item))
-        return "".join(f"has {item}, which is not a class name" for item in list(plain)[:1])
+        fits = all(item in _ASSIGNORS or _CLASS.fullmatch(item) for item in items)
+        return None if fits else Rejection("not-class-name")
     for item in items:
         if allowed and item not in allowed:
-            return f"contains {item or 'an empty entry'}, but Kafka accepts only {_either(allowed)}"
-    return ""
+            return Rejection("not-allowed", allowed)
+    return None
 
 
-def _unknown_word(definition: settings.Definition, word: str, version: str) -> str:
+def _unknown_word(definition: settings.Definition, word: str, version: str) -> Rejection | None:
     if definition.key in _NEVER_EMPTY and not word:
-        return "is empty"
+        return Rejection("empty")
     if definition.type == "class" and not _CLASS.fullmatch(word):
-        return "is not a full class name" if word else "is empty"
+        return Rejection("not-class-name" if word else "empty")
     if (
         definition.key == "compression.type" and word not in _CODECS
     ):  # looked at elsewhere until 3.3
-        return f"is not one of {', '.join(_CODECS)}"
+        return Rejection("not-allowed", _CODECS)
     if definition.valid in _ANY_VALUE or definition.type == "password":
-        return ""
+        return None
     if definition.valid == "non-empty string":
-        return "" if word else "is empty"
+        return None if word else Rejection("empty")
     allowed = choices(definition.valid)
     if allowed:
         fold = definition.valid.startswith("(case")
         if word in allowed or (fold and word.upper() in (one.upper() for one in allowed)):
-            return ""
-        return f"is not one of {', '.join(allowed)}"
+            return None
+        return Rejection("not-allowed", allowed)
     if ", ..., " in definition.valid:
         return _not_released(word, definition.valid.strip("[]").split(", ")[-1], version)
-    return ""
+    return None
 
 
-def _not_released(word: str, newest: str, version: str) -> str:
+def _not_released(word: str, newest: str, version: str) -> Rejection | None:
     """`inter.broker.protocol.version` and its like: a release up to the one that runs.
 
     What is being worked on has a name with IV alone.
@@ -200,12 +202,8 @@ def _not_released(word: str, newest: str, version: str) -> str:
     parts = versions.parts(word)
     known = versions.released().keys() | {"0.8", "0.9"}
     if match and parts and parts <= last and versions.minor(word) in known:
-        return ""
-    return f"is not a Kafka version up to {version}"
-
-
-def _either(words: tuple[str, ...]) -> str:
-    return " and ".join(words) if len(words) < 3 else ", ".join(words)
+        return None
+    return Rejection("not-allowed", ("0.8.0", "...", version))
 
 
 _WHOLE = regex(r"[+-]?[0-9]+")

@@ -1,0 +1,73 @@
+"""Checks that writes and the quorum survive the loss of a broker or a zone."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.availability.failure_outcomes import (
+    quorum_of_brokers,
+    survives_voter_loss,
+    survives_zone_loss,
+    unseen_topics,
+    writes_survive_broker_loss,
+    writes_survive_zone_loss,
+)
+from kafkalint.facts.health.partition_state import is_placed, partitions_sharing_racks
+from kafkalint.facts.quorum.voters import quorum
+from kafkalint.facts.topics.topic_list import (
+    used_topics,
+)
+from kafkalint.model import Cluster, Quorum, Topic
+from kafkalint.values import (
+    Value,
+    all_of,
+)
+
+
+@check
+def broker_loss(cluster: Cluster) -> Problems:
+    """Yield what stops while one broker is down."""
+    yield from _stopped_writes(used_topics(cluster), writes_survive_broker_loss)
+    yield from unseen_topics(cluster)
+    if (votes := quorum_of_brokers(cluster)) is not None:
+        yield from _lost_quorum(votes, survives_voter_loss(votes))
+
+
+@check
+def zone_loss(cluster: Cluster) -> Problems:
+    """Yield what survives the loss of a broker, but stops while one zone is down."""
+    yield from _stopped_writes(_zone_dependent_topics(cluster), writes_survive_zone_loss)
+    yield from unseen_topics(cluster)
+    votes = quorum(cluster)
+    if votes is not None and survives_voter_loss(votes).or_else(True):
+        yield from _lost_quorum(votes, survives_zone_loss(votes))
+
+
+def _stopped_writes(topics: Iterable[Topic], survives: Callable[[Topic], Value[bool]]) -> Problems:
+    verdicts = {topic: survives(topic) for topic in topics}
+    stopped = [topic for topic, verdict in verdicts.items() if not verdict.or_else(True)]
+    overall = all_of([*verdicts.values()])
+    if stopped:
+        yield Problem("writes-stop", overall.origins, topic=stopped[0], count=len(stopped))
+    elif not overall.is_known:
+        yield overall
+
+
+def _lost_quorum(votes: Quorum, survives: Value[bool]) -> Problems:
+    if not survives.need():
+        yield Problem("quorum-lost", survives.origins, voters=votes.size)
+
+
+def _zone_dependent_topics(cluster: Cluster) -> list[Topic]:
+    """Return the topics whose fate in a zone outage depends on the layout of the zones.
+
+    The others fail with a single broker already, or have replicas that a reassignment can spread.
+    Rules of their own report them.
+    """
+    return [
+        topic
+        for topic in used_topics(cluster)
+        if writes_survive_broker_loss(topic).or_else(True)
+        and not (is_placed(topic) and partitions_sharing_racks(topic).or_else(()))
+    ]

@@ -1,0 +1,1 @@
+"""Checks of replication factors and in-sync replicas."""

@@ -1,0 +1,16 @@
+"""Checks for values that Kafka accepts although they stop or slow a cluster."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.settings.hazardous_settings import HazardousSetting
+from kafkalint.kafka.definitions import settings as kafka_settings
+
+
+@check
+def hazardous_value(setting: HazardousSetting) -> Problems:
+    """Yield the hazard of a node's setting."""
+    default = kafka_settings.default(setting.name, setting.node.version).or_else(None)
+    yield Problem(
+        setting.code.data, setting.code.origins, setting.name, value=setting.value, default=default
+    )

@@ -1,0 +1,117 @@
+"""Checks for keys that a broker ignores, or will ignore after an upgrade."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.msk.msk_clusters import is_rejected_by_msk
+from kafkalint.facts.nodes.node_roles import is_kraft
+from kafkalint.facts.nodes.possible_versions import agree, possible_versions
+from kafkalint.facts.settings.effective_settings import is_set
+from kafkalint.facts.settings.ignored_keys import (
+    OPTION,
+    broker_key,
+    is_topic_key,
+    may_be_read_elsewhere,
+    similar_key,
+    successor_keys,
+)
+from kafkalint.facts.settings.invalid_settings import (
+    came_later,
+    is_from,
+    is_of_confluent,
+    is_of_msk,
+    successor,
+    version_origins,
+)
+from kafkalint.kafka.definitions import foreign_keys, history
+from kafkalint.kafka.definitions import settings as kafka_settings
+from kafkalint.model import Setting
+
+ELSEWHERE = frozenset({"controller.quorum.bootstrap.servers"})
+"""Keys that other rules report if the version does not have them."""
+
+
+@check
+def unknown_key(setting: Setting) -> Problems:
+    """Yield what a key that brokers do not have was probably meant to be."""
+    key = setting.name
+    if may_be_read_elsewhere(setting).need():
+        return
+    if OPTION.match(key):
+        yield Problem("command-line-option", item=key)
+    elif foreign_keys.clients(key):
+        keys = kafka_settings.relations()["of_brokers"].get(key, [])
+        is_needed = len(keys) == 1 and not is_set(setting.node, keys[0])
+        yield Problem("client-setting", item=key, broker_keys=keys, is_needed=is_needed)
+    elif similar := similar_key(setting):
+        yield Problem("misspelled", item=key, intended=successor_keys(setting) or [similar])
+    else:
+        yield Problem("unrecognized", item=key)
+
+
+@check
+def topic_key(setting: Setting) -> Problems:
+    """Yield a problem if only topics have the setting."""
+    if is_topic_key(setting):
+        code = "broker-name-differs" if broker_key(setting) else "no-broker-default"
+        yield Problem(code, item=setting.name)
+
+
+@check
+def missing_in_version(setting: Setting) -> Problems:
+    """Yield why the node's version lacks the key. An unknown version is assumed to be recent."""
+    key, node = setting.name, setting.node
+    since, removed = kafka_settings.since(key), history.removed_in(key)
+    exists = kafka_settings.exists_in_any_version(key) or history.is_ancient(key)
+    if not (exists and (since or removed)) or _is_exempt(setting):
+        return
+    lacking = [
+        version if kafka_settings.definition(key, version) is None else ""
+        for version in possible_versions(node)
+        if not since or came_later(setting) or is_from(version, since)
+    ]
+    if not (version := agree(lacking, node).at(version_origins(setting)).need()):
+        return
+    if came_later(setting):
+        yield _outdated("too-new", setting, version=version, since=since)
+    else:
+        release = removed if removed and is_from(version, removed) else version
+        yield _outdated(
+            "replaced" if successor_keys(setting) else "removed", setting, version=release
+        )
+
+
+def _is_exempt(setting: Setting) -> bool:
+    key, node = setting.name, setting.node
+    return (
+        key in ELSEWHERE
+        # Other rules report a node that needs ZooKeeper, and keys that MSK rejects.
+        or (key.startswith("zookeeper.") and not is_kraft(node).or_else(False))
+        or (is_of_msk(node) and is_rejected_by_msk(setting))
+        # Cluster Linking encrypts with it.
+        or (key.startswith("password.encoder.") and is_of_confluent(node))
+    )
+
+
+@check
+def deprecated_key(setting: Setting) -> Problems:
+    """Yield a problem if the key is deprecated, unless it is known to be removed already."""
+    possible = possible_versions(setting.node)
+    since, removed = history.deprecated_in(setting.name), history.removed_in(setting.name)
+    if not since or (removed and is_from(possible[0], removed)):
+        return
+    verdicts = [since if is_from(version, since) else "" for version in possible]
+    if agree(verdicts, setting.node).at(version_origins(setting)).need():
+        code = "superseded" if successor_keys(setting) else "obsolete"
+        yield _outdated(code, setting, since=since, removed=removed)
+
+
+def _outdated(code: str, setting: Setting, **releases: str) -> Problem:
+    return Problem(
+        code,
+        version_origins(setting),
+        setting.name,
+        successors=successor_keys(setting),
+        has_alternative=bool(successor(setting)),
+        **releases,
+    )

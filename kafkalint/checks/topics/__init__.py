@@ -1,0 +1,1 @@
+"""Checks of topics, quotas and mirrors."""
