@@ -7,6 +7,7 @@
 # The first that fits is taken.
 
 phrases:
+  This rule reports nothing for this cluster.: 이 클러스터에는 이 규칙이 보고할 내용이 없습니다.
   # The verdict
   1 Kafka clusters: Kafka 클러스터 {}개
   1 clusters: 클러스터 {}개

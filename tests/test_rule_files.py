@@ -68,7 +68,7 @@ def test_rules_that_it_yields_to_exist(rule: Rule) -> None:
 @each_rule()
 def test_keys_to_judge_by_stand_before_the_prose(rule: Rule) -> None:
     whole = checked_yaml.whole(rule.path, source(rule))
-    prose = ("why", "fix", "problems", "ko", "examples")
+    prose = ("why", "fix", "problems", "runbook", "ko", "examples")
 
     assert rule_file.head(source(rule)) == {key: whole[key] for key in whole if key not in prose}
 

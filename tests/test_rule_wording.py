@@ -14,7 +14,7 @@ from kafkalint.rules import catalogue, rule_file
 from kafkalint.rules.rule import Rule
 
 RULES = [rule for rule in catalogue.built_in() if "ko" in rule.prose]
-TEXT_KEYS = {"title", "message", "why", "fix", "summary", "text", "note", "stages"}
+TEXT_KEYS = {"title", "message", "why", "fix", "summary", "text", "note", "stages", "runbook"}
 
 pytestmark = pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.group}/{rule.id}")
 

@@ -21,6 +21,7 @@ from kafkalint.rules.rule import Rule
     metavar="REQUIREMENT|RULE|KEY|KIND",
     shell_complete=options.completed_from(lambda: [*requirements.load(), *options.rule_names()]),
 )
+@click.argument("paths", metavar="[PATH]...", nargs=-1, type=click.Path(), is_eager=True)
 @click.option(
     "--kafka-version",
     metavar="VERSION",
@@ -31,7 +32,13 @@ from kafkalint.rules.rule import Rule
 @config_options
 @options.color_option
 @options.language_option
-def command(name: str, kafka_version: str | None, rules_dirs: tuple[str, ...], color: str) -> None:
+def command(
+    name: str,
+    paths: tuple[str, ...],
+    kafka_version: str | None,
+    rules_dirs: tuple[str, ...],
+    color: str,
+) -> None:
     """Explain a requirement, a rule, a Kafka setting, an image's variable or a kind of subject.
 
     REQUIREMENT (zones): when it is met, and the section of the guide that asks for it.
@@ -39,9 +46,15 @@ def command(name: str, kafka_version: str | None, rules_dirs: tuple[str, ...], c
     (min.insync.replicas, or KAFKA_MIN_INSYNC_REPLICAS): meaning, default by version, defaults of
     images and platforms, and related rules. KIND (broker, listener, topic): the fields that your
     own rules can use.
+
+    RULE PATH shows the fix for the clusters at PATH, as in production. For
+    no-client-authentication, this is the whole procedure to TLS, SCRAM and ACLs.
     """
     paint = Paint(stdout_style(color, ()))
     rules = catalogue.load(rules_dirs)
+    if paths:
+        _show_for_paths(name, paths, rules, kafka_version, rules_dirs, color)
+        return
     own = [*lines(name, kafka_version or "", rules, paint)]
 
     from kafkalint.cli.pages import kind_page
@@ -53,6 +66,36 @@ def command(name: str, kafka_version: str | None, rules_dirs: tuple[str, ...], c
     if not own:
         raise _nothing(name, [rule.id for rule in rules])
     show(own)
+
+
+def _show_for_paths(
+    name: str,
+    paths: Sequence[str],
+    rules: Sequence[Rule],
+    kafka_version: str | None,
+    rules_dirs: tuple[str, ...],
+    color: str,
+) -> None:
+    from kafkalint.cli.pages import deployment_page
+    from kafkalint.pipeline.audit import Options, audit_paths
+
+    rule_id, slash, code = name.partition("/")
+    if (rule := catalogue.find(rule_id, rules)) is None:
+        remedy = did_you_mean(name, [rule.id for rule in rules]) or "only rules take a PATH"
+        raise UsageError(f"no rule is called '{name}'", remedy=remedy)
+    chosen = Options(
+        select=(f"{rule.id}{slash}{code}",),
+        rules_dirs=rules_dirs,
+        kafka_version=kafka_version,
+        suppressions=False,
+    )
+    report = audit_paths(paths, chosen)
+    if not report.clusters or report.crashes:
+        raise UsageError(
+            "no Kafka cluster could be checked at these paths",
+            remedy="`kafkalint check` with the same paths shows the reason",
+        )
+    show(deployment_page.lines(rule, report, Paint(stdout_style(color, ()), report.hide)))
 
 
 def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) -> Iterable[str]:

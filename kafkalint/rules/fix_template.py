@@ -50,7 +50,7 @@ class _Pattern(NamedTuple):
 
 
 @dataclass(frozen=True)
-class _Paragraph:
+class Paragraph:
     """A text followed by Kafka settings and a block of code, shown only if `when` holds."""
 
     text: Template
@@ -108,7 +108,7 @@ class FixTemplate:
         self.entries = tuple(self._patterns())
         self.stages = tuple(map(self._paragraph, self._field("stages")))
         self._notes = tuple(map(self._paragraph, self._field("note")))
-        self._head = _Paragraph(
+        self._head = Paragraph(
             self._template(variant if variant.text else self._field("summary")),
             self._template(variant["settings"] if variant["code"] else self._field("settings")),
             self._template(variant["code"]),
@@ -132,9 +132,9 @@ class FixTemplate:
         self.templates.append(field)
         return field.template()
 
-    def _paragraph(self, field: Field) -> _Paragraph:
+    def _paragraph(self, field: Field) -> Paragraph:
         self.conditions.extend(field["when"])
-        return _Paragraph(
+        return Paragraph(
             self._template(field if field.text else field["text"]),
             self._template(field["settings"]),
             self._template(field["code"]),

@@ -9,6 +9,7 @@ from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.facts.nodes.platform_names import PLATFORMS
 from kafkalint.facts.settings.effective_settings import has_own_file, variable_of
 from kafkalint.model import Cluster, Node
+from kafkalint.regex import regex
 
 _FAMILIES = {"swarm": "compose", "msk-express": "msk", "msk-serverless": "msk"}
 _TOOLS = {
@@ -19,6 +20,7 @@ _TOOLS = {
 }
 TAGS = frozenset({*PLATFORMS, *_TOOLS.values()})
 
+_PLAIN_JAAS = regex(r'[\w.]+ required[\w ="<>-]*;')
 _SETTINGS_FIELDS = {
     "strimzi": (("spec:", "kafka:", "config:"), "{key}: {quoted}"),
     "cfk": (("spec:", "configOverrides:", "server:"), "- {key}={value}"),
@@ -63,6 +65,8 @@ def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -
         key, _, value = line.partition("=")
         if key in names:
             quoted = json.dumps(value, ensure_ascii=False)
+            if _PLAIN_JAAS.fullmatch(value):  # in quotes, all of it would be hidden as a secret
+                quoted = value
             line = form.format(key=key, value=value, quoted=quoted, variable=names[key])
         result.append("  " * len(parents) + line)
     return result

@@ -1,5 +1,5 @@
 id: no-client-authentication
-title: A listener does not authenticate clients
+title: Listener does not authenticate clients
 impact: exposure
 severity: {production: critical, test: high, development: off}
 escalate:
@@ -12,7 +12,7 @@ escalate:
 for: listener
 when: listener.is_client
 require: listener.protocol != "PLAINTEXT"
-message: "{listener.node.name}: clients connect without authentication on listener {listener.name}"
+message: Clients need no credentials on listener {listener.name} of {listener.node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl
@@ -23,22 +23,607 @@ peers:
   - prowler/kafka_cluster_unrestricted_access_disabled
   - cloudsploit/mskClusterUnauthAccess
   - securityhub/MSK.6
-why: |
-  Without authentication, every client is User:ANONYMOUS, and ACLs cannot tell a service from an
-  attacker. Unless an authorizer denies it, any machine or container that reaches the port can read,
-  write and delete topics, and no log shows which client did it.
+why: >-
+  Every client is User:ANONYMOUS, so ACLs cannot distinguish an application from an attacker. Unless
+  an authorizer denies it, anyone who reaches the port can read, write and delete topics.
 fix:
-  summary: "{cluster.is_msk ? 'Accept only clients that use TLS and authenticate' : 'Move clients and brokers to listeners that use TLS and authenticate clients'}"
+  summary: Move clients and brokers to SASL_SSL listeners with SCRAM
+  settings: "{listener.node.secured_settings}"
   stages:
-    - "{cluster.msk_login_steps[0]}"
-    - "{cluster.msk_login_steps[1]}"
-    - "{cluster.msk_login_steps[2]}"
-    - "{cluster.new_listeners_step}"
-    - "{cluster.clients_step}"
-    - "{cluster.replication_step}"
-    - "{cluster.old_listeners_step}"
-  effect: rolling-restart
-  unsafe: true
+    - >-
+      Add the new listeners beside the current ones. Changing a listener in place disconnects its
+      clients and can stop replication.
+    - Move the nodes and the clients to them, then remove the old listeners.
+  note:
+    - >-
+      `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+      users and ACLs, for the configuration files at PATH.
+    - when: listener.node.is_kraft && !cluster.is_running
+      text: A new cluster needs its first SCRAM users from `kafka-storage.sh format --add-scram`.
+  platforms:
+    msk terraform:
+      summary: &msk-summary Turn off unauthenticated access and accept only TLS
+      code: |
+        client_authentication {
+          unauthenticated = false
+          sasl { iam = true }
+        }
+        encryption_info {
+          encryption_in_transit { client_broker = "TLS" }
+        }
+      stages: &msk-stages
+        - when: "!cluster.has_authentication"
+          text: >-
+            Enable IAM beside unauthenticated access, and open port 9098 in the security group. IAM
+            needs TLS, so change PLAINTEXT to TLS_PLAINTEXT if it is set.
+        - >-
+          Give every client credentials and permissions, and move it to the bootstrap brokers of its
+          authentication method.
+        - >-
+          Turn off unauthenticated and plaintext access. Keep every authentication method that
+          clients use.
+      note: []
+    msk cloudformation:
+      summary: *msk-summary
+      code: |
+        ClientAuthentication:
+          Unauthenticated:
+            Enabled: false
+          Sasl:
+            Iam:
+              Enabled: true
+        EncryptionInfo:
+          EncryptionInTransit:
+            ClientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk pulumi:
+      summary: *msk-summary
+      code: |
+        clientAuthentication:
+          unauthenticated: false
+          sasl:
+            iam: true
+        encryptionInfo:
+          encryptionInTransit:
+            clientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk:
+      summary: *msk-summary
+      stages: *msk-stages
+      note: []
+    strimzi:
+      summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
+      code: |
+        spec:
+          kafka:
+            listeners:
+              - name: secure
+                port: 9095
+                type: internal
+                tls: true
+                authentication:
+                  type: scram-sha-512
+      stages:
+        - >-
+          Add this listener beside the current one, with the same type, an unused name and a free
+          port.
+        - text: >-
+            Create a KafkaUser for each application. This needs spec.entityOperator.userOperator,
+            and ACLs if authorization is enabled.
+          code: |
+            spec:
+              authentication:
+                type: scram-sha-512
+        - >-
+          Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
+          CA certificate, then remove the old listener.
+        - when: "!cluster.is_authorizing"
+          text: Then enable ACLs, as `kafkalint explain authorizer-missing PATH` shows.
+      note: []
+    helm:
+      summary: >-
+        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+      code: |
+        listeners:
+          {listener.name == "EXTERNAL" ? "external" : "client"}:
+            protocol: SASL_SSL  # up to chart 23: auth.{listener.name == "EXTERNAL" ? "externalClientProtocol" : "clientProtocol"}: sasl_tls
+      stages: []
+      note:
+        - &interruption >-
+          Clients of this listener are disconnected until they have credentials and the CA
+          certificate. To avoid that, add a second listener and move them to it first.
+        - when: "!cluster.is_authorizing"
+          text: Then enable ACLs, as `kafkalint explain authorizer-missing PATH` shows.
+    cfk:
+      summary: Require TLS and authentication on the listener in the Kafka resource
+      code: |
+        spec:
+          listeners:
+            {lower(listener.name)}:
+              tls:
+                enabled: true
+              authentication:
+                type: plain
+                jaasConfig:
+                  secretRef: kafka-credentials
+      stages: []
+      note: *interruption
+    koperator:
+      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      stages: []
+      note: *interruption
+runbook:
+  - title: Provide the listener settings
+    when: "!plan.is_known"
+    stop: true
+    note:
+      - >-
+        The procedure depends on the listeners and protocols of every node, and these files do not
+        show all of them. Run this command on the server.properties files that the nodes start with.
+  - title: Provide the files of the controllers
+    when: plan.lacks_controllers
+    stop: true
+    note:
+      - >-
+        The controllers have to change too, but they are not in these files. Run this command on the
+        files of all brokers and controllers together.
+  - title: Prepare
+    when: >-
+      size(plan.moves) > 0 || !node.has_authorizer || node.allows_everyone ||
+      node.has_anonymous_super_user
+    note:
+      - >-
+        These steps lead to TLS, authentication and ACLs. Steps that the files show as done are
+        omitted. Save this output, and finish each step on all nodes, including any that are not in
+        these files, before you begin the next.
+      - >-
+        Replace every value in angle brackets. Use long random passwords of letters and digits, and
+        keep them out of version control and the shell history.
+      - >-
+        For a rolling restart, run `kafkalint check` on the edited files, then restart one node at a
+        time, controllers first. Wait each time until the node has rejoined and no partition is
+        under-replicated. Clients are interrupted if a partition or the quorum cannot spare a node.
+      - when: has(node.container)
+        text: >-
+          New settings recreate the container. Make sure first that its data is on a persistent
+          volume, or the data is lost.
+      - when: change.needs_downtime
+        text: One of the steps stops the whole cluster. Plan a maintenance window.
+      - when: cluster.platform == "compose"
+        text: Restart a node with `docker compose up -d --no-deps SERVICE`.
+      - when: cluster.platform == "kubernetes"
+        text: >-
+          Settings are shown for each pod. Where pods share a template, keep the variables from
+          which it builds host names.
+  - title: Upgrade Kafka
+    when: plan.adds_scram && !change.can_create_users
+    note:
+      - >-
+        The commands below need Kafka 2.7 with ZooKeeper, or Kafka 3.5 with metadata.version 3.5 in
+        KRaft mode. Upgrade to at least that version first.
+  - title: Create the certificates
+    when: change.needs_keystore
+    note:
+      - text: >-
+          Create a certificate authority (CA) with OpenSSL 3. If some nodes have certificates
+          already, use their CA instead. Keep ca.key off the nodes, because its owner can act as a
+          node.
+        code: |
+          mkdir -m 700 tls && openssl req -x509 -newkey rsa:3072 -nodes -days 3650 \
+            -subj /CN=kafka-ca -keyout tls/ca.key -out tls/ca.crt
+          keytool -importcert -noprompt -alias ca -file tls/ca.crt -storetype PKCS12 \
+            -keystore tls/truststore.p12 -storepass '<store-password>'
+      - text: >-
+          Issue a certificate for each node, and renew it within a year. Add any other name under
+          which the node is reached, such as its fully qualified host name.
+        code: |
+          mkdir {change.directory_argument}
+          openssl req -x509 -CA tls/ca.crt -CAkey tls/ca.key -newkey rsa:2048 -nodes -days 365 \
+            -subj /CN=kafka-node -keyout tls/node.key -out tls/node.crt \
+            -addext basicConstraints=CA:FALSE -addext {change.hosts_argument}
+          openssl pkcs12 -export -in tls/node.crt -inkey tls/node.key -passout 'pass:<store-password>' \
+            -out {change.directory_argument}/{change.keystore}
+          cp tls/truststore.p12 {change.directory_argument}/{change.truststore}
+          rm tls/node.key
+      - >-
+        Copy or mount the two files of each node into its {change.store_directory}, readable only by
+        the user that runs Kafka.
+  - title: Create the SCRAM users
+    when: plan.adds_scram
+    note:
+      - text: >-
+          Create a user for the brokers, one for the administrator, and one for each application.
+          Run the commands on a broker. They replace the password of an existing user with the same
+          name.
+        code: |
+          kafka-configs.sh {plan.current_connection_argument} --alter --entity-type users \
+            --entity-name kafka-node --add-config 'SCRAM-SHA-512=[password=<node-password>]'
+          kafka-configs.sh {plan.current_connection_argument} --alter --entity-type users \
+            --entity-name kafka-admin --add-config 'SCRAM-SHA-512=[password=<admin-password>]'
+          kafka-configs.sh {plan.current_connection_argument} --alter --entity-type users \
+            --entity-name '<user>' --add-config 'SCRAM-SHA-512=[password=<user-password>]'
+      - text: >-
+          Save the administrator's client settings. tls/ca.crt is the certificate of the brokers'
+          CA.
+        code: |
+          install -m 600 /dev/null admin.properties
+          printf '%s\n' > admin.properties \
+            'security.protocol=SASL_SSL' \
+            'sasl.mechanism=SCRAM-SHA-512' \
+            'sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="<admin-password>";' \
+            'ssl.truststore.type=PEM' \
+            'ssl.truststore.location=tls/ca.crt'
+      - when: "!node.is_kraft"
+        text: ZooKeeper stores the credentials and ACLs, so let only the brokers reach it.
+  - title: Add secure listeners beside the current ones
+    when: size(plan.new_ports) > 0 || change.is_adding
+    note:
+      - text: >-
+          Add the listeners. Make each new port ({plan.new_ports}) reachable in the same way as the
+          port that it replaces.
+        settings: "{change.addition_settings}"
+      - text: Configure TLS and authentication for them.
+        settings: "{change.credential_settings}"
+      - when: size(change.quorum_moves) > 0
+        text: >-
+          The controller listener uses mutual TLS, because SCRAM credentials are stored in the
+          metadata log that the controllers themselves serve.
+      - when: change.is_adding && !change.needs_keystore
+        text: >-
+          The new listeners use the existing keystore. Check that its certificate covers their host
+          names and allows client authentication, and that every node's truststore contains its CA.
+      - when: size(change.scram_listeners) > 0 && change.is_bitnami
+        text: >-
+          The image writes the JAAS configuration itself. Set KAFKA_CLIENT_USERS and
+          KAFKA_CLIENT_PASSWORDS, or it may create a user with a default password. If you set
+          KAFKA_CFG_SASL_ENABLED_MECHANISMS, add SCRAM-SHA-512 to it.
+      - when: size(change.scram_listeners) > 0 && !change.can_set_jaas && !change.is_bitnami
+        text: >-
+          The image has no variable for sasl.jaas.config. Mount a JAAS file with such a section for
+          each new listener ({change.scram_listeners}), and add -Djava.security.auth.login.config
+          with its path to KAFKA_OPTS.
+        code: |
+          {lower(change.scram_listeners[0])}.KafkaServer {
+            org.apache.kafka.common.security.scram.ScramLoginModule required
+            username="kafka-node" password="<node-password>";
+          };
+      - when: node.has_authorizer
+        text: >-
+          Make the new principals super users before the nodes use them. A certificate has its full
+          subject as its principal.
+        settings: super.users={plan.super_users}
+      - &restart Do a rolling restart.
+  - title: Move the traffic between the nodes
+    when: size(change.switch_settings) > 0
+    note:
+      - text: Make the nodes connect to the new listeners.
+        settings: "{change.switch_settings}"
+      - when: change.sets_inter_broker_protocol
+        text: >-
+          Remove security.inter.broker.protocol. Kafka fails to start if inter.broker.listener.name
+          is set too.
+      - when: change.is_bitnami && change.moves.exists(move, move.old.is_inter_broker)
+        text: >-
+          Set KAFKA_INTER_BROKER_USER to kafka-node, and KAFKA_INTER_BROKER_PASSWORD to its
+          password.
+      - when: change.needs_downtime
+        text: >-
+          Stop all nodes, then start them with the new settings. This needs downtime, because the
+          Bitnami image may reject two controller listeners.
+      - when: "!change.needs_downtime"
+        text: *restart
+  - title: Move the clients
+    when: size(plan.client_addresses) > 0
+    note:
+      - when: node.has_authorizer
+        text: >-
+          First give each new user the access that its application has today. While
+          allow.everyone.if.no.acl.found is true, skip resources without ACLs, because the first ACL
+          denies all other clients.
+        code: &grant |
+          kafka-acls.sh {plan.connection_argument} \
+            --add --allow-principal 'User:<user>' --producer --consumer --topic '<topic>' --group '<group>'
+      - text: >-
+          Give every client the new addresses, including health checks, exporters and Kafka Connect.
+        code: "{plan.client_addresses}"
+      - text: >-
+          In the same change, give each client its credentials and the certificate of the brokers'
+          CA. For a listener with SCRAM:
+        code: |
+          security.protocol=SASL_SSL
+          sasl.mechanism=SCRAM-SHA-512
+          # Java
+          sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="<user>" password="<user-password>";
+          ssl.truststore.type=PEM
+          ssl.truststore.location=tls/ca.crt
+          # librdkafka
+          sasl.username=<user>
+          sasl.password=<user-password>
+          ssl.ca.location=tls/ca.crt
+  - title: Remove the old listeners
+    when: size(change.removal_settings) > 0
+    note:
+      - text: >-
+          Wait until connection-count in kafka.server:type=socket-server-metrics stays at 0 for
+          {plan.old_listeners}. Then set the following, delete the settings of the old listeners,
+          and close their ports.
+        settings: "{change.removal_settings}"
+      - when: node.is_kraft && size(plan.client_addresses) > 0 && !change.is_bitnami
+        text: >-
+          SCRAM users are stored with the data, so a cluster that starts with empty storage has
+          none. Make your provisioning format new storage with `kafka-storage.sh format
+          --ignore-formatted --add-scram` for kafka-node and kafka-admin, for example in an init
+          container. Until then, `kafkalint check` may report that a new cluster has no SCRAM user.
+      - *restart
+  - title: Enable the authorizer
+    when: "!node.has_authorizer"
+    note:
+      - when: "!is_known(node.has_authorizer)"
+        text: >-
+          The files do not show whether there is an authorizer. If there is one, skip this step.
+      - text: Kafka accepts ACLs only with an authorizer, so let it allow everything at first.
+        settings: |
+          authorizer.class.name={is_known(node.suitable_authorizer) ? node.suitable_authorizer : "<authorizer-class>"}
+          super.users={plan.final_super_users}
+          allow.everyone.if.no.acl.found=true
+      - &principals >-
+        super.users must contain the administrator and the principal of every node on the
+        inter-broker and controller listeners, or the nodes lock each other out. A principal is the
+        SASL user name, or the full subject of the certificate, after any principal mapping rules.
+      - *restart
+  - title: Check the super users
+    when: node.has_authorizer && node.allows_everyone && size(plan.new_ports) == 0
+    note:
+      - *principals
+      - text: If one is missing, add it and do a rolling restart.
+        settings: super.users={plan.final_super_users}
+  - title: Create the ACLs
+    when: "!node.has_authorizer || node.allows_everyone"
+    note:
+      - when: "!plan.adds_scram"
+        text: Save the client settings of a super user as admin.properties.
+      - >-
+        Set the logger kafka.authorizer.logger to DEBUG for a while to see which principal uses
+        which resource. The first ACL of a resource denies all other clients, so create all of its
+        ACLs together.
+      - when: is_known(cluster.is_authorizing) && !cluster.is_authorizing
+        text: Keep all users allowed until their ACLs are complete.
+        code: |
+          kafka-acls.sh {plan.connection_argument} \
+            --add --allow-principal 'User:*' --operation All --topic '*' --group '*' --transactional-id '*'
+      - text: >-
+          Allow each application its topics and groups. Omit the role that it does not need. Add
+          --transactional-id for a transactional producer, and --idempotent before Kafka 2.8.
+        code: *grant
+      - when: is_known(cluster.is_authorizing) && !cluster.is_authorizing
+        text: >-
+          Remove the temporary ACLs. If a client is denied, adding them again restores its access at
+          once.
+        code: |
+          kafka-acls.sh {plan.connection_argument} \
+            --remove --force --allow-principal 'User:*' --operation All --topic '*' --group '*' --transactional-id '*'
+  - title: Deny everything else
+    when: "!node.has_authorizer || node.allows_everyone || node.has_anonymous_super_user"
+    note:
+      - text: When every client has its ACLs, deny access without one.
+        settings: |
+          super.users={plan.final_super_users}
+          allow.everyone.if.no.acl.found=false
+      - when: node.has_authorizer
+        text: *principals
+      - *restart
+      - "`kafkalint check` now shows TLS, authentication and ACLs as met."
+ko:
+  title: 리스너가 클라이언트를 인증하지 않습니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가 인증 없이 클라이언트 접속을 받습니다.
+  why: >-
+    모든 클라이언트가 User:ANONYMOUS가 되어 ACL로 애플리케이션과 공격자를 구분할 수 없습니다.
+    authorizer가 막지 않는 한 포트에 접속할 수 있는 누구나 토픽을 읽고 쓰고 삭제할 수 있습니다.
+  fix:
+    summary: 클라이언트와 브로커를 SCRAM을 사용하는 SASL_SSL 리스너로 옮깁니다
+    stages:
+      - >-
+        기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
+        있습니다.
+      - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
+    note:
+      - >-
+        `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
+        파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+      - >-
+        새 클러스터에서는 `kafka-storage.sh format --add-scram`으로 첫 SCRAM 사용자를
+        만들어야 합니다.
+    platforms:
+      msk terraform:
+        summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
+        stages: &ko-msk-stages
+          - >-
+            인증 없는 접근을 둔 채 IAM을 켜고 보안 그룹에서 9098 포트를 엽니다. IAM에는 TLS가 필요하므로
+            PLAINTEXT로 설정되어 있다면 TLS_PLAINTEXT로 바꿉니다.
+          - 모든 클라이언트에 인증 정보와 권한을 주고, 해당 인증 방식의 부트스트랩 브로커로 옮깁니다.
+          - 인증 없는 접근과 평문 접근을 끕니다. 클라이언트가 사용하는 인증 방식은 모두 유지합니다.
+      msk cloudformation:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk pulumi:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      strimzi:
+        summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
+        stages:
+          - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
+          - >-
+            애플리케이션마다 KafkaUser를 만듭니다. spec.entityOperator.userOperator가
+            필요하며, 인가가 켜져 있다면 ACL도 필요합니다.
+          - >-
+            클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
+            옮긴 뒤 기존 리스너를 제거합니다.
+          - >-
+            그다음 `kafkalint explain authorizer-missing PATH`의 안내대로 ACL을
+            켭니다.
+      helm:
+        summary: >-
+          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
+        note:
+          - &ko-interruption >-
+            이 리스너의 클라이언트는 인증 정보와 CA 인증서를 설정할 때까지 연결이 끊깁니다. 이를 피하려면 먼저
+            리스너를 하나 더 추가해 클라이언트를 옮기십시오.
+          - >-
+            그다음 `kafkalint explain authorizer-missing PATH`의 안내대로 ACL을
+            켭니다.
+      cfk:
+        summary: Kafka 리소스에서 리스너에 TLS와 인증을 요구합니다
+        note: *ko-interruption
+      koperator:
+        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        note: *ko-interruption
+  runbook:
+    - title: 리스너 설정 제공
+      note:
+        - >-
+          절차는 모든 노드의 리스너와 프로토콜에 따라 달라지는데, 이 파일들만으로는 전부 알 수 없습니다. 노드가 실제로
+          시작할 때 사용하는 server.properties 파일들로 이 명령을 실행하십시오.
+    - title: 컨트롤러 파일 제공
+      note:
+        - >-
+          컨트롤러도 변경해야 하지만 이 파일들에는 없습니다. 모든 브로커와 컨트롤러의 파일을 함께 지정해 이 명령을
+          실행하십시오.
+    - title: 준비
+      note:
+        - >-
+          다음 단계를 따르면 TLS, 인증, ACL이 적용됩니다. 파일에서 완료된 것으로 확인되는 단계는 생략됩니다. 이
+          출력을 저장해 두고, 이 파일들에 없는 노드를 포함해 모든 노드에서 한 단계를 마친 뒤 다음 단계로
+          넘어가십시오.
+        - >-
+          꺾쇠괄호 안의 값은 모두 바꾸십시오. 비밀번호는 영문자와 숫자로 길고 무작위하게 만들고, 버전 관리와 셸 기록에
+          남기지 마십시오.
+        - >-
+          롤링 재시작은 수정한 파일을 `kafkalint check`로 검사한 뒤 컨트롤러부터 노드를 한 대씩 재시작하는
+          것입니다. 매번 노드가 다시 참여하고 복제 부족 파티션이 없어질 때까지 기다립니다. 파티션이나 쿼럼에 여유
+          노드가 없으면 클라이언트가 중단됩니다.
+        - >-
+          설정을 바꾸면 컨테이너가 다시 만들어집니다. 먼저 데이터가 영구 볼륨에 있는지 확인하십시오. 그렇지 않으면
+          데이터가 사라집니다.
+        - 클러스터 전체를 중지하는 단계가 하나 있습니다. 점검 시간을 계획하십시오.
+        - 노드는 `docker compose up -d --no-deps SERVICE`로 재시작합니다.
+        - 설정은 파드별로 표시됩니다. 파드들이 템플릿을 공유한다면 호스트 이름을 만드는 변수를 그대로 유지하십시오.
+    - title: Kafka 업그레이드
+      note:
+        - >-
+          아래 명령에는 ZooKeeper 모드에서 Kafka 2.7, KRaft 모드에서 Kafka 3.5와
+          metadata.version 3.5가 필요합니다. 먼저 그 이상의 버전으로 업그레이드하십시오.
+    - title: 인증서 생성
+      note:
+        - >-
+          OpenSSL 3으로 인증 기관(CA)을 만듭니다. 이미 인증서가 있는 노드가 있다면 그 CA를 대신
+          사용합니다. ca.key가 있으면 노드를 사칭할 수 있으므로 노드에 두지 마십시오.
+        - >-
+          노드마다 인증서를 발급하고 1년 안에 갱신합니다. 정규화된 호스트 이름처럼 노드에 접속할 때 쓰는 다른 이름이
+          있으면 추가하십시오.
+        - >-
+          각 노드의 파일 두 개를 그 노드의 {change.store_directory}에 복사하거나 마운트하고,
+          Kafka를 실행하는 사용자만 읽을 수 있게 합니다.
+    - title: SCRAM 사용자 생성
+      note:
+        - >-
+          브로커용, 관리자용, 그리고 애플리케이션별 사용자를 만듭니다. 명령은 브로커에서 실행하십시오. 같은 이름의
+          사용자가 이미 있으면 비밀번호가 바뀝니다.
+        - 관리자의 클라이언트 설정을 저장합니다. tls/ca.crt는 브로커 CA의 인증서입니다.
+        - 인증 정보와 ACL은 ZooKeeper에 저장되므로 브로커만 ZooKeeper에 접속할 수 있게 하십시오.
+    - title: 기존 리스너 옆에 보안 리스너 추가
+      note:
+        - >-
+          리스너를 추가합니다. 새 포트({plan.new_ports})는 각각 대체할 포트와 같은 방식으로 접속할 수
+          있게 합니다.
+        - 새 리스너의 TLS와 인증을 설정합니다.
+        - >-
+          SCRAM 인증 정보는 컨트롤러가 제공하는 메타데이터 로그에 저장되므로 컨트롤러 리스너에는 상호 TLS를
+          사용합니다.
+        - >-
+          새 리스너는 기존 키스토어를 사용합니다. 인증서에 새 리스너의 호스트 이름이 있고 클라이언트 인증 용도가
+          허용되는지, 모든 노드의 트러스트스토어에 그 CA가 있는지 확인하십시오.
+        - >-
+          JAAS 설정은 이미지가 직접 작성합니다. KAFKA_CLIENT_USERS와
+          KAFKA_CLIENT_PASSWORDS를 설정하지 않으면 기본 비밀번호를 가진 사용자가 만들어질 수 있습니다.
+          KAFKA_CFG_SASL_ENABLED_MECHANISMS를 설정했다면 SCRAM-SHA-512를 추가합니다.
+        - >-
+          이 이미지에는 sasl.jaas.config용 변수가 없습니다. 새
+          리스너({change.scram_listeners})마다 다음과 같은 섹션이 있는 JAAS 파일을 마운트하고,
+          KAFKA_OPTS에 -Djava.security.auth.login.config로 그 경로를 추가합니다.
+        - >-
+          노드가 새 principal을 사용하기 전에 슈퍼 유저로 지정합니다. 인증서의 principal은 전체
+          subject입니다.
+        - &ko-restart 롤링 재시작을 합니다.
+    - title: 노드 간 통신 전환
+      note:
+        - 노드가 새 리스너로 접속하도록 설정합니다.
+        - >-
+          security.inter.broker.protocol을 제거합니다.
+          inter.broker.listener.name과 함께 설정하면 Kafka가 시작되지 않습니다.
+        - >-
+          KAFKA_INTER_BROKER_USER를 kafka-node로,
+          KAFKA_INTER_BROKER_PASSWORD를 그 비밀번호로 설정합니다.
+        - >-
+          모든 노드를 중지한 뒤 새 설정으로 시작합니다. Bitnami 이미지는 컨트롤러 리스너 두 개를 거부할 수 있어
+          중단 시간이 필요합니다.
+        - *ko-restart
+    - title: 클라이언트 전환
+      note:
+        - >-
+          먼저 새 사용자마다 해당 애플리케이션이 지금 가진 권한을 부여합니다.
+          allow.everyone.if.no.acl.found가 true인 동안에는 ACL이 없는 리소스를
+          건너뛰십시오. 첫 ACL이 생기면 다른 클라이언트가 모두 거부됩니다.
+        - 헬스 체크, 익스포터, Kafka Connect를 포함한 모든 클라이언트에 새 주소를 설정합니다.
+        - "같은 변경에서 클라이언트마다 인증 정보와 브로커 CA의 인증서를 설정합니다. SCRAM 리스너의 경우:"
+    - title: 기존 리스너 제거
+      note:
+        - >-
+          기존 리스너({plan.old_listeners})에서
+          kafka.server:type=socket-server-metrics의 connection-count가 0으로
+          유지될 때까지 기다립니다. 그런 다음 아래와 같이 설정하고 기존 리스너의 설정을 지운 뒤 포트를 닫습니다.
+        - >-
+          SCRAM 사용자는 데이터와 함께 저장되므로 빈 스토리지로 시작한 클러스터에는 사용자가 없습니다. init
+          컨테이너 등에서 새 스토리지를 `kafka-storage.sh format --ignore-formatted
+          --add-scram`으로 포맷해 kafka-node와 kafka-admin을 만들도록 하십시오. 그 전까지는
+          `kafkalint check`가 새 클러스터에 SCRAM 사용자가 없다고 보고할 수 있습니다.
+        - *ko-restart
+    - title: authorizer 활성화
+      note:
+        - 파일만으로는 authorizer가 있는지 알 수 없습니다. 이미 있다면 이 단계를 건너뛰십시오.
+        - Kafka는 authorizer가 있어야 ACL을 받으므로 처음에는 모든 접근을 허용합니다.
+        - &ko-principals >-
+          super.users에는 관리자와, 브로커 간 리스너 및 컨트롤러 리스너에서 각 노드가 사용하는
+          principal이 모두 있어야 합니다. 그렇지 않으면 노드가 서로를 차단합니다. principal은 SASL
+          사용자 이름 또는 인증서의 전체 subject에 매핑 규칙을 적용한 값입니다.
+        - *ko-restart
+    - title: 슈퍼 유저 확인
+      note:
+        - *ko-principals
+        - 빠진 principal이 있으면 추가하고 롤링 재시작을 합니다.
+    - title: ACL 생성
+      note:
+        - 슈퍼 유저의 클라이언트 설정을 admin.properties로 저장합니다.
+        - >-
+          kafka.authorizer.logger 로거를 한동안 DEBUG로 설정해 어떤 principal이 어떤
+          리소스를 쓰는지 확인합니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는 모두 거부되므로 그 리소스의 ACL은
+          한꺼번에 만드십시오.
+        - ACL이 모두 준비될 때까지 모든 사용자를 임시로 허용합니다.
+        - >-
+          애플리케이션마다 필요한 토픽과 그룹을 허용합니다. 필요 없는 역할은 뺍니다. 트랜잭션 프로듀서에는
+          --transactional-id를, Kafka 2.8 이전에는 --idempotent를 추가합니다.
+        - 임시 ACL을 제거합니다. 거부되는 클라이언트가 있으면 임시 ACL을 다시 추가해 즉시 복구할 수 있습니다.
+    - title: 그 밖의 접근 거부
+      note:
+        - 모든 클라이언트에 ACL이 생기면 ACL이 없는 접근을 거부합니다.
+        - *ko-principals
+        - *ko-restart
+        - 이제 `kafkalint check`에서 TLS, 인증, ACL이 충족으로 표시됩니다.
 examples:
   - bad: compose
     name: only the inter-broker listener requires authentication
@@ -116,13 +701,14 @@ examples:
       listeners=PLAINTEXT://:9091,SASL_SSL://:9092
       security.inter.broker.protocol=PLAINTEXT
   - good: server.properties
-    name: authentication without encryption is covered by another rule
+    name: mutual TLS
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=SSL://:9092
       security.inter.broker.protocol=SSL
+      ssl.client.auth=required
   - good: compose
     text: |
       services:
@@ -131,8 +717,9 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: CLIENTS://kafka:9092
-            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:SASL_SSL
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:SSL
             KAFKA_INTER_BROKER_LISTENER_NAME: CLIENTS
+            KAFKA_SSL_CLIENT_AUTH: required
   - undecided: server.properties
     text: |
       broker.id=0

@@ -1,5 +1,5 @@
 id: sasl-over-plaintext
-title: Clients log in over an unencrypted listener
+title: Clients authenticate over an unencrypted listener
 impact: exposure
 severity: {production: high, test: medium, development: low}
 escalate:
@@ -12,22 +12,130 @@ escalate:
 for: listener
 when: listener.is_client
 require: listener.protocol != "SASL_PLAINTEXT"
-message: '{listener.node.name}: logins and records on listener {listener.name}{is_known(listener.mechanisms) ? " (SASL/" + join(listener.mechanisms, ", ") + ")" : ""} are unencrypted'
+message: >-
+  Clients use {is_known(listener.mechanisms) ? "SASL/" + join(listener.mechanisms, "/") : "SASL"}
+  without TLS on listener {listener.name} of {listener.node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain_production
   - https://kafka.apache.org/documentation/#security_sasl_scram_security
 peers: [conduktor/AUTH-004, axonops/security.sasl.mechanism]
-why: |
-  PLAIN sends the password itself. SCRAM sends data from which a weak password can be guessed
+why: >-
+  PLAIN sends the password itself, and SCRAM sends data from which a weak password can be guessed
   offline. With any mechanism, records can be read and modified on the network.
 fix:
-  summary: Move clients and brokers to listeners that use TLS and authenticate clients
+  summary: Move clients and brokers to SASL_SSL listeners with SCRAM
+  settings: "{listener.node.secured_settings}"
   stages:
-    - "{cluster.new_listeners_step}"
-    - "{cluster.clients_step}"
-    - "{cluster.replication_step}"
-    - "{cluster.old_listeners_step}"
+    - >-
+      Add the new listeners beside the current ones. Changing a listener in place disconnects its
+      clients and can stop replication.
+    - Move the nodes and the clients to them, then remove the old listeners.
+  note:
+    - >-
+      `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+      users and ACLs, for the configuration files at PATH.
+    - when: listener.node.is_kraft && !cluster.is_running
+      text: A new cluster needs its first SCRAM users from `kafka-storage.sh format --add-scram`.
+  platforms:
+    strimzi:
+      summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
+      code: |
+        spec:
+          kafka:
+            listeners:
+              - name: secure
+                port: 9095
+                type: internal
+                tls: true
+                authentication:
+                  type: scram-sha-512
+      stages:
+        - >-
+          Add this listener beside the current one, with the same type, an unused name and a free
+          port.
+        - text: >-
+            Create a KafkaUser for each application. This needs spec.entityOperator.userOperator,
+            and ACLs if authorization is enabled.
+          code: |
+            spec:
+              authentication:
+                type: scram-sha-512
+        - >-
+          Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
+          CA certificate, then remove the old listener.
+      note: []
+    helm:
+      summary: >-
+        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+      code: |
+        listeners:
+          {listener.name == "EXTERNAL" ? "external" : "client"}:
+            protocol: SASL_SSL  # up to chart 23: auth.{listener.name == "EXTERNAL" ? "externalClientProtocol" : "clientProtocol"}: sasl_tls
+      stages: []
+      note: &interruption >-
+        Clients of this listener are disconnected until they have credentials and the CA
+        certificate. To avoid that, add a second listener and move them to it first.
+    cfk:
+      summary: Enable TLS for the listener in the Kafka resource, with certificates under spec.tls
+      code: |
+        spec:
+          listeners:
+            {lower(listener.name)}:
+              tls:
+                enabled: true
+      stages: []
+      note: *interruption
+    koperator:
+      summary: "Set type: sasl_ssl on the listener under spec.listenersConfig"
+      stages: []
+      note: *interruption
+ko:
+  title: 암호화되지 않은 리스너로 인증합니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가 TLS 없이
+    {is_known(listener.mechanisms) ? "SASL/" + join(listener.mechanisms,
+    "/") : "SASL"} 인증을 사용합니다.
+  why: >-
+    PLAIN은 비밀번호를 그대로 전송하고, SCRAM도 약한 비밀번호라면 전송된 데이터로 오프라인에서 알아낼 수 있습니다.
+    어떤 메커니즘이든 네트워크에서 메시지를 읽거나 변조할 수 있습니다.
+  fix:
+    summary: 클라이언트와 브로커를 SCRAM을 사용하는 SASL_SSL 리스너로 옮깁니다
+    stages:
+      - >-
+        기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
+        있습니다.
+      - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
+    note:
+      - >-
+        `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
+        파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+      - >-
+        새 클러스터에서는 `kafka-storage.sh format --add-scram`으로 첫 SCRAM 사용자를
+        만들어야 합니다.
+    platforms:
+      strimzi:
+        summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
+        stages:
+          - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
+          - >-
+            애플리케이션마다 KafkaUser를 만듭니다. spec.entityOperator.userOperator가
+            필요하며, 인가가 켜져 있다면 ACL도 필요합니다.
+          - >-
+            클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
+            옮긴 뒤 기존 리스너를 제거합니다.
+      helm:
+        summary: >-
+          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
+        note: &ko-interruption >-
+          이 리스너의 클라이언트는 인증 정보와 CA 인증서를 설정할 때까지 연결이 끊깁니다. 이를 피하려면 먼저 리스너를
+          하나 더 추가해 클라이언트를 옮기십시오.
+      cfk:
+        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 spec.tls에 지정합니다
+        note: *ko-interruption
+      koperator:
+        summary: "spec.listenersConfig의 리스너에 type: sasl_ssl 설정을 지정합니다"
+        note: *ko-interruption
 examples:
   - bad: compose
     text: |
@@ -74,6 +182,7 @@ examples:
       listeners=SASL_SSL://:9092
       security.inter.broker.protocol=SASL_SSL
       sasl.enabled.mechanisms=PLAIN
+      sasl.mechanism.inter.broker.protocol=PLAIN
   - good: compose
     name: a mechanism alone does not enable SASL
     text: |
@@ -85,6 +194,7 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: SSL://kafka:9092
             KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
             KAFKA_SASL_ENABLED_MECHANISMS: PLAIN
+            KAFKA_SSL_CLIENT_AUTH: required
   - undecided: server.properties
     text: |
       broker.id=0

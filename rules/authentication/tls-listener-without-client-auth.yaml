@@ -1,11 +1,11 @@
 id: tls-listener-without-client-auth
-title: A TLS listener does not authenticate clients
+title: TLS listener does not authenticate clients
 impact: exposure
 severity: {production: high, test: medium, development: off}
 for: listener
 when: listener.protocol == "SSL"
 require: listener.client_auth == "required"
-message: "{listener.node.name}: listener {listener.name} does not require clients to authenticate"
+message: Clients need no credentials on TLS listener {listener.name} of {listener.node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.client.auth
@@ -17,21 +17,176 @@ peers:
   - prowler/kafka_cluster_mutual_tls_authentication_enabled
   - cloudsploit/mskClusterUnauthAccess
   - securityhub/MSK.6
-why: |
-  TLS alone proves who the broker is, not who the client is. Unless client certificates are required,
-  any client can connect as User:ANONYMOUS. With ssl.client.auth=requested, clients without a certificate are
-  accepted as well.
+why: >-
+  TLS alone proves only the broker's identity. Unless a certificate is required, any client can
+  connect as User:ANONYMOUS.
 fix:
-  summary: "{cluster.is_msk ? 'Accept only clients that use TLS and authenticate' : 'Require a certificate from every client'}"
+  summary: >-
+    Require client certificates with ssl.client.auth=required, or move the clients to SASL_SSL
   set:
     ssl.client.auth: "{listener.has_truststore ? 'required' : ''}"
-  stages:
-    - "{cluster.msk_login_steps[0]}"
-    - "{cluster.msk_login_steps[1]}"
-    - "{cluster.msk_login_steps[2]}"
   effect: rolling-restart
   unsafe: true
-  note: "{cluster.is_msk ? '' : 'First give every client a certificate, and the brokers a truststore with its CA. Clients without a certificate are refused.'}"
+  note:
+    - &certificates >-
+      First give every client a certificate, and the brokers a truststore with its CA. Clients
+      without a certificate are rejected.
+    - >-
+      For SASL_SSL with SCRAM, `kafkalint explain no-client-authentication PATH` prints every step.
+  platforms:
+    msk terraform:
+      summary: &msk-summary Turn off unauthenticated access and accept only TLS
+      code: |
+        client_authentication {
+          unauthenticated = false
+          sasl { iam = true }
+        }
+        encryption_info {
+          encryption_in_transit { client_broker = "TLS" }
+        }
+      stages: &msk-stages
+        - when: "!cluster.has_authentication"
+          text: >-
+            Enable IAM beside unauthenticated access, and open port 9098 in the security group. IAM
+            needs TLS, so change PLAINTEXT to TLS_PLAINTEXT if it is set.
+        - >-
+          Give every client credentials and permissions, and move it to the bootstrap brokers of its
+          authentication method.
+        - >-
+          Turn off unauthenticated and plaintext access. Keep every authentication method that
+          clients use.
+      note: []
+    msk cloudformation:
+      summary: *msk-summary
+      code: |
+        ClientAuthentication:
+          Unauthenticated:
+            Enabled: false
+          Sasl:
+            Iam:
+              Enabled: true
+        EncryptionInfo:
+          EncryptionInTransit:
+            ClientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk pulumi:
+      summary: *msk-summary
+      code: |
+        clientAuthentication:
+          unauthenticated: false
+          sasl:
+            iam: true
+        encryptionInfo:
+          encryptionInTransit:
+            clientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk:
+      summary: *msk-summary
+      stages: *msk-stages
+      note: []
+    strimzi:
+      summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
+      code: |
+        spec:
+          kafka:
+            listeners:
+              - name: secure
+                port: 9095
+                type: internal
+                tls: true
+                authentication:
+                  type: scram-sha-512
+      stages:
+        - >-
+          Add this listener beside the current one, with the same type, an unused name and a free
+          port.
+        - text: >-
+            Create a KafkaUser for each application. This needs spec.entityOperator.userOperator,
+            and ACLs if authorization is enabled.
+          code: |
+            spec:
+              authentication:
+                type: scram-sha-512
+        - >-
+          Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
+          CA certificate, then remove the old listener.
+      note: []
+    helm:
+      summary: Require client certificates in the chart's values
+      code: |
+        listeners:
+          {listener.name == "INTERNAL" ? "interbroker" : lower(listener.name)}:
+            sslClientAuth: required  # up to chart 23: the protocol mtls under auth
+      note: *certificates
+    cfk:
+      summary: Require client certificates on the listener
+      code: |
+        spec:
+          listeners:
+            {lower(listener.name)}:
+              authentication:
+                type: mtls
+      note: *certificates
+    koperator:
+      summary: Remove sslClientAuth from the listener under spec.listenersConfig
+      note: *certificates
+ko:
+  title: TLS 리스너가 클라이언트를 인증하지 않습니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가 TLS를 사용하지만 클라이언트 인증을 요구하지
+    않습니다.
+  why: >-
+    TLS만으로는 브로커의 신원만 증명됩니다. 인증서를 필수로 하지 않으면 누구나 User:ANONYMOUS로 접속할 수
+    있습니다.
+  fix:
+    summary: >-
+      ssl.client.auth=required로 클라이언트 인증서를 요구하거나 클라이언트를 SASL_SSL로 옮깁니다
+    note:
+      - &ko-certificates >-
+        먼저 모든 클라이언트에 인증서를, 브로커에는 그 CA가 든 트러스트스토어를 설정하십시오. 인증서가 없는 클라이언트는
+        거부됩니다.
+      - >-
+        SCRAM을 사용하는 SASL_SSL로 옮기는 모든 단계는 `kafkalint explain
+        no-client-authentication PATH` 명령이 출력합니다.
+    platforms:
+      msk terraform:
+        summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
+        stages: &ko-msk-stages
+          - >-
+            인증 없는 접근을 둔 채 IAM을 켜고 보안 그룹에서 9098 포트를 엽니다. IAM에는 TLS가 필요하므로
+            PLAINTEXT로 설정되어 있다면 TLS_PLAINTEXT로 바꿉니다.
+          - 모든 클라이언트에 인증 정보와 권한을 주고, 해당 인증 방식의 부트스트랩 브로커로 옮깁니다.
+          - 인증 없는 접근과 평문 접근을 끕니다. 클라이언트가 사용하는 인증 방식은 모두 유지합니다.
+      msk cloudformation:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk pulumi:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      strimzi:
+        summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
+        stages:
+          - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
+          - >-
+            애플리케이션마다 KafkaUser를 만듭니다. spec.entityOperator.userOperator가
+            필요하며, 인가가 켜져 있다면 ACL도 필요합니다.
+          - >-
+            클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
+            옮긴 뒤 기존 리스너를 제거합니다.
+      helm:
+        summary: 차트 values에서 클라이언트 인증서를 요구합니다
+        note: *ko-certificates
+      cfk:
+        summary: 리스너에 클라이언트 인증서를 요구합니다
+        note: *ko-certificates
+      koperator:
+        summary: spec.listenersConfig의 리스너에서 sslClientAuth를 제거합니다
+        note: *ko-certificates
 examples:
   - bad: server.properties
     name: with a truststore

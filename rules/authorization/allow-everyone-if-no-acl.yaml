@@ -10,21 +10,83 @@ escalate:
 for: node
 when: (node.sets_allow_everyone || (cluster.is_msk && cluster.has_authentication && !cluster.authenticates_only_by_iam)) && (node.has_authorizer || !is_known(node.has_authorizer))
 require: "!node.allows_everyone"
-message: "{node.name}: topics without ACLs are open to every client (allow.everyone.if.no.acl.found=true)"
+message: "{node.name} has allow.everyone.if.no.acl.found=true."
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
 peers: [conduktor/ACL-006]
-why: |
-  New topics have no ACLs, so every client can read and write them until ACLs are added. The
-  authorizer protects only what already has an ACL.
+why: >-
+  The authorizer protects only resources that have an ACL. Every client can read, write and delete
+  all other topics, including new ones.
 fix:
-  summary: Add the missing ACLs, then deny access to topics without ACLs
+  summary: Add the missing ACLs, then deny access to resources without ACLs
+  settings: allow.everyone.if.no.acl.found=false
   stages:
-    - '{has(cluster.managed) ? "" : cluster.brokers_are_anonymous ? "Give the brokers credentials and make their principal a super user: they are User:ANONYMOUS now and would be locked out." : "Check that the brokers are super users: " + cluster.broker_principals + "."}'
-    - Let kafka.authorizer.logger log at DEBUG for a while, so that it names every client and what it does.
-    - Add the ACLs of all these clients. Once a topic, a group or the cluster has an ACL, clients without one are denied, so add all of its ACLs together.
-    - 'Set allow.everyone.if.no.acl.found=false{has(cluster.managed) ? " in the configuration of the cluster, which then restarts its brokers one at a time" : " on every controller and broker, and restart one node at a time"}.'
+    - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
+      text: >-
+        Give brokers and clients credentials first, on the controller listener too. An authorizer
+        cannot distinguish them while they are User:ANONYMOUS.
+    - Check that all brokers and controllers are super users, or they lock each other out.
+    - &acls >-
+      Create the ACLs of every client. The first ACL of a resource denies all other clients, so
+      create all of its ACLs together.
+    - >-
+      Set allow.everyone.if.no.acl.found=false on every controller and broker, and restart one node
+      at a time.
+  note: >-
+    `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+    users and ACLs, for the configuration files at PATH.
+  platforms:
+    msk:
+      stages:
+        - *acls
+        - >-
+          Apply a revision of the MSK configuration with this setting. MSK restarts the brokers one
+          at a time.
+      note: []
+    strimzi:
+      stages:
+        - >-
+          Give every client its ACLs in a KafkaUser. The first ACL of a resource denies all other
+          clients, so create all of its ACLs together.
+        - Change the setting in the Kafka resource.
+      note: []
+    helm, cfk, koperator:
+      note: []
+ko:
+  title: ACL이 없는 토픽이 모든 클라이언트에 열려 있습니다
+  message: >-
+    {node.name}에 allow.everyone.if.no.acl.found=true가 적용되어 있습니다.
+  why: >-
+    authorizer는 ACL이 있는 리소스만 보호합니다. 새 토픽을 포함한 나머지 토픽은 모든 클라이언트가 읽고 쓰고
+    삭제할 수 있습니다.
+  fix:
+    summary: 빠진 ACL을 추가한 다음 ACL이 없는 리소스에 대한 접근을 거부합니다
+    stages:
+      - >-
+        먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 인증 정보를 설정합니다. User:ANONYMOUS인 동안에는
+        authorizer가 이들을 구분할 수 없습니다.
+      - 모든 브로커와 컨트롤러가 슈퍼 유저인지 확인합니다. 그렇지 않으면 서로를 차단합니다.
+      - &ko-acls >-
+        모든 클라이언트의 ACL을 만듭니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는 모두 거부되므로 그 리소스의
+        ACL은 한꺼번에 만드십시오.
+      - >-
+        모든 컨트롤러와 브로커에 allow.everyone.if.no.acl.found=false를 설정하고 노드를 한
+        대씩 재시작합니다.
+    note: >-
+      `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정 파일에
+      맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+    platforms:
+      msk:
+        stages:
+          - *ko-acls
+          - 이 설정을 넣은 MSK 구성 리비전을 적용합니다. MSK가 브로커를 한 대씩 재시작합니다.
+      strimzi:
+        stages:
+          - >-
+            모든 클라이언트의 ACL을 KafkaUser에 지정합니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는
+            모두 거부되므로 그 리소스의 ACL은 한꺼번에 만드십시오.
+          - Kafka 리소스에서 설정을 변경합니다.
 examples:
   - bad: compose
     text: |
@@ -54,13 +116,10 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-  - good: server.properties
-    name: without an authorizer, the setting has no effect
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      allow.everyone.if.no.acl.found=true
+      listeners=SSL://:9092
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
+      super.users=User:CN=kafka-node
   - good: compose
     text: |
       services:
@@ -70,10 +129,13 @@ examples:
             KAFKA_CFG_NODE_ID: 0
             KAFKA_CFG_PROCESS_ROLES: controller,broker
             KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 0@kafka:9093
-            KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+            KAFKA_CFG_LISTENERS: SSL://:9092,CONTROLLER://:9093
             KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CFG_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
             KAFKA_CFG_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "false"
+            KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,CONTROLLER:SSL
+            KAFKA_CFG_INTER_BROKER_LISTENER_NAME: SSL
+            KAFKA_CFG_SUPER_USERS: User:CN=kafka-node
   - undecided: server.properties
     text: |
       broker.id=0

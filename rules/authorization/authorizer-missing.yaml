@@ -1,5 +1,5 @@
 id: authorizer-missing
-title: There is no authorizer, so every client has full access
+title: No authorizer restricts clients
 impact: exposure
 severity: {production: critical, test: high, development: off}
 escalate:
@@ -8,25 +8,101 @@ escalate:
 for: cluster
 when: cluster.nodes.exists(node, node.software == "kafka")
 require: cluster.is_authorizing
-message: "no authorizer is configured (authorizer.class.name): every client can read, write and delete all topics"
+message: The cluster has no authorizer (authorizer.class.name).
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://kafka.apache.org/documentation/#brokerconfigs_authorizer.class.name
 peers: [conduktor/ACL-006, conduktor/ACL-010, axonops/security.authorizer.enabled]
-why: |
-  Without an authorizer, there are no ACLs. A single faulty or compromised service can delete the
-  topics of all others, read their records and change the cluster's settings.
+why: >-
+  Without an authorizer there are no ACLs. One faulty or compromised client can read and delete
+  every topic, and change the cluster's settings.
 fix:
-  summary: Turn the authorizer on without locking out brokers or clients
+  summary: Enable an authorizer, and give each application its ACLs
+  settings: "{cluster.authorizer_settings}"
   stages:
-    - '{cluster.brokers_are_anonymous ? "Give brokers and clients credentials first, on the controller listener too: without them, all are User:ANONYMOUS, and an authorizer cannot tell them apart." : ""}'
-    - 'Choose the super users: {cluster.brokers_are_anonymous ? "the new principal of the brokers, never User:ANONYMOUS" : cluster.broker_principals}, and one administrator.'
-    - Set the authorizer class and these super users on every controller and broker, with allow.everyone.if.no.acl.found=true for now. Restart one node at a time.
-    - Let kafka.authorizer.logger log at DEBUG for a while, so that it names every client and what it does.
-    - Add the ACLs of all these clients. Once a topic, a group or the cluster has an ACL, clients without one are denied, so add all of its ACLs together.
-    - When no client is missing, set allow.everyone.if.no.acl.found=false and restart one node at a time.
-  note: "The class is {cluster.authorizer_for_nodes}."
+    - when: cluster.brokers_are_anonymous || !cluster.authenticates_clients
+      text: >-
+        Give brokers and clients credentials first, on the controller listener too. An authorizer
+        cannot distinguish them while they are User:ANONYMOUS.
+    - >-
+      Enable the authorizer on every controller and broker with allow.everyone.if.no.acl.found=true
+      for now, and with all nodes and one administrator as super users. Restart one node at a time.
+    - >-
+      Create the ACLs of every client. The first ACL of a resource denies all other clients, so
+      create all of its ACLs together.
+    - >-
+      Set allow.everyone.if.no.acl.found=false on every controller and broker, and restart one node
+      at a time.
+  note: >-
+    `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+    users and ACLs, for the configuration files at PATH.
+  platforms:
+    strimzi:
+      summary: Enable authorization in the Kafka resource
+      code: |
+        spec:
+          kafka:
+            authorization:
+              type: simple
+      stages:
+        - when: "!cluster.authenticates_clients"
+          text: Move all clients to listeners with authentication.
+        - >-
+          Enable authorization together with allow.everyone.if.no.acl.found: true in
+          spec.kafka.config.
+        - >-
+          Give every client its ACLs in a KafkaUser. The first ACL of a resource denies all other
+          clients, so create all of its ACLs together.
+        - Remove allow.everyone.if.no.acl.found from spec.kafka.config.
+      note: []
+    cfk:
+      code: |
+        spec:
+          authorization:
+            type: simple
+            superUsers:
+              - User:<broker-principal>
+              - User:<administrator>
+      note: []
+    helm, koperator:
+      note: []
+ko:
+  title: 클라이언트를 제한하는 authorizer가 없습니다
+  message: 클러스터에 authorizer(authorizer.class.name)가 없습니다.
+  why: >-
+    authorizer가 없으면 ACL도 없습니다. 버그가 있거나 탈취된 클라이언트 하나가 모든 토픽을 읽고 삭제하며 클러스터
+    설정을 바꿀 수 있습니다.
+  fix:
+    summary: authorizer를 켜고 애플리케이션마다 ACL을 부여합니다
+    stages:
+      - >-
+        먼저 컨트롤러 리스너를 포함해 브로커와 클라이언트에 인증 정보를 설정합니다. User:ANONYMOUS인 동안에는
+        authorizer가 이들을 구분할 수 없습니다.
+      - >-
+        모든 컨트롤러와 브로커에서 우선 allow.everyone.if.no.acl.found=true로
+        authorizer를 켜고, 모든 노드와 관리자 한 명을 슈퍼 유저로 지정합니다. 노드를 한 대씩 재시작합니다.
+      - >-
+        모든 클라이언트의 ACL을 만듭니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는 모두 거부되므로 그 리소스의
+        ACL은 한꺼번에 만드십시오.
+      - >-
+        모든 컨트롤러와 브로커에 allow.everyone.if.no.acl.found=false를 설정하고 노드를 한
+        대씩 재시작합니다.
+    note: >-
+      `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정 파일에
+      맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+    platforms:
+      strimzi:
+        summary: Kafka 리소스에서 인가를 켭니다
+        stages:
+          - 모든 클라이언트를 인증이 있는 리스너로 옮깁니다.
+          - >-
+            spec.kafka.config에 allow.everyone.if.no.acl.found: true를
+            설정하면서 인가를 켭니다.
+          - >-
+            모든 클라이언트의 ACL을 KafkaUser에 지정합니다. 리소스에 첫 ACL이 생기면 다른 클라이언트는
+            모두 거부되므로 그 리소스의 ACL은 한꺼번에 만드십시오.
+          - spec.kafka.config에서 allow.everyone.if.no.acl.found를 제거합니다.
 examples:
   - bad: compose
     name: Kafka has no authorizer by default
@@ -91,6 +167,10 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
+      listeners=SSL://:9092
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
+      super.users=User:CN=kafka-node
   - good: compose
     name: a third-party authorizer
     text: |

@@ -1,5 +1,5 @@
 id: client-listener-plaintext
-title: A client listener does not use TLS
+title: Client listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -10,7 +10,7 @@ escalate:
 for: listener
 when: listener.is_client || listener.has_unknown_purpose
 require: listener.uses_tls
-message: '{listener.node.name}: {listener.has_unknown_purpose ? "" : "client "}traffic on listener {listener.name} is unencrypted{listener.is_advertised_on_loopback ? "" : " and can be read or modified on the network"}'
+message: Traffic is unencrypted on listener {listener.name} of {listener.node.name}.
 yields-to: [sasl-over-plaintext]
 guide: "6"
 references:
@@ -25,21 +25,185 @@ peers:
   - kics/6db52fa6-d4da-4608-908a-89f0c59e743e
   - prowler/kafka_cluster_in_transit_encryption_enabled
   - cloudsploit/mskClusterCBEncryption
-why: |
-  Without TLS, records, consumer offsets and topic names cross the network in clear text. Any
-  machine or container on the way can read all of it, or impersonate the broker.
+why: >-
+  Without TLS, anyone on the network path can read and modify records, or impersonate the broker.
 fix:
-  summary: "{cluster.is_msk ? 'Accept only clients that use TLS and authenticate' : 'Move clients and brokers to listeners that use TLS and authenticate clients'}"
+  summary: Move clients and brokers to SASL_SSL listeners with SCRAM
+  settings: "{listener.node.secured_settings}"
   stages:
-    - "{cluster.msk_login_steps[0]}"
-    - "{cluster.msk_login_steps[1]}"
-    - "{cluster.msk_login_steps[2]}"
-    - "{cluster.new_listeners_step}"
-    - "{cluster.clients_step}"
-    - "{cluster.replication_step}"
-    - "{cluster.old_listeners_step}"
-  effect: rolling-restart
-  unsafe: true
+    - >-
+      Add the new listeners beside the current ones. Changing a listener in place disconnects its
+      clients and can stop replication.
+    - Move the nodes and the clients to them, then remove the old listeners.
+  note:
+    - >-
+      `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+      users and ACLs, for the configuration files at PATH.
+    - when: listener.node.is_kraft && !cluster.is_running
+      text: A new cluster needs its first SCRAM users from `kafka-storage.sh format --add-scram`.
+  platforms:
+    msk terraform:
+      summary: &msk-summary Turn off unauthenticated access and accept only TLS
+      code: |
+        client_authentication {
+          unauthenticated = false
+          sasl { iam = true }
+        }
+        encryption_info {
+          encryption_in_transit { client_broker = "TLS" }
+        }
+      stages: &msk-stages
+        - when: "!cluster.has_authentication"
+          text: >-
+            Enable IAM beside unauthenticated access, and open port 9098 in the security group. IAM
+            needs TLS, so change PLAINTEXT to TLS_PLAINTEXT if it is set.
+        - >-
+          Give every client credentials and permissions, and move it to the bootstrap brokers of its
+          authentication method.
+        - >-
+          Turn off unauthenticated and plaintext access. Keep every authentication method that
+          clients use.
+      note: []
+    msk cloudformation:
+      summary: *msk-summary
+      code: |
+        ClientAuthentication:
+          Unauthenticated:
+            Enabled: false
+          Sasl:
+            Iam:
+              Enabled: true
+        EncryptionInfo:
+          EncryptionInTransit:
+            ClientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk pulumi:
+      summary: *msk-summary
+      code: |
+        clientAuthentication:
+          unauthenticated: false
+          sasl:
+            iam: true
+        encryptionInfo:
+          encryptionInTransit:
+            clientBroker: TLS
+      stages: *msk-stages
+      note: []
+    msk:
+      summary: *msk-summary
+      stages: *msk-stages
+      note: []
+    strimzi:
+      summary: Replace the listener with one that uses TLS and SCRAM in the Kafka resource
+      code: |
+        spec:
+          kafka:
+            listeners:
+              - name: secure
+                port: 9095
+                type: internal
+                tls: true
+                authentication:
+                  type: scram-sha-512
+      stages:
+        - >-
+          Add this listener beside the current one, with the same type, an unused name and a free
+          port.
+        - text: >-
+            Create a KafkaUser for each application. This needs spec.entityOperator.userOperator,
+            and ACLs if authorization is enabled.
+          code: |
+            spec:
+              authentication:
+                type: scram-sha-512
+        - >-
+          Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
+          CA certificate, then remove the old listener.
+      note: []
+    helm:
+      summary: >-
+        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+      code: |
+        listeners:
+          {listener.name == "EXTERNAL" ? "external" : "client"}:
+            protocol: SASL_SSL  # up to chart 23: auth.{listener.name == "EXTERNAL" ? "externalClientProtocol" : "clientProtocol"}: sasl_tls
+      stages: []
+      note: &interruption >-
+        Clients of this listener are disconnected until they have credentials and the CA
+        certificate. To avoid that, add a second listener and move them to it first.
+    cfk:
+      summary: Enable TLS for the listener in the Kafka resource, with certificates under spec.tls
+      code: |
+        spec:
+          listeners:
+            {lower(listener.name)}:
+              tls:
+                enabled: true
+      stages: []
+      note: *interruption
+    koperator:
+      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      stages: []
+      note: *interruption
+ko:
+  title: 클라이언트 리스너가 암호화되지 않았습니다
+  message: "{listener.node.name}의 {listener.name} 리스너가 통신을 암호화하지 않습니다."
+  why: TLS가 없으면 네트워크 경로에 있는 누구나 메시지를 읽고 변조하거나 브로커를 사칭할 수 있습니다.
+  fix:
+    summary: 클라이언트와 브로커를 SCRAM을 사용하는 SASL_SSL 리스너로 옮깁니다
+    stages:
+      - >-
+        기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
+        있습니다.
+      - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
+    note:
+      - >-
+        `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
+        파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+      - >-
+        새 클러스터에서는 `kafka-storage.sh format --add-scram`으로 첫 SCRAM 사용자를
+        만들어야 합니다.
+    platforms:
+      msk terraform:
+        summary: &ko-msk-summary 인증 없는 접근을 끄고 TLS만 허용합니다
+        stages: &ko-msk-stages
+          - >-
+            인증 없는 접근을 둔 채 IAM을 켜고 보안 그룹에서 9098 포트를 엽니다. IAM에는 TLS가 필요하므로
+            PLAINTEXT로 설정되어 있다면 TLS_PLAINTEXT로 바꿉니다.
+          - 모든 클라이언트에 인증 정보와 권한을 주고, 해당 인증 방식의 부트스트랩 브로커로 옮깁니다.
+          - 인증 없는 접근과 평문 접근을 끕니다. 클라이언트가 사용하는 인증 방식은 모두 유지합니다.
+      msk cloudformation:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk pulumi:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      msk:
+        summary: *ko-msk-summary
+        stages: *ko-msk-stages
+      strimzi:
+        summary: Kafka 리소스에서 리스너를 TLS와 SCRAM을 사용하는 리스너로 교체합니다
+        stages:
+          - 기존 리스너 옆에 같은 type, 사용하지 않는 이름과 포트로 이 리스너를 추가합니다.
+          - >-
+            애플리케이션마다 KafkaUser를 만듭니다. spec.entityOperator.userOperator가
+            필요하며, 인가가 켜져 있다면 ACL도 필요합니다.
+          - >-
+            클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
+            옮긴 뒤 기존 리스너를 제거합니다.
+      helm:
+        summary: >-
+          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
+        note: &ko-interruption >-
+          이 리스너의 클라이언트는 인증 정보와 CA 인증서를 설정할 때까지 연결이 끊깁니다. 이를 피하려면 먼저 리스너를
+          하나 더 추가해 클라이언트를 옮기십시오.
+      cfk:
+        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 spec.tls에 지정합니다
+        note: *ko-interruption
+      koperator:
+        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        note: *ko-interruption
 examples:
   - bad: compose
     name: a listener for the host beside the inter-broker listener
@@ -193,14 +357,7 @@ examples:
       listeners=SASL_SSL://:9093
       security.inter.broker.protocol=SASL_SSL
       listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL
-  - good: controller.properties
-    name: clients do not connect to controllers
-    text: |
-      process.roles=controller
-      node.id=1
-      controller.quorum.voters=1@c1:9093
-      listeners=CONTROLLER://:9093
-      controller.listener.names=CONTROLLER
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - undecided: compose
     text: |
       services:

@@ -1,23 +1,35 @@
 id: controller-connection-plaintext
-title: A broker connects to its controllers without TLS
+title: Connection to the controllers is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 for: broker
 when: broker.is_kraft && size(cluster.controllers) == 0
 require: size(broker.unencrypted_controller_listeners) == 0
-message: "{broker.name}: the connection to the controllers on listener {join(broker.unencrypted_controller_listeners, ', ')} is unencrypted"
+message: >-
+  The connection from {broker.name} to the controllers is unencrypted on listener
+  {join(broker.unencrypted_controller_listeners, ', ')}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#listener_configuration
-why: |
-  Brokers fetch all metadata from the controllers, including ACLs and SCRAM credentials. The
-  controllers are not in these files, but the broker's protocol map shows how it reaches them.
+why: >-
+  Brokers fetch all metadata from the controllers, so ACLs and SCRAM credentials can be read on the
+  network.
 fix:
-  summary: Use SSL or SASL_SSL for the controller listener, on the controllers and on all brokers
+  summary: Move the controllers to a listener with mutual TLS
   note: >-
-    On a running cluster, first add a second controller listener with TLS to every controller. Check
-    the files of the controllers together with this one to get the steps.
-  by-hand: the controllers have to change first
+    The controllers have to change first. Run `kafkalint explain no-client-authentication PATH` on
+    the files of all brokers and controllers for the steps.
+ko:
+  title: 컨트롤러 연결이 암호화되지 않았습니다
+  message: >-
+    {broker.name}에서 {join(broker.unencrypted_controller_listeners, ',
+    ')} 리스너로 컨트롤러에 암호화 없이 접속합니다.
+  why: 브로커는 모든 메타데이터를 컨트롤러에서 가져오므로 ACL과 SCRAM 인증 정보를 네트워크에서 읽을 수 있습니다.
+  fix:
+    summary: 컨트롤러를 상호 TLS를 사용하는 리스너로 옮깁니다
+    note: >-
+      컨트롤러를 먼저 변경해야 합니다. 모든 브로커와 컨트롤러의 파일로 `kafkalint explain
+      no-client-authentication PATH` 명령을 실행하면 단계를 볼 수 있습니다.
 examples:
   - bad: server.properties
     text: |
@@ -38,3 +50,4 @@ examples:
       listeners=CLIENTS://:9092
       inter.broker.listener.name=CLIENTS
       listener.security.protocol.map=CLIENTS:SSL,CONTROLLER:SSL
+      ssl.keystore.location=/etc/kafka/kafka.p12

@@ -1,5 +1,5 @@
 id: controller-listener-plaintext
-title: A controller listener does not use TLS
+title: Controller listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -10,23 +10,98 @@ escalate:
 for: listener
 when: listener.is_controller
 require: listener.uses_tls
-message: "{listener.node.name}: controller traffic on listener {listener.name} is unencrypted and exposes ACLs and credentials on the network"
+message: Controller traffic is unencrypted on listener {listener.name} of {listener.node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#kraft
   - https://kafka.apache.org/documentation/#brokerconfigs_controller.listener.names
 peers: [conduktor/KRAFT-001, conduktor/KRAFT-002]
-why: |
-  The metadata log contains topics, ACLs, SCRAM credentials and partition leaders. Without TLS, all
-  of it can be read on the network. If the listener does not authenticate its clients either, any of
-  them can register brokers and change the cluster.
+why: >-
+  The metadata log, including ACLs and SCRAM credentials, can be read on the network. If the
+  listener does not authenticate either, anyone who reaches it can register brokers and change the
+  cluster.
 fix:
-  summary: Move controllers to a listener with TLS, beside the old one
+  summary: Move the controllers to a listener with mutual TLS
+  settings: "{listener.node.secured_settings}"
   stages:
-    - Give every node a keystore and a truststore.
-    - Add {listener.name}_SSL with its own port to `listeners` on the controllers. On every node, add it with protocol SSL to `listener.security.protocol.map`, which must contain all listeners, and after {listener.name} to `controller.listener.names`. Restart the nodes one at a time.
-    - On every node, put {listener.name}_SSL first in `controller.listener.names`, and use its port in the addresses of the controllers. Restart the controllers one at a time, then the brokers.
-    - Remove {listener.name} from all settings. Restart the nodes one at a time.
+    - >-
+      Add the new listeners beside the current ones. Changing a listener in place disconnects its
+      clients and can stop replication.
+    - Move the nodes and the clients to them, then remove the old listeners.
+  note:
+    - >-
+      `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+      users and ACLs, for the configuration files at PATH.
+    - when: listener.node.is_kraft && !cluster.is_running
+      text: A new cluster needs its first SCRAM users from `kafka-storage.sh format --add-scram`.
+  platforms:
+    strimzi:
+      summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
+      stages: []
+      note: &downtime >-
+        Plan downtime, because nodes with different protocols cannot connect to each other.
+    helm:
+      summary: >-
+        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+      code: |
+        listeners:
+          controller:
+            protocol: SASL_SSL  # chart 21 to 23: auth.controllerProtocol: sasl_tls
+      stages: []
+      note: *downtime
+    cfk:
+      summary: >-
+        Enable TLS in the KRaftController resource, and under spec.dependencies of the Kafka
+        resource
+      code: |
+        spec:
+          listeners:
+            controller:
+              tls:
+                enabled: true
+      stages: []
+      note: *downtime
+    koperator:
+      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      stages: []
+      note: *downtime
+ko:
+  title: 컨트롤러 리스너가 암호화되지 않았습니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가 컨트롤러 통신을 암호화하지 않습니다.
+  why: >-
+    ACL과 SCRAM 인증 정보가 든 메타데이터 로그를 네트워크에서 읽을 수 있습니다. 리스너가 인증도 하지 않는다면 접속할
+    수 있는 누구나 브로커를 등록하고 클러스터를 변경할 수 있습니다.
+  fix:
+    summary: 컨트롤러를 상호 TLS를 사용하는 리스너로 옮깁니다
+    stages:
+      - >-
+        기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
+        있습니다.
+      - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
+    note:
+      - >-
+        `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
+        파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+      - >-
+        새 클러스터에서는 `kafka-storage.sh format --add-scram`으로 첫 SCRAM 사용자를
+        만들어야 합니다.
+    platforms:
+      strimzi:
+        summary: >-
+          Kafka 리소스에서 strimzi.io/internal-cluster-security 애너테이션을 제거합니다
+        note: &ko-downtime 프로토콜이 다른 노드끼리는 연결할 수 없으므로 중단 시간을 계획하십시오.
+      helm:
+        summary: >-
+          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
+        note: *ko-downtime
+      cfk:
+        summary: >-
+          KRaftController 리소스와 Kafka 리소스의 spec.dependencies에서 TLS를 켭니다
+        note: *ko-downtime
+      koperator:
+        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        note: *ko-downtime
 examples:
   - bad: compose
     text: |
@@ -81,17 +156,7 @@ examples:
       controller.listener.names=CONTROLLER
       listener.security.protocol.map=CONTROLLER:SSL
       ssl.client.auth=required
-  - good: compose
-    name: a ZooKeeper cluster has no controller listener, whatever the name
-    text: |
-      services:
-        kafka:
-          image: confluentinc/cp-kafka:7.6.1
-          environment:
-            KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            KAFKA_ADVERTISED_LISTENERS: CONTROLLER://kafka:9092
-            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
-            KAFKA_INTER_BROKER_LISTENER_NAME: CONTROLLER
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - good: compose
     name: a single node on a developer's machine
     environment: test
@@ -102,11 +167,14 @@ examples:
           environment:
             KAFKA_NODE_ID: 1
             KAFKA_PROCESS_ROLES: broker,controller
-            KAFKA_LISTENERS: SSL://:9092,CONTROLLER://:9093
-            KAFKA_ADVERTISED_LISTENERS: SSL://kafka:9092
-            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,CONTROLLER:PLAINTEXT
+            KAFKA_LISTENERS: CLIENTS://:9092,CONTROLLER://:9093
+            KAFKA_ADVERTISED_LISTENERS: CLIENTS://kafka:9092
+            KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:SSL,CONTROLLER:PLAINTEXT
+            KAFKA_INTER_BROKER_LISTENER_NAME: CLIENTS
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+            KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/kafka.p12
+          volumes: [/srv/tls:/etc/kafka/secrets]
   - undecided: controller.properties
     text: |
       process.roles=controller

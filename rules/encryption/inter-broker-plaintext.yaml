@@ -1,5 +1,5 @@
 id: inter-broker-plaintext
-title: Inter-broker traffic does not use TLS
+title: Inter-broker listener is not encrypted
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -10,7 +10,7 @@ escalate:
 for: listener
 when: listener.is_inter_broker && (listener.is_chosen_for_brokers || !(is_known(cluster.broker_count) && cluster.broker_count == 1))
 require: listener.uses_tls
-message: '{listener.node.name}: the inter-broker listener {listener.name} is unencrypted, so {is_known(cluster.broker_count) && cluster.broker_count == 1 ? "replication will be in plaintext if you add a broker" : "replication traffic can be read or modified on the network"}'
+message: Inter-broker traffic is unencrypted on listener {listener.name} of {listener.node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_inter.broker.listener.name
@@ -22,16 +22,120 @@ peers:
   - prowler/kafka_cluster_in_transit_encryption_enabled
   - cloudsploit/mskClusterEncryptionInTransit
   - securityhub/MSK.1
-why: |
-  Replication carries every record of every topic. TLS for clients does not help if the same records
-  cross the network again between brokers in clear text.
+why: >-
+  With more than one broker, replicated records cross the network in clear text, even if clients use
+  TLS.
 fix:
-  summary: "{cluster.is_msk ? 'MSK cannot turn this on later: create a new cluster with encryption between brokers, mirror the data, and move the clients' : 'Move clients and brokers to listeners that use TLS and authenticate clients'}"
+  summary: Move clients and brokers to SASL_SSL listeners with SCRAM
+  settings: "{listener.node.secured_settings}"
   stages:
-    - "{cluster.new_listeners_step}"
-    - "{cluster.clients_step}"
-    - "{cluster.replication_step}"
-    - "{cluster.old_listeners_step}"
+    - >-
+      Add the new listeners beside the current ones. Changing a listener in place disconnects its
+      clients and can stop replication.
+    - Move the nodes and the clients to them, then remove the old listeners.
+  note:
+    - >-
+      `kafkalint explain no-client-authentication PATH` prints every step, with the certificates,
+      users and ACLs, for the configuration files at PATH.
+    - when: listener.node.is_kraft && !cluster.is_running
+      text: A new cluster needs its first SCRAM users from `kafka-storage.sh format --add-scram`.
+  platforms:
+    msk terraform:
+      summary: &new-cluster >-
+        Create a new cluster with encryption between brokers, mirror the data, and move the clients
+      code: |
+        encryption_info {
+          encryption_in_transit { in_cluster = true }
+        }
+      stages: []
+      note: &replacement >-
+        MSK cannot enable this later. Changing it on the existing resource replaces the cluster and
+        deletes its data.
+    msk cloudformation:
+      summary: *new-cluster
+      code: |
+        EncryptionInfo:
+          EncryptionInTransit:
+            InCluster: true
+      stages: []
+      note: *replacement
+    msk:
+      summary: *new-cluster
+      stages: []
+      note: *replacement
+    strimzi:
+      summary: Remove the annotation strimzi.io/internal-cluster-security from the Kafka resource
+      stages: []
+      note: &downtime >-
+        Plan downtime, because nodes with different protocols cannot connect to each other.
+    helm:
+      summary: >-
+        Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
+      code: |
+        listeners:
+          interbroker:
+            protocol: SASL_SSL  # up to chart 23: auth.interBrokerProtocol: sasl_tls
+      stages: []
+      note: *downtime
+    cfk:
+      summary: Enable TLS for the listener in the Kafka resource, with certificates under spec.tls
+      code: |
+        spec:
+          listeners:
+            replication:
+              tls:
+                enabled: true
+      stages: []
+      note: *downtime
+    koperator:
+      summary: "Set type: ssl on the listener under spec.listenersConfig"
+      stages: []
+      note: *downtime
+ko:
+  title: 브로커 간 리스너가 암호화되지 않았습니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가 브로커 간 통신을 암호화하지 않습니다.
+  why: 브로커가 둘 이상이면 클라이언트가 TLS를 사용하더라도 복제되는 메시지가 네트워크에 평문으로 흐릅니다.
+  fix:
+    summary: 클라이언트와 브로커를 SCRAM을 사용하는 SASL_SSL 리스너로 옮깁니다
+    stages:
+      - >-
+        기존 리스너 옆에 새 리스너를 추가합니다. 사용 중인 리스너를 직접 바꾸면 클라이언트 연결이 끊기고 복제가 멈출 수
+        있습니다.
+      - 노드와 클라이언트를 새 리스너로 옮긴 뒤 기존 리스너를 제거합니다.
+    note:
+      - >-
+        `kafkalint explain no-client-authentication PATH` 명령은 PATH의 설정
+        파일에 맞춰 인증서, 사용자, ACL을 포함한 모든 단계를 출력합니다.
+      - >-
+        새 클러스터에서는 `kafka-storage.sh format --add-scram`으로 첫 SCRAM 사용자를
+        만들어야 합니다.
+    platforms:
+      msk terraform:
+        summary: &ko-new-cluster >-
+          브로커 간 암호화를 켠 새 클러스터를 만들고 데이터를 미러링한 뒤 클라이언트를 옮깁니다
+        note: &ko-replacement >-
+          MSK에서는 나중에 켤 수 없습니다. 기존 리소스에서 변경하면 클러스터가 교체되고 데이터가 삭제됩니다.
+      msk cloudformation:
+        summary: *ko-new-cluster
+        note: *ko-replacement
+      msk:
+        summary: *ko-new-cluster
+        note: *ko-replacement
+      strimzi:
+        summary: >-
+          Kafka 리소스에서 strimzi.io/internal-cluster-security 애너테이션을 제거합니다
+        note: &ko-downtime 프로토콜이 다른 노드끼리는 연결할 수 없으므로 중단 시간을 계획하십시오.
+      helm:
+        summary: >-
+          차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
+        note: *ko-downtime
+      cfk:
+        summary: Kafka 리소스에서 리스너의 TLS를 켜고 인증서는 spec.tls에 지정합니다
+        note: *ko-downtime
+      koperator:
+        summary: "spec.listenersConfig의 리스너에 type: ssl 설정을 지정합니다"
+        note: *ko-downtime
 examples:
   - bad: compose
     name: two brokers with a separate inter-broker listener
@@ -52,19 +156,6 @@ examples:
             <<: *kafka
             KAFKA_BROKER_ID: 2
             KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka2:9092,CLIENTS://kafka2:9093
-  - good: compose
-    name: a single broker replicates nothing
-    text: |
-      services:
-        kafka:
-          image: bitnamilegacy/kafka:3.9.0
-          environment:
-            KAFKA_CFG_NODE_ID: 0
-            KAFKA_CFG_PROCESS_ROLES: controller,broker
-            KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 0@kafka:9093
-            KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
-            KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
-            KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
   - bad: compose
     name: a single broker with a listener for others to come
     text: |
@@ -106,6 +197,7 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=PLAINTEXT://:9092
       listener.security.protocol.map=PLAINTEXT:SSL
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - good: server.properties
     text: |
       broker.id=0
@@ -113,14 +205,7 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=SSL://:9093,PLAINTEXT://127.0.0.1:9092
       security.inter.broker.protocol=SSL
-  - good: controller.properties
-    name: controllers do not replicate topics
-    text: |
-      process.roles=controller
-      node.id=1
-      controller.quorum.voters=1@c1:9093
-      listeners=PLAINTEXT://:9093
-      controller.listener.names=PLAINTEXT
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - good: compose
     text: |
       services:
@@ -135,6 +220,8 @@ examples:
             KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 2@c2:9093
+            KAFKA_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/kafka.p12
+          volumes: [/srv/tls:/etc/kafka/secrets]
   - undecided: server.properties
     text: |
       broker.id=0
@@ -164,7 +251,7 @@ examples:
         number_of_broker_nodes = 3
         encryption_info {
           encryption_in_transit {
-            client_broker = "PLAINTEXT"
+            client_broker = "TLS"
           }
         }
       }

@@ -1,143 +1,235 @@
-"""The steps to listeners with TLS: after each of them, Kafka starts with the settings."""
+"""The security runbook: each step is valid, is omitted once done, and the last one is secure."""
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
+import yaml
 
-from kafkalint.findings import Finding
+from kafkalint.checklist import Status
+from kafkalint.cli import run
+from kafkalint.findings import Report
 from kafkalint.pipeline import audit
+from kafkalint.rules import catalogue, runbook
 
+[RULE] = [rule for rule in catalogue.built_in() if rule.id == "no-client-authentication"]
 ZOOKEEPER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
-KRAFT = (
-    "process.roles=broker,controller\nnode.id=1\nlog.dirs=/var/lib/kafka\n"
-    "controller.quorum.voters=1@k1:9093,2@k2:9093,3@k3:9093\ncontroller.listener.names=CONTROLLER\n"
+KRAFT = """\
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@k1:9093
+controller.listener.names=CONTROLLER
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+advertised.listeners=PLAINTEXT://k1:9092
+"""
+BROKER = KRAFT + "process.roles=broker\nnode.id=2\nlisteners=PLAINTEXT://:9092\n"
+CONTROLLER = (
+    KRAFT.partition("listeners=")[0].replace("broker,", "") + "listeners=CONTROLLER://:9093\n"
 )
 STORES = "ssl.keystore.location=/etc/kafka/k.p12\nssl.truststore.location=/etc/kafka/t.p12\n"
-REFUSED = {"listener-map-invalid", "inter-broker-listener-invalid", "advertised-listener-unusable"}
-PLAINTEXT = {"client-listener-plaintext", "no-client-authentication", "inter-broker-plaintext"}
+AUTHORIZER = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\n"
 
 
-def findings(folder: Path, text: str, name: str = "server.properties") -> dict[str, Finding]:
-    (folder / name).write_text(text)
-    report = audit.audit_paths([str(folder)], audit.Options(environment="production"))
+@pytest.fixture(autouse=True)
+def _in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def check(text: str, name: str = "server.properties") -> Report:
+    Path(name).write_text(text)
+    report = audit.audit_paths(["."], audit.Options())
     assert report.crashes == []
-    return {finding.rule.id: finding for finding in report.active}
+    return report
+
+
+def steps(report: Report, language: str = "en") -> dict[str, str]:
+    [cluster] = report.clusters
+    return {
+        step.title: "\n".join(map(report.hide, step.paragraphs)) + "\n"
+        for step in runbook.steps(RULE, cluster, language)
+    }
+
+
+def broken(report: Report) -> set[str]:
+    return {finding.rule.id for finding in report.active if finding.problem.impact == "broken"}
+
+
+def filled(text: str) -> str:
+    return re.sub(r"<([\w-]+)>", r"x7\1", text)
+
+
+def assert_secure(report: Report) -> None:
+    checklist = report.checklist_of(*report.clusters)
+    assert {checklist[name].status for name in ("tls", "authentication", "acls")} == {Status.MET}
+    assert steps(report) == {}
 
 
 @pytest.mark.parametrize(
-    "settings",
+    "text",
     [
-        pytest.param(ZOOKEEPER, id="Kafka's default listener"),
+        pytest.param(ZOOKEEPER, id="default listener"),
         pytest.param(
             ZOOKEEPER + "listeners=IN://:9092,OUT://:9093\ninter.broker.listener.name=IN\n"
             "advertised.listeners=IN://k1:9092,OUT://k1.example.com:9093\n"
             "listener.security.protocol.map=IN:PLAINTEXT,OUT:PLAINTEXT\n",
-            id="a listener for clients and one for brokers",
+            id="separate inter-broker listener",
         ),
-        pytest.param(
-            KRAFT + "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n",
-            id="a controller listener without an entry in the map",
-        ),
-        pytest.param(
-            KRAFT + "listeners=PLAINTEXT://:9092,SSL://:9094,CONTROLLER://:9093\n"
-            "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT\n"
-            "ssl.client.auth=required\n",
-            id="a listener with TLS is there already",
-        ),
+        pytest.param(KRAFT, id="no protocol map"),
+        pytest.param(ZOOKEEPER + STORES + "listeners=PLAINTEXT://:9092,SSL://:9093\n", id="TLS"),
+        pytest.param(KRAFT + AUTHORIZER + "super.users=User:ANONYMOUS\n", id="anonymous admin"),
     ],
 )
-def test_kafka_starts_after_each_step(settings: str, tmp_path: Path) -> None:
-    found = findings(tmp_path, settings + STORES)
-    steps = {finding.fix for rule, finding in found.items() if rule in PLAINTEXT}
-    assert len(steps) == 1, "the findings share one way"
+def test_each_step_is_valid_and_omitted_once_done(text: str) -> None:
+    first = report = check(text)
+    for title, step in steps(first).items():
+        lines = re.findall(r"(?m)^    ([\w.-]+=.*\n)", filled(step))
+        if lines and title != "Move the clients":
+            assert title in steps(report)
+            by_key = {line.partition("=")[0]: line for line in (*text.splitlines(True), *lines)}
+            text = "".join(by_key.values())
+            report = check(text)
+            assert broken(report) <= broken(first), title
+            assert title not in steps(report)
+    assert_secure(report)
 
-    text = settings + STORES
-    for step in steps.pop().split("\n\n"):
-        lines = [line.strip() for line in step.split("\n") if line.startswith("    ")]
-        text += "".join(f"{line}\n" for line in lines)  # the last one of a key counts
-        assert REFUSED.isdisjoint(findings(tmp_path, text))
-    assert "inter-broker-plaintext" not in findings(tmp_path, text)
+
+@pytest.mark.parametrize(
+    ("image", "prefix"),
+    [
+        ("confluentinc/cp-kafka:7.6.1", "KAFKA_"),
+        ("apache/kafka:3.9.1", "KAFKA_"),
+        ("bitnamilegacy/kafka:3.9.0", "KAFKA_CFG_"),
+    ],
+)
+def test_images_accept_the_variables_of_each_step(image: str, prefix: str) -> None:
+    pairs = (line.split("=") for line in KRAFT.splitlines())
+    variables = {prefix + key.upper().replace(".", "_"): value for key, value in pairs}
+    variables["CLUSTER_ID"] = "5L6g3nShT-eMCtK--X86sw"
+    volumes = ["/srv/tls:/etc/kafka/secrets", "/srv/tls:/opt/bitnami/kafka/config/certs"]
+    compose = {"services": {"k1": {"image": image, "environment": variables, "volumes": volumes}}}
+    first = report = check(json.dumps(compose, indent=2), "compose.yml")
+    for title, step in steps(first).items():
+        lines = re.findall(r"(?m)^      (KAFKA_\w+): (.*)", filled(step))
+        variables |= {name: yaml.safe_load(value) for name, value in lines}
+        variables |= dict(re.findall(r"(KAFKA_INTER_BROKER_USER) to ([\w-]+)", step))
+        for command in re.findall(r"`(kafka-storage[^`]*)`", step):
+            compose["services"]["format"] = {"image": image, "command": command}
+        report = check(json.dumps(compose, indent=2), "compose.yml")
+        assert broken(report) <= broken(first), title
+    assert_secure(report)
 
 
-def test_listeners_of_a_mounted_file_change_in_the_file(tmp_path: Path) -> None:
-    (tmp_path / "server.properties").write_text(f"{ZOOKEEPER}listeners=PLAINTEXT://:9092\n")
+def test_final_configuration_of_the_report_is_secure() -> None:
+    fixes = {finding.rule.id: finding.fix for finding in check(KRAFT).active}
+    assert "kafkalint explain no-client-authentication" in fixes[RULE.id]
+    lines = re.findall(r"(?m)^    (.*\n)", fixes[RULE.id] + fixes["authorizer-missing"])
+    assert_secure(check(KRAFT + filled("".join(lines))))
+
+
+def test_brokers_follow_dedicated_controllers() -> None:
+    Path("controller.properties").write_text(CONTROLLER)
+    step = steps(check(BROKER))["Move the traffic between the nodes"]
+    assert step.count("controller.listener.names=CONTROLLERTLS,CONTROLLER\n") == 2
+    assert step.count("inter.broker.listener.name=") == 1
+    assert "9093" not in step
+
+
+@pytest.mark.parametrize(
+    ("text", "title"),
+    [
+        (BROKER, "Provide the files of the controllers"),
+        (ZOOKEEPER + "listeners=${LISTENERS}\n", "Provide the listener settings"),
+    ],
+)
+def test_incomplete_files_get_no_procedure(text: str, title: str) -> None:
+    assert list(steps(check(text))) == [title]
+
+
+def test_existing_keystore_and_acls_are_kept() -> None:
+    lenient = "allow.everyone.if.no.acl.found=true\nsuper.users=User:ops\n"
+    text = "".join(steps(check(KRAFT + STORES + AUTHORIZER + lenient)).values())
+    assert "ssl.keystore.location" not in text
+    assert "User:*" not in text
+    assert set(re.findall(r"super\.users=([^;]*)", text)) == {"User:ops"}
+
+
+def test_listeners_of_a_mounted_file_change_in_the_file() -> None:
+    Path("server.properties").write_text(f"{ZOOKEEPER}listeners=PLAINTEXT://:9092\n")
     text = (
         "services:\n  kafka:\n    image: bitnamilegacy/kafka:3.6.0\n    volumes:\n"
         "      - ./server.properties:/bitnami/kafka/config/server.properties\n"
     )
-    fix = findings(tmp_path, text, "compose.yml")["client-listener-plaintext"].fix
-    assert "    listeners=PLAINTEXT://:9092," in fix
+    assert "    listeners=PLAINTEXT://:9092," in "".join(steps(check(text, "compose.yml")).values())
 
 
 @pytest.mark.parametrize("prefix", ["KAFKA_", "KAFKA_CFG_"])
-def test_an_unknown_image_is_told_by_the_variables_that_it_has(prefix: str, tmp_path: Path) -> None:
+def test_unknown_image_keeps_its_variable_prefix(prefix: str) -> None:
     text = (
         "services:\n  kafka:\n    image: acme/kafka:3\n    environment:\n"
         f"      {prefix}ZOOKEEPER_CONNECT: zk1:2181\n      {prefix}LISTENERS: PLAINTEXT://:9092\n"
     )
-    fix = findings(tmp_path, text, "compose.yml")["client-listener-plaintext"].fix
-    assert f"    {prefix}LISTENERS: PLAINTEXT://:9092," in fix
+    printed = "".join(steps(check(text, "compose.yml")).values())
+    assert f'{prefix}LISTENERS: "PLAINTEXT://:9092,' in printed
+
+
+def test_successor_of_an_unknown_port_avoids_the_usual_ports() -> None:
+    report = check(ZOOKEEPER + "listeners=PLAINTEXT://:${port}\n")
+    assert "listeners=PLAINTEXT://:${port},SECURE://:9094\n" in "".join(steps(report).values())
+
+
+def test_hosts_are_quoted_in_commands() -> None:
+    text = "".join(steps(check(ZOOKEEPER + "listeners=PLAINTEXT://a;id:9092\n")).values())
+    assert "--bootstrap-server 'a;id:9092'" in text
+    assert "'subjectAltName=DNS:a;id'" in text
+
+
+def test_korean_has_the_same_settings_and_commands() -> None:
+    report = check(KRAFT)
+    english, korean = ("".join(steps(report, language).values()) for language in ("en", "ko"))
+    assert english != korean
+    assert re.findall(r"(?m)^    .*", english) == re.findall(r"(?m)^    .*", korean)
 
 
 @pytest.mark.parametrize(
-    ("listeners", "free"),
-    [("PLAINTEXT://:${port}", 9093), ("PLAINTEXT://:${port},SSL://:9093", 9094)],
+    ("rule", "printed"),
+    [
+        (RULE.id, "kafka-acls.sh --bootstrap-server k1:9094"),
+        ("authorizer-missing", AUTHORIZER),
+        ("sasl-over-plaintext", "reports nothing"),
+        ("zones", "no rule is called"),
+    ],
 )
-def test_a_new_listener_avoids_the_usual_port_beside_an_unknown_one(
-    listeners: str, free: int, tmp_path: Path
-) -> None:
-    text = f"{ZOOKEEPER}listeners={listeners}\nadvertised.listeners=PLAINTEXT://k1:${{port}}\n"
-    assert f"protocol SSL, port {free}\n" in findings(tmp_path, text)["inter-broker-plaintext"].fix
+def test_explain_with_a_path(rule: str, printed: str, capsys: pytest.CaptureFixture[str]) -> None:
+    Path("server.properties").write_text(KRAFT)
+    run(["explain", rule, "."])
+    assert printed in "".join(capsys.readouterr())
 
 
-@pytest.mark.parametrize("image", ["confluentinc/cp-kafka:7.6.1", "apache/kafka:3.9.1"])
-def test_containers_start_with_the_variables_of_the_first_step(image: str, tmp_path: Path) -> None:
-    lines = [
-        "CLUSTER_ID: 5L6g3nShT-eMCtK--X86sw",
-        "KAFKA_NODE_ID: 1",
-        "KAFKA_PROCESS_ROLES: broker,controller",
-        "KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093",
-        "KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER",
-        "KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093",
-        "KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092",
-    ]
-
-    def check() -> dict[str, Finding]:
-        variables = dict(line.split(": ") for line in lines)  # the last one of a name counts
-        head = f"services:\n  kafka:\n    image: {image}\n    volumes: [./tls:/etc/kafka/secrets]\n"
-        text = "".join(f"      {name}: {value}\n" for name, value in variables.items())
-        return findings(tmp_path, f"{head}    environment:\n{text}", "compose.yml")
-
-    step, rest = check()["client-listener-plaintext"].fix.split("\n\n2. ")
-    lines += [line.strip() for line in step.split("\n") if line.startswith("    ")]
-    assert "image-refuses-to-start" in check()
-
-    lines += [
-        f"{name}: kafka" for name in re.findall(r"KAFKA_SSL_\w+(?:FILENAME|CREDENTIALS)", step)
-    ]
-    lines += [f"{name}: {value}" for name, value in re.findall(r"(KAFKA_SSL_\w+)=(\w+)", step)]
-    assert {"image-refuses-to-start", "tls-material-missing"}.isdisjoint(check())
-    assert rest.startswith(
-        "Give each client a certificate, then move the clients:\n\n- from PLAINTEXT to SSL"
-    )
+@pytest.mark.parametrize(
+    ("text", "rule"),
+    [
+        (CONTROLLER, "client-listener-plaintext"),
+        (CONTROLLER.replace("CONTROLLER", "PLAINTEXT"), "inter-broker-plaintext"),
+        (ZOOKEEPER + "allow.everyone.if.no.acl.found=true\n", "allow-everyone-if-no-acl"),
+        (
+            ZOOKEEPER + "listeners=CONTROLLER://:9092\ninter.broker.listener.name=CONTROLLER\n"
+            "listener.security.protocol.map=CONTROLLER:PLAINTEXT\n",
+            "controller-listener-plaintext",
+        ),
+    ],
+)
+def test_rules_ignore_problems_of_neighbouring_rules(text: str, rule: str) -> None:
+    Path("server.properties").write_text(text)
+    report = audit.audit_paths(["."], audit.Options(select=(rule,)))
+    assert report.clusters
+    assert report.findings == ()
 
 
-def test_clients_that_log_in_need_no_certificate(tmp_path: Path) -> None:
-    text = f"{ZOOKEEPER}listeners=SASL_PLAINTEXT://:9092\n{STORES}"
-    fix = findings(tmp_path, text)["sasl-over-plaintext"].fix
-    assert "2. Move the clients:\n\n- from SASL_PLAINTEXT to SASL_SSL" in fix
-
-
-@pytest.mark.parametrize(("host", "is_on_network"), [("localhost", False), ("k1", True)])
-def test_traffic_to_localhost_does_not_cross_the_network(
-    host: str, is_on_network: bool, tmp_path: Path
-) -> None:
-    text = (
-        f"{ZOOKEEPER}listeners=SSL://:9091,PLAINTEXT://:9092\nsecurity.inter.broker.protocol=SSL\n"
-        f"advertised.listeners=SSL://k1:9091,PLAINTEXT://{host}:9092\n"
-    )
-    message = findings(tmp_path, text)["client-listener-plaintext"].message
-    assert ("on the network" in message) == is_on_network
+def test_single_broker_replicates_nothing() -> None:
+    report = check("services:\n  kafka:\n    image: bitnamilegacy/kafka:3.4.0\n", "compose.yml")
+    rules = {finding.rule.id for finding in (*report.findings, *report.implied)}
+    assert "client-listener-plaintext" in rules
+    assert "inter-broker-plaintext" not in rules

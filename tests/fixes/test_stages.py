@@ -31,14 +31,11 @@ org.apache.kafka.common.security.plain.PlainLoginModule required username="kafka
 
 
 @pytest.mark.parametrize(
-    ("settings", "first"),
-    [
-        (PLAINTEXT, "1. Give brokers and clients credentials first"),
-        (SASL, "1. Choose the super users: User:kafka, and one administrator."),
-    ],
+    ("settings", "principal"),
+    [(PLAINTEXT, "User:kafka-node"), (SASL, "User:kafka")],
 )
 def test_authorizer_begins_with_the_principal_that_the_brokers_have(
-    settings: str, first: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    settings: str, principal: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "server.properties").write_text(settings)
@@ -46,5 +43,6 @@ def test_authorizer_begins_with_the_principal_that_the_brokers_have(
 
     (finding,) = audit.audit_paths(["."], options).active
 
-    assert finding.fix.split("\n\n")[1].startswith(first)
+    assert f"super.users={principal};" in finding.fix
+    assert ("credentials first" in finding.fix) == (settings == PLAINTEXT)
     assert finding.solution.edits == ()

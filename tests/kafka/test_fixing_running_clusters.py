@@ -1,37 +1,42 @@
 """Clusters take all their fixes, one broker after the other, while clients write and read.
 
 The clusters are those of tests/deployments. A node runs with what kafkalint says that it is set
-to, before the fixes and after, but on loopback and with its data where it was. One cluster goes
-on to listeners with TLS, in the stages that kafkalint tells.
+to, before the fixes and after, but on loopback and with its data where it was. Another cluster
+follows the security runbook from PLAINTEXT to SASL_SSL with ACLs.
 """
 
 from __future__ import annotations
 
 import re
 import shutil
+import socket
 import threading
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, chdir, closing, contextmanager
 from pathlib import Path
+from textwrap import dedent
 
 import pytest
 from confluent_kafka import Consumer, KafkaError, Message, Producer
-from confluent_kafka.admin import NewTopic
+from confluent_kafka.admin import AdminClient, NewTopic
 from conftest import Say, kafka_of
 from harness import zookeeper
-from harness.certificates import Authority
 from harness.cluster import FAST, Cluster, Node, wait_until
+from harness.installation import Kafka
 from harness.ports import LOOPBACK, free_port
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 from harness.shapes import running
+from harness.tools import Tools
 
+from kafkalint.checklist import Status
 from kafkalint.cli import run
 from kafkalint.pipeline import audit
 
 DEPLOYMENTS = Path(__file__).parents[1] / "deployments"
 RELEASES = {
     "apache": NEWEST,
+    "kraft": NEWEST,
     "bitnami": LAST_WITH_ZOOKEEPER,
     "confluent": LAST_WITH_ZOOKEEPER,
 }
@@ -108,19 +113,19 @@ class Surroundings:
     def __init__(self, folder: Path, zookeeper_address: str) -> None:
         self._folder = folder
         self._zookeeper = zookeeper_address
-        self._ports: dict[tuple[int, str], int] = defaultdict(free_port)
+        self.ports: dict[tuple[int, str], int] = defaultdict(free_port)
 
     def node(self, described: Settings) -> Node:
         """The node with its settings, but for its addresses and directories."""
         told = {**FAST, **described}
         number = int(told.get("node.id") or told["broker.id"])
-        ports = {name: self._ports[number, port] for name, port in _endpoints(told["listeners"])}
+        ports = {name: self.ports[number, port] for name, port in _endpoints(told["listeners"])}
         for key in ("listeners", "advertised.listeners"):
             names = [name for name, _ in _endpoints(told[key])]
             told[key] = ",".join(f"{name}://{LOOPBACK}:{ports[name]}" for name in names)
         if "process.roles" in told:
             told["controller.quorum.voters"] = ",".join(
-                f"{voter}@{LOOPBACK}:{self._ports[int(voter), port]}"
+                f"{voter}@{LOOPBACK}:{self.ports[int(voter), port]}"
                 for voter, port in VOTER.findall(told["controller.quorum.voters"])
             )
         else:
@@ -155,9 +160,7 @@ def _roll(cluster: Cluster, nodes: Iterable[Node]) -> None:
 
 
 @contextmanager
-def _fixed(
-    deployment: str, release: Release, folder: Path
-) -> Iterator[tuple[Cluster, Surroundings, Traffic]]:
+def _fixed(deployment: str, release: Release, folder: Path) -> Iterator[Traffic]:
     """A deployment that has run without its fixes and runs with them now, and its traffic.
 
     Its files are in `folder / "project"`.
@@ -181,81 +184,134 @@ def _fixed(
         traffic.flow()
         _roll(cluster, map(here.node, after.values()))
         traffic.flow()
-        yield cluster, here, traffic
+        yield traffic
 
 
 @pytest.mark.parametrize(("deployment", "release"), RELEASES.items(), ids=map(str, RELEASES))
 def test_all_fixes_lose_no_acknowledged_record(
     deployment: str, release: Release, tmp_path: Path, say: Say
 ) -> None:
-    with _fixed(deployment, release, tmp_path) as (_, _, traffic):
+    with _fixed(deployment, release, tmp_path) as traffic:
         traffic.end()
     assert traffic.refused == []
     say(f"{deployment} takes its fixes while {len(traffic.read)} records are written and read")
 
 
-def _stages(project: Path) -> list[dict[str, Settings]]:
-    """What each stage to TLS sets, by node; "" for all nodes."""
-    options = audit.Options(environment="production", select=("inter-broker-plaintext",))
-    with chdir(project):
-        finding, *_ = audit.audit_paths(["."], options).active
-    stages: list[dict[str, Settings]] = []
-    for paragraph in finding.fix.split("\n\n"):
-        if re.match(r"\d\. ", paragraph):
-            stages.append(defaultdict(dict))
-        name = ""
-        for line in re.findall(r"(?m)^    (.*)", paragraph):
-            if line.startswith("# "):
-                name = line.removeprefix("# ")
-            else:
-                key, _, value = line.partition("=")
-                stages[-1][name][key] = value
-    return stages
+class Operator:
+    """Follows the printed runbook: writes its settings into the files and runs its commands.
+
+    Only passwords, names in angle brackets, addresses and the directory of the stores are replaced.
+    """
+
+    def __init__(self, folder: Path, tools: Tools) -> None:
+        self._folder, self._tools = folder, tools
+        self._here = Surroundings(folder, "")
+        self.project = folder / "project"
+        shutil.copytree(DEPLOYMENTS / "kraft", self.project)
+        for name in _described(self.project):
+            self._write(name, ["offsets.topic.replication.factor=3", "min.insync.replicas=2"])
+
+    def nodes(self) -> list[Node]:
+        """Return the nodes as the files describe them now."""
+        nodes = []
+        for name, settings in _described(self.project).items():
+            stores = str(self._folder / "tls" / Path(name).parent)
+            own = {
+                key: text.replace("/etc/kafka/secrets", stores) for key, text in settings.items()
+            }
+            nodes.append(self._here.node(own))
+        return nodes
+
+    def follow(self, step: str, cluster: Cluster) -> None:
+        """Apply the blocks of a step, then restart the nodes if their settings have changed."""
+        before = _described(self.project)
+        for block in _blocks(step):
+            if not re.match(r"# |[\w.-]+=", block):
+                self._tools.run(f"set -e\n{self.local(block)}", self._folder)
+                self._extend_timeouts()
+                cluster.agree()
+                continue
+            lines = block.splitlines()
+            for name in lines[0][2:].split(", ") if block.startswith("# ") else before:
+                self._write(name, lines)
+        if _described(self.project) != before:
+            _roll(cluster, self.nodes())
+
+    def local(self, text: str) -> str:
+        """Return `text` with the addresses that the nodes have on loopback."""
+        text = re.sub(r"DNS:kafka-\d\.example\.com", f"IP:{LOOPBACK}", text)
+        return re.sub(
+            r"kafka-(\d)\.example\.com:(\d+)",
+            lambda match: f"{LOOPBACK}:{self._here.ports[int(match[1]), match[2]]}",
+            text,
+        )
+
+    def _extend_timeouts(self) -> None:
+        # On a busy machine, a TLS handshake takes longer than Java waits by default.
+        file = self._folder / "admin.properties"
+        if file.exists():
+            file.write_text(f"{file.read_text()}socket.connection.setup.timeout.ms=30000\n")
+
+    def _write(self, name: str, lines: list[str]) -> None:
+        file = self.project / name
+        keys = {line.partition("=")[0] for line in lines}
+        kept = [
+            line for line in file.read_text().splitlines() if line.partition("=")[0] not in keys
+        ]
+        file.write_text("\n".join([*kept, *lines, ""]))
 
 
-def test_stages_to_tls_lose_no_acknowledged_record(tmp_path: Path, say: Say) -> None:
-    authority = Authority(tmp_path)
-    identity = str(authority.issue("kafka"))
-    stores = {
-        "ssl.keystore.type": "PEM",
-        "ssl.keystore.location": identity,
-        "ssl.truststore.type": "PEM",
-        "ssl.truststore.location": str(authority.certificate),
-    }
-    with _fixed("kraft", NEWEST, tmp_path) as (cluster, here, old):
-        settings = _described(tmp_path / "project")
-        listeners, clients, replication, rest = _stages(tmp_path / "project")
-        assert clients == rest == {}
+def _blocks(step: str) -> list[str]:
+    names = {"user": "shop", "topic": TOPIC, "group": "readers secure"}
+    filled = re.sub(r"<([\w-]+)>", lambda match: names.get(match[1], f"x7-{match[1]}"), step)
+    return [dedent(block) for block in re.findall(r"(?m)(?:^    .*\n)+", filled)]
 
-        for name in settings:
-            settings[name] |= stores | listeners[name]
-        nodes = [here.node(own) for own in settings.values()]
-        _roll(cluster, nodes)
+
+def test_security_runbook_loses_no_acknowledged_record(
+    newest: Kafka, tools: Tools, tmp_path: Path, say: Say, capsys: pytest.CaptureFixture[str]
+) -> None:
+    operator = Operator(tmp_path, tools)
+    with chdir(operator.project):
+        run(["explain", "no-client-authentication", "."])
+    _, *steps = re.split(r"(?m)^\d+\. ", capsys.readouterr().out)
+    [move] = [index for index, step in enumerate(steps) if "bootstrap.servers=" in step]
+
+    with ExitStack() as stack:
+        cluster = stack.enter_context(running(Cluster(newest, operator.nodes())))
+        cluster.make_topics(NewTopic(TOPIC, 3, 3), NewTopic("payments", 1, 3))
+        old = stack.enter_context(closing(Traffic(cluster)))
         old.flow()
+        for step in steps[:move]:
+            operator.follow(step, cluster)
+            old.flow()
 
-        cluster.client = {
-            "security.protocol": "SSL",
-            "ssl.ca.location": str(authority.certificate),
-            "ssl.certificate.location": identity,
-            "ssl.key.location": identity,
-        }
-        for node in nodes:
-            cluster.nodes[node.id].port = node.port
+        printed = operator.local("".join(_blocks(steps[move])))
+        client = dict(re.findall(r"(?m)^([\w.]+)=(.*)", printed))
+        cluster.client = {  # without the settings that only Java clients have
+            key: text for key, text in client.items() if not re.search("jaas|truststore", key)
+        } | {"ssl.ca.location": str(tmp_path / client["ssl.ca.location"])}
+        new = stack.enter_context(closing(Traffic(cluster, "secure")))
+        application = AdminClient(cluster.settings)
+        cluster.client |= {"sasl.username": "kafka-admin", "sasl.password": "x7-admin-password"}
         del cluster.admin  # which has the old addresses
-        with closing(Traffic(cluster, "with TLS ")) as new:
+        new.flow()
+        old.end()
+        old.close()
+        for step in steps[move + 1 :]:
+            operator.follow(step, cluster)
             new.flow()
-            old.end()
-            old.close()
+        new.end()
 
-            for own in settings.values():
-                own |= replication[""]
-            _roll(cluster, map(here.node, settings.values()))
-            for own in settings.values():
-                for key in ("listeners", "advertised.listeners", "listener.security.protocol.map"):
-                    entries = own[key].split(",")
-                    own[key] = ",".join(e for e in entries if not e.startswith("PLAINTEXT:"))
-            _roll(cluster, map(here.node, settings.values()))
-            new.flow()
-            new.end()
+        with closing(Traffic(cluster, "afterwards")) as reread:
+            reread.acknowledged |= old.acknowledged | new.acknowledged
+            reread.end()
+        assert set(application.list_topics(timeout=60).topics) == {TOPIC}
+        for node in cluster.nodes.values():
+            with pytest.raises(ConnectionRefusedError):
+                socket.create_connection((LOOPBACK, node.port))
+
     assert old.refused == new.refused == []
-    say(f"kraft moves to TLS in stages while {len(new.read)} records are written and read")
+    report = audit.audit_paths([str(operator.project)], audit.Options())
+    checklist = report.checklist_of(*report.clusters)
+    assert {checklist[name].status for name in ("tls", "authentication", "acls")} == {Status.MET}
+    say(f"kraft follows the security runbook while {len(new.read)} records are written and read")

@@ -15,15 +15,8 @@ from kafkalint.values import Value, absent, known, unknown
 SILENT_SECONDS = 10  # five times controller.quorum.fetch.timeout.ms
 BEHIND_SECONDS = 30
 BEHIND_RECORDS = 10_000
-_DANGEROUS = {
-    "all": "do everything",
-    "alter": "change permissions",
-    "alter_configs": "change settings",
-    "cluster_action": "act as a broker",
-    "create": "create topics",
-    "delete": "delete topics",
-}
-"""What operations on the cluster allow (kafka.server.KafkaApis, ControllerApis)."""
+_DANGEROUS = ("all", "alter", "alter_configs", "cluster_action", "create", "delete")
+"""Operations that change the cluster (kafka.server.KafkaApis, ControllerApis)."""
 
 
 @subject("voter")
@@ -174,7 +167,7 @@ def powers_of_anonymous(cluster: Cluster) -> Value[tuple[str, ...]]:
     if not known_ones:
         return next((each for each in allowed if each.is_unknown), absent(cluster.anchor))
     widest = max(known_ones, key=lambda each: len(each.data))
-    return widest.map(lambda names: tuple(_DANGEROUS[name] for name in names if name in _DANGEROUS))
+    return widest.map(lambda names: tuple(name.upper() for name in names if name in _DANGEROUS))
 
 
 def _implied(protocol: str) -> str:

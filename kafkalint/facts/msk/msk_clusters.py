@@ -6,7 +6,7 @@ from typing import Any
 
 from kafkalint.facts import fact
 from kafkalint.facts.managed.platform_duties import of, platform_of
-from kafkalint.facts.nodes.node_roles import brokers, is_msk
+from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.facts.topics.topic_list import replication_factor
 from kafkalint.model import Cluster, Setting
 from kafkalint.values import Undecided, Value, all_origins, any_of, derive, known, negate
@@ -142,25 +142,3 @@ def violates_public_access_rules(cluster: Cluster) -> Value[bool]:
             ),
         ]
     )
-
-
-@fact
-def msk_login_steps(cluster: Cluster) -> tuple[str, str, str]:
-    """How access without a login ends: a login beside it, its clients, its end; "" outside MSK."""
-    if not is_msk(cluster):
-        return "", "", ""
-    login, end = "", "Turn off unauthenticated access"
-    protocols = _client_protocols(cluster)
-    if not has_authentication(cluster).or_else(False):
-        login = "Turn on IAM beside unauthenticated access, and open port 9098 in"
-        login += " the security group."
-        if protocols == {"PLAINTEXT"}:
-            login += " IAM needs TLS, so allow TLS beside plaintext (TLS_PLAINTEXT)."
-    if "PLAINTEXT" in protocols:
-        end += ", and accept only TLS between clients and brokers"
-    return login, "Let every client use TLS and log in.", f"{end}."
-
-
-def _client_protocols(cluster: Cluster) -> set[str | None]:
-    listeners = (each for node in cluster.nodes for each in node.explicit_listeners or ())
-    return {each.protocol.or_else("") for each in listeners if each.is_client.or_else(True)}
