@@ -34,6 +34,7 @@ BASICS = {
 }
 KNOWLEDGE = BASICS | {"formats", "model", "kafka"}
 READING = KNOWLEDGE | {"source_interface", "findings", "property_files"}
+KUBERNETES_DATA = {"kubernetes.declared", "kubernetes.fields", "kubernetes.objects"}
 MAY_IMPORT = {
     "formats": BASICS,
     "model": BASICS,
@@ -44,7 +45,7 @@ MAY_IMPORT = {
     "cloud": READING,
     "sources": READING | {"cloud", "kubernetes", "containers"},
     "facts": KNOWLEDGE | {"containers"},
-    "checks": KNOWLEDGE | {"containers", "facts"},
+    "checks": KNOWLEDGE | KUBERNETES_DATA | {"containers", "facts"},
     "expression": BASICS | {"model", "facts", "kafka"},
     "live": KNOWLEDGE | {"source_interface", "findings", "cloud", "facts", "safety.bugs"},
     "reporters": KNOWLEDGE

@@ -40,13 +40,8 @@ _WRITTEN = {
     "ingress": ("Ingress", "ingress", "Inbound security group rules of its machines in a cloud."),
     "node": ("Node", "nodes", "Every broker, controller and server of ZooKeeper."),
     "open-port": ("OpenPort", "running.ports", "Tested administrative ports of a running cluster."),
-    "operator-check": (
-        "OperatorCheck",
-        "operator_checks",
-        "Every part of a resource that an operator or a cloud does not take as it is written.",
-    ),
     "related-service": ("RelatedService", "related_services", "Services next to the Kafka nodes."),
-    "resource": ("DeclaredResource", "resources", "Resources of a cloud, Kubernetes or a chart."),
+    "resource": ("DeclaredResource", "resources", "Kubernetes resources and Helm releases."),
 }
 """Subjects that are a field of the cluster: their class, the field and what they are."""
 

@@ -9,7 +9,7 @@ from kafkalint.facts.nodes.node_roles import is_broker
 from kafkalint.facts.settings.broker_differences import SHARED
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
 from kafkalint.fixes.service_edits import field_of
-from kafkalint.model import Cluster, Entity, Node
+from kafkalint.model import Cluster, DeclaredResource, Entity, Node
 from kafkalint.record import Record
 from kafkalint.values import Origin, Provenance, Value
 
@@ -35,6 +35,8 @@ def facts(clusters: Sequence[Cluster]) -> Facts:
             part = part.provenance.value if not part.is_known else part.data
         if type(part) in _PLAIN:
             result[path] = str(part).rstrip("\n")
+        elif isinstance(part, DeclaredResource):
+            result[path] = part.name  # Its content is source text, which every edit changes.
         elif isinstance(part, Process):
             pending += _of_process(path, part)
         elif isinstance(part, Record):

@@ -85,10 +85,14 @@ class Chart(NamedTuple):
         """What replaces a value that a newer version no longer reads; "" where nothing does."""
         if self.oldest < parts(_data(self.name)["keys"].get(key, ("", ""))[1] or "1000"):
             return ""
-        text = f"{self.settings[key]} in extraConfig" if key in self.settings else ""
-        text = text or _data(self.name)["instead"].get(key, "")
-        is_map = text.endswith("extraConfig") and self.ignores("extraConfig")
-        return text.replace("extraConfig", "overrideConfiguration") if is_map else text
+        if key in self.settings:
+            parent = "overrideConfiguration" if self.ignores("extraConfig") else "extraConfig"
+            return f"{parent} ({self.settings[key]})"
+        path: str = _data(self.name)["instead"].get(key, "")
+        parent, _, name = path.rpartition(".")
+        if parent and (parents := self.instead(parent)):
+            return ", ".join(f"{renamed}.{name}" for renamed in parents.split(", "))
+        return path
 
     def _among(self, changes: Mapping[str, Any]) -> list[Any]:
         """The values that hold in the possible versions, by the versions that changed them."""

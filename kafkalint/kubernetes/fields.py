@@ -55,6 +55,15 @@ class Field(NamedTuple):
             field = field._child(key)
         return field
 
+    def find(self, path: str) -> list[Field]:
+        """Return the fields at a dotted path, in which `listeners[]` stands for every item."""
+        fields = [self]
+        for key in path.split("."):
+            fields = [field.get(key.removesuffix("[]")) for field in fields]
+            if key.endswith("[]"):
+                fields = [item for field in fields for item in field.items()]
+        return fields
+
     def _child(self, key: str) -> Field:
         if self.reason or not isinstance(self.node, Mapping):
             return Field(self.owner, None, self.place, self.reason)

@@ -13,7 +13,6 @@ from kafkalint.model.cluster import (
     Cluster,
     DeclaredResource,
     Mirror,
-    OperatorCheck,
     Quorum,
     RelatedService,
     Topic,

@@ -133,34 +133,14 @@ class Quorum(Entity):
 
 
 class DeclaredResource(Entity):
-    """A declaration that an operator, a chart or a cloud applies; subclasses hold its content.
+    """A declaration that Kubernetes, an operator or Helm applies; subclasses hold its content.
 
-    `name` includes the kind of resource: "Kafka orders", "aws_msk_cluster.orders".
+    `name` includes the kind of resource: "Kafka orders", "bitnami/kafka 32.4.3".
     """
 
     @property
     def described(self) -> str:
         """Its name as the subject of a finding."""
-        return self.name
-
-
-class OperatorCheck(Entity):
-    """One condition that an operator or a cloud checks; `name` is the resource ("Kafka orders").
-
-    `outcome`: "refused" (nothing of the resource is applied), "ignored-setting",
-    "without-effect" (the whole resource is ignored), "misplaced" (a field), "removed" (from
-    the API), "outdated" (removed from that of newer releases) or "warned"; of a cloud
-    "misconfigured" (refused or ineffective), "doubtful" (it works otherwise than it is meant) or
-    "limited" (it will stop).
-    `problem` is "" where the condition is met, `remedy` what to do, without its full stop.
-    """
-
-    outcome: str = "refused"
-    problem: Value[str] = absent()
-    remedy: str = ""
-
-    @property
-    def described(self) -> str:
         return self.name
 
 
@@ -198,7 +178,6 @@ class Cluster(Entity):
     ingress: tuple[Ingress, ...] = ()  # whom the firewall of its machines lets in
     mirrors: tuple[Mirror, ...] = ()  # what is copied here from other clusters of these files
     is_job_service: bool = False  # a job of a GitHub workflow starts it, and ends it
-    operator_checks: tuple[OperatorCheck, ...] = ()  # of the operator or cloud that runs it
     resources: tuple[DeclaredResource, ...] = ()
     running: Running | None = None  # what it tells by running, where it was asked
     described: Cluster | None = None  # the same cluster, as files that it is held against say

@@ -129,7 +129,8 @@ class Pod(Record):
     """The pod of a node that a plain manifest describes.
 
     `evictable` is how many pods of the workload a disruption budget allows to evict at once, absent
-    without a budget. `ready_port` has to answer before the pod counts as ready.
+    without a budget; its origins after the first are then the budgets of other pods.
+    `ready_port` has to answer before the pod counts as ready.
     `patience` is how many seconds it may take to open a port until Kubernetes starts it again;
     `lives_by` is another server, without whose answer Kubernetes does so too. `is_autoscaled` where
     its workload gets more and fewer pods with the load.
@@ -137,7 +138,7 @@ class Pod(Record):
     `late_names` lead to it only once it is ready, each with the Service that it comes from.
     `renewed` is a mounted secret with a certificate that is renewed while nothing restarts the pod.
     `unresolved` are variables with a reference that Kubernetes does not resolve, each with that
-    reference. `unnamed` says why the DNS has no name for the pod alone.
+    reference.
     """
 
     workload: Value[str]  # "StatefulSet", "Deployment"…
@@ -150,5 +151,7 @@ class Pod(Record):
     starts_one_by_one: Value[bool] = absent()
     late_names: dict[str, Value[str]] = field(default_factory=dict)
     unresolved: tuple[tuple[str, Value[str]], ...] = ()
-    unnamed: Value[str] = absent()
+    undeclared_service: Value[str] = absent()  # its serviceName, if no file declares that Service
+    headless_services: tuple[Value[str], ...] = ()  # those that select it
+    selector: dict[str, str] = field(default_factory=dict)  # the labels of its workload's pods
     renewed: Value[str] = absent()

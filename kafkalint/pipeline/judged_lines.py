@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from kafkalint.files import git
 from kafkalint.formats.text import split_lines
-from kafkalint.model import Cluster, Image
+from kafkalint.model import Cluster, DeclaredResource, Image
 from kafkalint.pipeline.comparison import Comparison
 from kafkalint.record import Record
 from kafkalint.regex import regex
@@ -140,6 +140,8 @@ def _places(parts: Iterable[object], whole: bool = False) -> set[tuple[str, int]
             known.add(id(part))
             if isinstance(part, Value):
                 left += (part.data, *part.origins)
+            elif isinstance(part, DeclaredResource):
+                continue  # It also holds the lines that no rule checks.
             elif isinstance(part, Record):
                 left += (each for name, each in vars(part).items() if name not in _BESIDE)
             elif isinstance(part, (Mapping, tuple, list)):

@@ -1,19 +1,28 @@
 id: brokers-autoscaled
-title: An autoscaler removes brokers that hold data
+title: Autoscaler removes brokers that hold data
 impact: outage
 severity: {production: high, test: medium, development: low}
 for: broker
 when: has(broker.is_autoscaled)
 require: broker.is_autoscaled == false
-message: "{broker.name}: an autoscaler removes broker pods when the load drops, which takes their partitions offline"
+message: An autoscaler changes the number of broker pods in the workload of {broker.name}.
 references:
   - https://kafka.apache.org/documentation/#basic_ops_cluster_expansion
-why: |
-  Kafka moves no partitions by itself. A new broker gets none of the existing ones, so it takes no load from
-  the others, and a broker that goes takes its replicas with it: partitions lose copies, or their only one.
+why: >-
+  Kafka does not move partitions automatically. A new broker takes no existing load, and removing a
+  broker takes its replicas offline.
 fix:
-  summary: Remove the autoscaler, and move partitions with kafka-reassign-partitions.sh or Cruise Control when the number of brokers changes
-  by-hand: the autoscaler is a resource of its own
+  summary: Set replicas to the current number of brokers and remove the autoscaler
+  note: >-
+    Before you remove a broker, move its partitions with kafka-reassign-partitions.sh or Cruise
+    Control.
+ko:
+  title: 오토스케일러가 데이터가 있는 브로커를 제거합니다
+  message: 오토스케일러가 {broker.name} 워크로드의 브로커 파드 수를 변경합니다.
+  why: Kafka는 파티션을 자동으로 옮기지 않습니다. 새 브로커는 기존 부하를 나누지 못하고, 브로커를 제거하면 그 복제본이 오프라인이 됩니다.
+  fix:
+    summary: replicas를 현재 브로커 수로 설정하고 오토스케일러를 제거합니다
+    note: 브로커를 제거하기 전에 kafka-reassign-partitions.sh나 Cruise Control로 파티션을 옮기십시오.
 examples:
   - bad: manifest.yaml
     text: |

@@ -1,31 +1,73 @@
 id: disruption-budget-missing
-title: Draining machines can stop several brokers at once
+title: Evictions are not limited to one pod at a time
 impact: outage
 severity: {production: medium, test: low, development: off}
-escalate:
-  - when: node.eviction_problem.contains("for other pods")
-    severity: {production: high}
 for: node
 when: has(node.pod) && node.pod_count >= 2
-require: node.eviction_problem == ""
-message: "{node.name}: {node.eviction_problem}"
+check: kubernetes.pods.disruption_budget
 references:
   - https://kubernetes.io/docs/tasks/run-application/configure-pdb/
-why: |
-  Upgrades and autoscalers drain machines, several at a time. Without a budget of one, two replicas of a
-  partition stop together: writes with acks=all fail, and a controller quorum can lose its majority.
-fix: |
-  Let Kubernetes evict only one pod at a time:
-
-      apiVersion: policy/v1
-      kind: PodDisruptionBudget
-      metadata:
-        name: kafka
-      spec:
-        maxUnavailable: 1
-        selector:
-          matchLabels:
-            app: kafka  # put the labels of your pods here: others protect none
+why: >-
+  Upgrades and autoscalers drain several Kubernetes nodes at once. If two pods stop together, writes
+  with acks=all can fail and the quorum can lose its majority.
+fix:
+  summary: Select the pods with one PodDisruptionBudget that allows one eviction at a time
+  code: |
+    apiVersion: policy/v1
+    kind: PodDisruptionBudget
+    metadata:
+      name: {node.software}
+    spec:
+      maxUnavailable: 1
+      selector:
+        matchLabels: {node.pod_selector}
+  platforms:
+    helm:
+      code: |
+        controller:  # also broker; up to chart 23, pdb is at the top level
+          pdb:
+            create: true
+            minAvailable: ""
+            maxUnavailable: 1
+    koperator:
+      code: |
+        spec:
+          disruptionBudget:
+            create: true
+            budget: "1"
+problems:
+  budget-missing:
+    title: Pods have no PodDisruptionBudget
+    message: No PodDisruptionBudget limits evictions of {node.name}.
+  selector-mismatch:
+    title: PodDisruptionBudget selects other pods
+    severity: {production: high, test: low, development: off}
+    message: No PodDisruptionBudget has a selector that matches the labels of {node.name}.
+  budget-too-large:
+    title: PodDisruptionBudget allows several evictions at once
+    message: The PodDisruptionBudget of {node.name} allows {count} evictions at once.
+  evictions-blocked:
+    title: PodDisruptionBudget blocks all evictions
+    message: The PodDisruptionBudget of {node.name} never allows an eviction.
+    why: Draining a Kubernetes node hangs, which blocks upgrades until the pods are deleted by force.
+ko:
+  title: 파드 축출이 한 번에 하나로 제한되지 않습니다
+  why: 업그레이드와 오토스케일러는 여러 Kubernetes 노드를 동시에 비웁니다. 파드 두 개가 함께 멈추면 acks=all 쓰기가 실패하고 쿼럼이 과반수를 잃을 수 있습니다.
+  fix: 한 번에 하나만 축출하도록 허용하는 PodDisruptionBudget 하나로 파드를 선택합니다
+  problems:
+    budget-missing:
+      title: 파드에 PodDisruptionBudget이 없습니다
+      message: "{node.name}의 축출을 제한하는 PodDisruptionBudget이 없습니다."
+    selector-mismatch:
+      title: PodDisruptionBudget이 다른 파드를 선택합니다
+      message: "{node.name}의 레이블과 selector가 일치하는 PodDisruptionBudget이 없습니다."
+    budget-too-large:
+      title: PodDisruptionBudget이 동시 축출을 허용합니다
+      message: "{node.name}의 PodDisruptionBudget이 파드 {count}개의 동시 축출을 허용합니다."
+    evictions-blocked:
+      title: PodDisruptionBudget이 모든 축출을 막습니다
+      message: "{node.name}의 PodDisruptionBudget이 축출을 전혀 허용하지 않습니다."
+      why: Kubernetes 노드 드레인이 끝나지 않아 파드를 강제로 삭제할 때까지 업그레이드가 막힙니다.
 examples:
   - bad: kubernetes
     name: by omission
@@ -33,7 +75,7 @@ examples:
       apiVersion: apps/v1
       kind: StatefulSet
       metadata:
-        # finding:
+        # finding: budget-missing
         name: kafka
       spec:
         replicas: 3
@@ -80,7 +122,7 @@ examples:
       metadata:
         name: kafka
       spec:
-        # finding:
+        # finding: budget-too-large
         minAvailable: 1
         selector: {matchLabels: {app: kafka}}
   - bad: kubernetes
@@ -112,9 +154,34 @@ examples:
       metadata:
         name: kafka
       spec:
-        # finding:
+        # finding: evictions-blocked
         maxUnavailable: 0
         selector: {matchLabels: {app: kafka}}
+  - bad: kubernetes
+    name: a budget for other pods
+    text: |
+      apiVersion: apps/v1
+      kind: StatefulSet
+      # finding: selector-mismatch
+      metadata: {name: kafka}
+      spec:
+        replicas: 3
+        serviceName: kafka
+        selector: {matchLabels: {app: kafka}}
+        template:
+          metadata: {labels: {app: kafka}}
+          spec:
+            containers:
+              - name: kafka
+                image: confluentinc/cp-kafka:7.9.0
+                env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}]
+      ---
+      apiVersion: policy/v1
+      kind: PodDisruptionBudget
+      metadata: {name: kafka}
+      spec:
+        maxUnavailable: 1
+        selector: {matchLabels: {app: broker}}
   - good: kubernetes
     text: |
       apiVersion: apps/v1
@@ -128,6 +195,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
@@ -159,6 +231,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0

@@ -1,34 +1,68 @@
 id: env-reference-unresolved
-title: A variable has a reference that Kubernetes does not replace
+title: Kubernetes does not expand a variable reference
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform == "kubernetes"
-require: node.unresolved_reference == ""
-message: "{node.name}: {node.unresolved_reference}, so Kafka gets the literal text"
+check: kubernetes.pods.variable_references
 references:
   - https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/
-why: |
-  Kubernetes replaces $(NAME), and only by variables that stand earlier in the list. Anything else, such as
-  ${NAME}, stays in the text, and Kafka exits because it cannot read an address like
-  PLAINTEXT://${POD_NAME}.kafka:9092.
-fix: |
-  Define the variable first, and refer to it with round brackets:
-
-      env:
+why: >-
+  Kubernetes only expands $(NAME), and only with variables defined earlier in env. The server
+  receives any other reference as literal text, which is not a valid address, ID or credential.
+problems:
+  variable-undefined:
+    title: Variable is used before it is defined
+    message: "{item} of {node.name} refers to {reference}, which is not defined before it."
+    fix: Define {variable} above {item} in env.
+  shell-variable:
+    title: Variable reference uses shell syntax
+    message: "{item} of {node.name} refers to {reference}, but Kubernetes only expands $({variable})."
+    fix:
+      summary: Write $({variable}), and define {variable} above {item} in env
+      note:
+        - when: variable == "HOSTNAME"
+          text: "Take the pod's name from the downward API:"
+          code: |
+            - name: HOSTNAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+  shell-expression:
+    title: Variable contains a shell expression
+    message: "{item} of {node.name} contains {reference}, which only a shell expands."
+    fix:
+      summary: >-
+        Export {item} in the container's command, or define these variables above it and use
+        $(POD_NAME) or $(POD_INDEX)
+      code: |
         - name: POD_NAME
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
-        - name: KAFKA_ADVERTISED_LISTENERS
-          value: PLAINTEXT://$(POD_NAME).kafka-headless:9092
-
-  From version 1.28, Kubernetes also tells the number of a StatefulSet's pod:
-
-      - name: KAFKA_NODE_ID
-        valueFrom:
-          fieldRef:
-            fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+        - name: POD_INDEX  # StatefulSet, Kubernetes 1.28+
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+ko:
+  title: Kubernetes가 변수 참조를 치환하지 않습니다
+  why: Kubernetes는 env에서 앞서 정의된 변수의 $(NAME)만 치환합니다. 다른 참조는 글자 그대로 서버에 전달되어 올바른 주소, ID, 자격 증명이 되지 못합니다.
+  problems:
+    variable-undefined:
+      title: 변수를 정의하기 전에 사용합니다
+      message: "{node.name}의 {item}에 앞서 정의되지 않은 {reference} 참조가 있습니다."
+      fix: env에서 {variable} 변수를 {item}보다 위에 정의합니다.
+    shell-variable:
+      title: 변수 참조에 셸 문법을 사용합니다
+      message: "{node.name}의 {item}에 {reference} 참조가 있지만 Kubernetes는 $({variable}) 형식만 치환합니다."
+      fix:
+        summary: $({variable}) 형식으로 쓰고 env에서 {variable} 변수를 {item}보다 위에 정의합니다
+        note:
+          - "파드 이름은 downward API에서 가져옵니다:"
+    shell-expression:
+      title: 변수에 셸 표현식이 있습니다
+      message: "{node.name}의 {item}에 셸에서만 치환되는 {reference} 표현식이 있습니다."
+      fix: 컨테이너의 command에서 {item} 변수를 export하거나, 그 위에 다음 변수를 정의하고 $(POD_NAME) 또는 $(POD_INDEX)를 사용합니다
 examples:
   - bad: kubernetes
     name: the definition comes too late
@@ -50,7 +84,7 @@ examples:
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}
                   - name: KAFKA_ADVERTISED_LISTENERS
-                    # finding:
+                    # finding: variable-undefined
                     value: PLAINTEXT://$(POD_NAME).kafka:9092
                   - name: POD_NAME
                     valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -73,7 +107,7 @@ examples:
                 image: confluentinc/cp-kafka:7.9.0
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}
-                  # finding:
+                  # finding: shell-expression
                   - {name: KAFKA_BROKER_ID, value: "${HOSTNAME##*-}"}
   - bad: kubernetes
     name: an environment variable is no place for a command
@@ -95,7 +129,7 @@ examples:
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}
                   - name: KAFKA_ADVERTISED_LISTENERS
-                    # finding:
+                    # finding: shell-expression
                     value: PLAINTEXT://$(hostname -f):9092
   - bad: kubernetes
     name: the brackets of a shell
@@ -117,7 +151,7 @@ examples:
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}
                   - name: KAFKA_ADVERTISED_LISTENERS
-                    # finding:
+                    # finding: shell-variable
                     value: PLAINTEXT://${HOSTNAME}.kafka:9092
   - good: kubernetes
     name: the container replaces them itself
@@ -133,6 +167,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
@@ -154,6 +193,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
@@ -177,6 +221,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0

@@ -1,19 +1,66 @@
 id: helm-values-ignored
-title: The Helm chart does not read these values
+title: Helm chart ignores a value
 impact: broken
 severity: {production: high, test: high, development: medium}
-for: operator-check
-when: operator_check.outcome == "ignored-value"
-require: operator_check.problem == ""
-message: "the chart {operator_check.name} does not read these values: {operator_check.problem}"
+for: resource
+when: cluster.reader == "helm"
+check: kubernetes.helm_values.ignored
 references:
   - https://github.com/bitnami/charts/tree/main/bitnami/kafka#upgrading
-why: |
-  Chart 24 of bitnami/kafka renamed nearly all values, and chart 32 removed those for ZooKeeper. Helm
-  reports no error for a value that nothing reads: replicas, listeners, passwords and storage are then
-  the chart's own.
-fix: |
-  {operator_check.remedy}.
+why: >-
+  Helm reports no error for a value that the chart does not read. The cluster runs with the chart's
+  default instead of the configured replicas, listeners, credentials or storage.
+problems:
+  value-outside-chart:
+    title: Value is outside the key of its chart
+    message: Chart {resource.name} does not read {item}, which is outside {parent}.
+    fix:
+      summary: Move {item} under {parent}, the name of the dependency in Chart.yaml
+      note: >-
+        The value then takes effect. Compare the output of helm template before you upgrade a
+        running release.
+  value-moved:
+    title: Value has another name in this chart version
+    message: Chart {resource.name} does not read {item}.
+    fix:
+      summary: Replace {item} with {replacement}
+      note: >-
+        The value then takes effect. Compare the output of helm template before you upgrade a
+        running release.
+  value-too-new:
+    title: Value needs a newer chart version
+    message: Chart {resource.name} does not read {item}, which was added in {version}.
+    fix: Remove {item}, or follow the chart's upgrade notes to upgrade to {version} or later.
+  value-removed:
+    title: Value was removed from the chart
+    message: Chart {resource.name} no longer reads {item}.
+    fix: >-
+      Remove {item}. If a running release depends on it, keep that release's chart version until you
+      have migrated.
+ko:
+  title: Helm 차트가 값을 무시합니다
+  why: Helm은 차트가 읽지 않는 값에 오류를 내지 않습니다. 클러스터는 설정한 복제 수, 리스너, 자격 증명, 스토리지 대신 차트 기본값으로 실행됩니다.
+  problems:
+    value-outside-chart:
+      title: 값이 차트의 키 밖에 있습니다
+      message: "{resource.name} 차트는 {parent} 밖에 있는 {item} 값을 읽지 않습니다."
+      fix:
+        summary: "{item} 값을 Chart.yaml의 의존성 이름인 {parent} 아래로 옮깁니다"
+        note: 그러면 이 값이 실제로 적용됩니다. 운영 중인 릴리스를 업그레이드하기 전에 helm template 출력을 비교하십시오.
+    value-moved:
+      title: 이 차트 버전에서는 값의 이름이 다릅니다
+      message: "{resource.name} 차트는 {item} 값을 읽지 않습니다."
+      fix:
+        summary: "{item} 대신 {replacement} 값을 사용합니다"
+        note: 그러면 이 값이 실제로 적용됩니다. 운영 중인 릴리스를 업그레이드하기 전에 helm template 출력을 비교하십시오.
+    value-too-new:
+      title: 더 새로운 차트 버전이 필요한 값입니다
+      message: "{resource.name} 차트는 {version}에서 추가된 {item} 값을 읽지 않습니다."
+      fix: "{item} 값을 제거하거나 차트의 업그레이드 안내에 따라 {version} 이상으로 업그레이드합니다."
+    value-removed:
+      title: 차트에서 제거된 값입니다
+      message: "{resource.name} 차트는 더 이상 {item} 값을 읽지 않습니다."
+      fix: "{item} 값을 제거합니다. 운영 중인 릴리스가 이 값에 의존하면 마이그레이션을 마칠 때까지 기존 차트 버전을 유지합니다."
 examples:
   - bad: values.yaml
     name: values beside the key of the chart that they are for
@@ -25,7 +72,7 @@ examples:
         dependencies:
           - {name: kafka, version: 32.4.3, repository: "oci://registry-1.docker.io/bitnamicharts"}
       values.yaml: |
-        # finding:
+        # finding: value-outside-chart
         controller:
           replicaCount: 5
         kafka:
@@ -40,7 +87,7 @@ examples:
         dependencies:
           - {name: sentry, version: 26.3.0, repository: "https://sentry-kubernetes.github.io/charts"}
       values.yaml: |
-        # finding:
+        # finding: value-outside-chart
         kafka:
           provisioning: {replicationFactor: 3}
   - bad: helm
@@ -56,8 +103,9 @@ examples:
             repository: https://charts.bitnami.com/bitnami
       values.yaml: |
         kafka:
-          # finding:
+          # finding: value-moved
           replicaCount: 3
+          # finding: value-moved
           auth:
             clientProtocol: sasl
           controller:
@@ -77,8 +125,34 @@ examples:
         kafka:
           externalAccess:
             enabled: true
-            # finding:
+            # finding: value-moved
             loadBalancerIPs: [203.0.113.7]
+  - bad: helm
+    name: a value of a later chart
+    files:
+      Chart.yaml: |
+        apiVersion: v2
+        name: platform
+        version: 1.0.0
+        dependencies:
+          - {name: kafka, version: 20.0.5, repository: "https://charts.bitnami.com/bitnami"}
+      values.yaml: |
+        kafka:
+          # finding: value-too-new
+          controller: {replicaCount: 3}
+  - bad: helm
+    name: ZooKeeper in chart 32
+    files:
+      Chart.yaml: |
+        apiVersion: v2
+        name: platform
+        version: 1.0.0
+        dependencies:
+          - {name: kafka, version: 32.4.3, repository: "https://charts.bitnami.com/bitnami"}
+      values.yaml: |
+        kafka:
+          # finding: value-removed
+          zookeeper: {enabled: true}
   - good: helm
     files:
       Chart.yaml: |
@@ -93,3 +167,4 @@ examples:
         kafka:
           controller:
             replicaCount: 3
+            startupProbe: {enabled: true, failureThreshold: 120}

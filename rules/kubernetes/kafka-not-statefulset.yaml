@@ -1,35 +1,64 @@
 id: kafka-not-statefulset
-title: A Deployment cannot replace its Kafka pods
+title: Pods are not managed by a StatefulSet
 impact: outage
 severity: {production: medium, test: low, development: off}
-escalate:
-  - when: node.pod_count >= 2
-    severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform == "kubernetes"
-require: node.update_problem == ""
-message: "{node.name}: {node.update_problem}"
+check: kubernetes.pods.replacement
 references:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
   - https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy
-why: |
-  Each broker needs an id, an address and a volume that outlive its pod, and only a StatefulSet gives
-  them. With a single pod and a volume, the default rolling update never finishes: the new pod waits for
-  the volume, or for the lock that the old one holds on its log directory.
-fix: |
-  Run brokers as a StatefulSet with volumeClaimTemplates. A single broker may stay a Deployment that stops
-  the old pod first:
-
-      spec:
-        strategy:
-          type: Recreate
+why: >-
+  A rolling update of a Deployment starts the new pod before it stops the old one. The update cannot
+  finish while the old pod holds the volume or the broker ID.
+fix:
+  summary: Use a StatefulSet, or make the Deployment stop the old pod first
+  code: |
+    spec:
+      strategy:
+        type: Recreate
+problems:
+  no-stable-identity:
+    title: Pods have no stable names or volumes
+    severity: {production: critical, test: critical, development: critical}
+    message: A {kind} runs the {node.pod_count} pods of {node.name} without stable names or volumes.
+    why: >-
+      Each server needs an ID, an address and a volume that outlive its pod. Without them, a
+      replaced pod loses its identity and its data.
+    fix:
+      summary: Run the pods as a StatefulSet with volumeClaimTemplates and a headless Service
+      note: The new volumes are empty. Keep the old pods until their data is replicated to the new ones.
+  volume-in-use:
+    title: Rolling update waits for the old pod's volume
+    message: A rolling update of {node.name} starts a new pod while the old pod still uses the volume.
+  id-in-use:
+    title: Rolling update runs two brokers with one ID
+    message: A rolling update of {node.name} runs two pods with the same broker ID {id}.
+ko:
+  title: 파드를 StatefulSet으로 관리하지 않습니다
+  why: Deployment의 롤링 업데이트는 기존 파드를 멈추기 전에 새 파드를 시작합니다. 기존 파드가 볼륨이나 브로커 ID를 점유하는 동안에는 업데이트가 끝나지 않습니다.
+  fix: StatefulSet을 사용하거나 Deployment가 기존 파드를 먼저 멈추도록 합니다
+  problems:
+    no-stable-identity:
+      title: 파드에 고정된 이름과 볼륨이 없습니다
+      message: "{kind} 리소스가 {node.name}의 파드 {node.pod_count}개를 고정된 이름과 볼륨 없이 실행합니다."
+      why: 서버마다 파드보다 오래 유지되는 ID, 주소, 볼륨이 필요합니다. 그렇지 않으면 교체된 파드는 ID와 데이터를 잃습니다.
+      fix:
+        summary: volumeClaimTemplates와 헤드리스 Service를 갖춘 StatefulSet으로 파드를 실행합니다
+        note: 새 볼륨은 비어 있습니다. 데이터가 새 파드로 복제될 때까지 기존 파드를 유지하십시오.
+    volume-in-use:
+      title: 롤링 업데이트가 기존 파드의 볼륨을 기다립니다
+      message: "{node.name}의 롤링 업데이트는 기존 파드가 볼륨을 사용하는 중에 새 파드를 시작합니다."
+    id-in-use:
+      title: 롤링 업데이트 중 두 브로커의 ID가 같습니다
+      message: "{node.name}의 롤링 업데이트는 브로커 ID({id})가 같은 파드 두 개를 실행합니다."
 examples:
   - bad: kubernetes
     name: a second broker with the ID of the first
     text: |
       apiVersion: apps/v1
       kind: Deployment
-      # finding:
+      # finding: id-in-use
       metadata: {name: kafka}
       spec:
         selector: {matchLabels: {app: kafka}}
@@ -50,7 +79,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        # finding:
+        # finding: no-stable-identity
         name: kafka
       spec:
         replicas: 2
@@ -70,7 +99,7 @@ examples:
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        # finding:
+        # finding: volume-in-use
         name: kafka
       spec:
         replicas: 1
@@ -121,6 +150,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0

@@ -1,35 +1,68 @@
 id: kraft-startup-deadlock
-title: The pods of the controller quorum wait for each other
+title: Controller pods wait for each other at startup
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: cluster.platform == "kubernetes"
-require: node.startup_deadlock == ""
-message: "{node.name} cannot become ready on the first start: the readiness probe needs an elected controller, but {node.startup_deadlock}"
+check: kubernetes.pods.quorum_startup
 references:
   - https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
   - https://kubernetes.io/docs/reference/kubernetes-api/service-resources/service-v1/
-why: |
-  From Kafka 3.5 a combined node opens its ports for clients only when a controller is elected, which
-  takes a majority of the voters. If the other voters are started or found only once this pod is ready,
-  none is ever elected.
-fix: |
-  Start all pods at once, and publish their addresses before they are ready. The policy of an existing
-  StatefulSet cannot change: delete it with --cascade=orphan and create it again.
-
-      # StatefulSet
-      spec:
-        podManagementPolicy: Parallel
-      # its headless Service
-      spec:
-        publishNotReadyAddresses: true
+why: >-
+  From Kafka 3.5, a combined node opens its client ports only after a majority of the voters has
+  elected a controller. If the voters start or resolve only once a pod is ready, no pod ever becomes
+  ready.
+problems:
+  ordered-startup:
+    title: Controller pods start one at a time
+    message: >-
+      The readiness probe of {node.name} needs an elected controller, but podManagementPolicy
+      OrderedReady starts a pod only after the previous one is ready.
+    fix:
+      summary: Start all pods of the StatefulSet at once
+      code: |
+        spec:
+          podManagementPolicy: Parallel
+      note: >-
+        This field is immutable. To change it, delete the StatefulSet with --cascade=orphan, which
+        keeps its pods and volumes, and apply it again.
+  addresses-not-published:
+    title: Service hides controllers that are not ready
+    message: >-
+      The readiness probe of {node.name} needs an elected controller, but Service {item} does not
+      set publishNotReadyAddresses to true.
+    fix:
+      summary: Make Service {item} publish the addresses of pods that are not ready
+      code: |
+        spec:
+          publishNotReadyAddresses: true
+ko:
+  title: 컨트롤러 파드가 시작할 때 서로를 기다립니다
+  why: >-
+    Kafka 3.5부터 겸용 노드는 투표자 과반수가 컨트롤러를 선출한 뒤에만 클라이언트 포트를 엽니다. 파드가 준비되어야
+    투표자가 시작되거나 이름이 조회된다면 어떤 파드도 준비되지 못합니다.
+  problems:
+    ordered-startup:
+      title: 컨트롤러 파드가 하나씩 시작됩니다
+      message: >-
+        {node.name}의 준비 프로브에는 선출된 컨트롤러가 필요하지만 podManagementPolicy
+        OrderedReady는 앞 파드가 준비된 뒤에만 다음 파드를 시작합니다.
+      fix:
+        summary: StatefulSet의 모든 파드를 동시에 시작합니다
+        note: 이 필드는 변경할 수 없습니다. 파드와 볼륨이 유지되도록 --cascade=orphan으로 StatefulSet을 삭제한 뒤 다시 적용하십시오.
+    addresses-not-published:
+      title: Service가 준비되지 않은 컨트롤러를 숨깁니다
+      message: >-
+        {node.name}의 준비 프로브에는 선출된 컨트롤러가 필요하지만 Service {item}의
+        publishNotReadyAddresses가 true가 아닙니다.
+      fix: Service {item}에서 준비되지 않은 파드의 주소도 게시합니다
 examples:
   - bad: kubernetes
     name: a single node that does not find itself
     text: |
       apiVersion: v1
       kind: Service
-      # finding:
+      # finding: addresses-not-published
       metadata: {name: kafka}
       spec: {clusterIP: None, selector: {app: kafka}, ports: [{port: 9092}]}
       ---
@@ -71,7 +104,7 @@ examples:
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
-                # finding:
+                # finding: ordered-startup
                 readinessProbe: {tcpSocket: {port: 9092}}
                 env:
                   - {name: CLUSTER_ID, value: q1Sh-9_ISia_zwGINzRvyQ}
@@ -122,7 +155,7 @@ examples:
       apiVersion: v1
       kind: Service
       metadata:
-        # finding:
+        # finding: addresses-not-published
         name: kafka
       spec:
         clusterIP: None
@@ -156,7 +189,7 @@ examples:
       apiVersion: v1
       kind: Service
       metadata:
-        # finding:
+        # finding: addresses-not-published
         name: kafka-broker
       spec:
         selector: {app: kafka}
@@ -175,6 +208,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
@@ -216,6 +254,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0
@@ -247,6 +290,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0

@@ -1,22 +1,52 @@
 id: liveness-probe-harmful
-title: The liveness probe kills brokers that are well
+title: Liveness probe kills healthy brokers
 impact: outage
 severity: {production: high, test: low, development: off}
 for: broker
 when: broker.is_containerised
-require: broker.liveness_problem == ""
-message: "{broker.name}: {broker.liveness_problem}"
+check: kubernetes.pods.liveness_probe
 references:
   - https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/
   - https://issues.apache.org/jira/browse/KAFKA-14658
-why: |
-  After an unclean stop, a broker reads its segments before it opens its port, which takes minutes with
-  much data. A liveness probe that asks for the port kills it meanwhile. Each kill is another unclean
-  stop that leaves more to recover, so the broker never comes back. A probe that asks ZooKeeper or
-  another broker stops all brokers at once when that one is away.
-fix:
-  summary: Give the broker time with a startupProbe (failureThreshold 120), or have the liveness probe only look for the process
-  by-hand: the probe belongs to the pod, and how long a recovery takes depends on the data
+why: >-
+  After an unclean shutdown, a broker recovers its logs before it opens its port, which can take
+  many minutes. A probe that kills it in that time causes a restart loop.
+problems:
+  probes-other-server:
+    title: Liveness probe depends on another server
+    message: The liveness probe of {broker.name} depends on {server}.
+    why: When that server is unavailable, Kubernetes restarts all brokers at once.
+    fix: Make the livenessProbe check only the broker's own process.
+  interrupts-recovery:
+    title: Liveness probe interrupts log recovery
+    message: >-
+      The liveness probe kills {broker.name} if log recovery after a crash takes more than {seconds}
+      seconds.
+    fix:
+      summary: >-
+        Allow 20 minutes for recovery with a startupProbe on the broker's port (periodSeconds: 10,
+        failureThreshold: 120)
+      platforms:
+        helm:
+          code: |
+            controller:  # also broker; up to chart 23, startupProbe is at the top level
+              startupProbe:
+                enabled: true
+                periodSeconds: 10
+                failureThreshold: 120
+ko:
+  title: 활성 프로브가 정상 브로커를 종료합니다
+  why: 비정상 종료 후 브로커는 포트를 열기 전에 로그를 복구하며, 이는 오래 걸릴 수 있습니다. 그 사이 프로브가 브로커를 종료하면 재시작이 반복됩니다.
+  problems:
+    probes-other-server:
+      title: 활성 프로브가 다른 서버에 의존합니다
+      message: "{broker.name}의 활성 프로브가 {server}에 의존합니다."
+      why: 그 서버가 응답하지 않으면 Kubernetes가 모든 브로커를 동시에 재시작합니다.
+      fix: livenessProbe가 브로커 자신의 프로세스만 확인하도록 합니다.
+    interrupts-recovery:
+      title: 활성 프로브가 로그 복구를 중단시킵니다
+      message: 장애 후 로그 복구가 {seconds}초를 넘으면 활성 프로브가 {broker.name} 브로커를 종료합니다.
+      fix: "브로커 포트에 대한 startupProbe(periodSeconds: 10, failureThreshold: 120)로 복구 시간을 20분 허용합니다"
 examples:
   - bad: manifest.yaml
     name: a probe that asks ZooKeeper
@@ -35,7 +65,7 @@ examples:
               - name: kafka
                 image: confluentinc/cp-kafka:5.4.0
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}]
-                # finding:
+                # finding: probes-other-server
                 livenessProbe:
                   exec: {command: [kafka-topics, --zookeeper, "zk:2181", --list]}
                   initialDelaySeconds: 300
@@ -55,7 +85,7 @@ examples:
               - name: kafka
                 image: confluentinc/cp-kafka:7.4.0
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}]
-                # finding:
+                # finding: interrupts-recovery
                 livenessProbe:
                   tcpSocket: {port: 9092}
                   initialDelaySeconds: 30
@@ -72,6 +102,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.4.0
@@ -91,6 +126,11 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.4.0

@@ -1,5 +1,5 @@
 id: pods-not-spread
-title: Several Kafka pods can run on one machine
+title: Several pods can run on one Kubernetes node
 impact: outage
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -8,27 +8,73 @@ escalate:
 for: node
 when: has(node.separation) && node.pod_count >= 2
 require: node.separation == "required"
-message: "{node.name}: the {node.pod_count} pods can be scheduled on the same Kubernetes node, so one node failure can stop the cluster"
+message: The {node.pod_count} pods of {node.name} can be scheduled on the same Kubernetes node.
 references:
   - https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
   - https://strimzi.io/docs/operators/latest/deploying.html
 peers: [kube-linter/no-anti-affinity]
-why: |
-  Kubernetes only prefers to spread pods, and gives that up when machines are full or being replaced. Two
-  brokers on one machine fail together: partitions lose two of three replicas at once, and a quorum of
-  three loses its majority. Strimzi adds no constraint by itself.
-fix: |
-  Allow only one pod on each machine, in {node.software == "zookeeper" ? "spec.zookeeper.template" : "spec.template of the KafkaNodePool or, for all pools, in spec.kafka.template"}
-  of the Kafka resource. Pods that find no machine of their own then stay pending:
-
-      pod:
-        topologySpreadConstraints:
-          - maxSkew: 1
-            topologyKey: kubernetes.io/hostname
-            whenUnsatisfiable: DoNotSchedule
-            labelSelector:
-              matchLabels:
-                strimzi.io/name: {cluster.name}-{node.software}
+why: >-
+  Kubernetes gives up a preference for spreading pods when nodes are full or being replaced. One
+  node failure can then stop two of three replicas, or the majority of a quorum.
+fix:
+  summary: Require the scheduler to spread the pods across Kubernetes nodes
+  code: |
+    spec:
+      template:
+        spec:
+          topologySpreadConstraints:
+            - maxSkew: 1
+              topologyKey: kubernetes.io/hostname
+              whenUnsatisfiable: DoNotSchedule
+              labelSelector:
+                matchLabels: {node.pod_selector}
+  note: >-
+    Make sure first that there is a Kubernetes node for each pod in the zone of its volume.
+    Otherwise a restarted pod can stay Pending.
+  platforms:
+    strimzi:
+      code: |
+        spec:
+          {node.software}:
+            template:
+              pod:
+                topologySpreadConstraints:
+                  - maxSkew: 1
+                    topologyKey: kubernetes.io/hostname
+                    whenUnsatisfiable: DoNotSchedule
+                    labelSelector:
+                      matchLabels:
+                        strimzi.io/name: {cluster.name}-{node.software}
+      note:
+        - >-
+          Make sure first that there is a Kubernetes node for each pod in the zone of its volume.
+          Otherwise a restarted pod can stay Pending.
+        - when: node.software == "kafka"
+          text: A KafkaNodePool with its own spec.template needs the constraint there.
+    helm:
+      code: |
+        controller:  # also broker; up to chart 23, the preset is at the top level
+          podAntiAffinityPreset: hard
+    cfk:
+      code: |
+        spec:
+          oneReplicaPerNode: true
+    koperator:
+      code: |
+        spec:
+          oneBrokerPerNode: true
+ko:
+  title: 여러 파드가 한 Kubernetes 노드에서 실행될 수 있습니다
+  message: "{node.name}의 파드 {node.pod_count}개가 같은 Kubernetes 노드에 배치될 수 있습니다."
+  why: 노드가 가득 차거나 교체 중이면 Kubernetes는 파드 분산 선호를 포기합니다. 그러면 노드 하나의 장애로 복제본 셋 중 둘이나 쿼럼의 과반수가 멈출 수 있습니다.
+  fix:
+    summary: 파드가 반드시 여러 Kubernetes 노드에 분산되도록 합니다
+    note: 먼저 각 파드의 볼륨이 있는 영역에 파드마다 Kubernetes 노드가 있는지 확인하십시오. 없으면 재시작한 파드가 Pending 상태로 남을 수 있습니다.
+    platforms:
+      strimzi:
+        note:
+          - 먼저 각 파드의 볼륨이 있는 영역에 파드마다 Kubernetes 노드가 있는지 확인하십시오. 없으면 재시작한 파드가 Pending 상태로 남을 수 있습니다.
+          - 자체 spec.template이 있는 KafkaNodePool에는 그곳에 제약을 추가해야 합니다.
 examples:
   - bad: strimzi
     name: by omission

@@ -1,21 +1,25 @@
 id: pods-on-spot-machines
-title: Brokers run on machines that the cloud takes back
+title: Pods run on spot instances
 impact: outage
 severity: {production: high, test: off, development: off}
 for: node
 when: has(node.spot)
-require: node.spot == ""
-message: "{node.name}: the pods run only on spot nodes ({node.spot}), which are reclaimed at short notice, often together"
+require: size(node.spot) == 0
+message: The pods of {node.name} run only on spot nodes ({node.spot}).
 references:
   - https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-interruptions.html
   - https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
-why: |
-  A cloud takes spot machines back when it needs them, those of one type and zone together. A
-  PodDisruptionBudget does not keep it from that. Partitions then lose several replicas at once, and
-  controllers their majority.
-fix:
-  summary: Ask for machines that stay, for example with karpenter.sh/capacity-type on-demand
-  by-hand: the labels of the other machines are not in the file
+why: >-
+  The cloud reclaims spot instances at short notice, often several at once and regardless of a
+  PodDisruptionBudget. Partitions then lose several replicas, and the quorum its majority.
+fix: Select on-demand nodes in the nodeSelector or node affinity of the pods.
+ko:
+  title: 파드가 스팟 인스턴스에서 실행됩니다
+  message: "{node.name}의 파드는 스팟 노드({node.spot})에서만 실행됩니다."
+  why: >-
+    클라우드는 PodDisruptionBudget과 관계없이 짧은 예고 후 스팟 인스턴스를, 흔히 여러 대를 한꺼번에
+    회수합니다. 그러면 파티션은 여러 복제본을, 쿼럼은 과반수를 잃습니다.
+  fix: 파드의 nodeSelector나 노드 어피니티에서 온디맨드 노드를 선택합니다.
 examples:
   - bad: kubernetes
     text: |
@@ -82,6 +86,11 @@ examples:
                   nodeSelectorTerms:
                     - matchExpressions:
                         - {key: karpenter.sh/capacity-type, operator: In, values: [spot, on-demand]}
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {app: kafka}}
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.9.0

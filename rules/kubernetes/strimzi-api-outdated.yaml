@@ -1,23 +1,41 @@
 id: strimzi-api-outdated
-title: Newer releases of Strimzi do not serve this API version
+title: Strimzi API version is deprecated
 impact: upkeep
 severity: {production: low, test: low, development: low}
-for: operator-check
-when: operator_check.outcome == "outdated"
-require: operator_check.problem == ""
-message: "{operator_check.name}: {operator_check.problem}"
+for: resource
+when: cluster.platform == "strimzi"
+check: kubernetes.strimzi_api.outdated
 references:
   - https://strimzi.io/docs/operators/latest/deploying.html#assembly-api-conversion-str
-why: |
-  After the upgrade to such a release, Kubernetes refuses the file, and the cluster can no longer be
-  changed by it.
-fix: |
-  {operator_check.remedy}.
+why: >-
+  After an upgrade to Strimzi 1.0, Kubernetes rejects the file and no change in it reaches the
+  cluster.
+problems:
+  version-outdated:
+    title: Strimzi 1.0 does not serve this API version
+    message: "{resource.name} uses apiVersion v1beta2, which Strimzi 1.0 and later reject."
+    fix:
+      summary: >-
+        While you run Strimzi 0.49 to 0.51, convert all Strimzi resources to v1 with
+        `v1-api-conversion.sh convert-file`
+      note: The tool is a separate download on Strimzi's release page.
+ko:
+  title: Strimzi API 버전이 지원 중단 예정입니다
+  why: Strimzi 1.0으로 업그레이드하면 Kubernetes가 파일을 거부하여 변경이 클러스터에 적용되지 않습니다.
+  problems:
+    version-outdated:
+      title: Strimzi 1.0은 이 API 버전을 제공하지 않습니다
+      message: "{resource.name}의 apiVersion은 Strimzi 1.0부터 거부되는 v1beta2입니다."
+      fix:
+        summary: >-
+          Strimzi 0.49~0.51을 사용하는 동안 `v1-api-conversion.sh
+          convert-file`로 모든 Strimzi 리소스를 v1로 변환합니다
+        note: 이 도구는 Strimzi 릴리스 페이지에서 따로 내려받습니다.
 examples:
   - bad: strimzi
     name: a version that ends with Strimzi 1.0
     text: |
-      # finding:
+      # finding: version-outdated
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
       metadata:
@@ -87,3 +105,10 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+        template:
+          pod:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {strimzi.io/name: orders-kafka}}

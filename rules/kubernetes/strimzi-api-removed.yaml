@@ -1,18 +1,61 @@
 id: strimzi-api-removed
-title: Strimzi no longer serves this API version or field
+title: Strimzi removed this API version or field
 impact: broken
 severity: {production: high, test: high, development: high}
-for: operator-check
-when: operator_check.outcome == "removed"
-require: operator_check.problem == ""
-message: "{operator_check.name}: {operator_check.problem}"
+for: resource
+when: cluster.platform == "strimzi"
+check: kubernetes.strimzi_api.removed
 references:
   - https://strimzi.io/docs/operators/latest/deploying.html#assembly-api-conversion-str
-why: |
-  Kubernetes refuses resources of a version that the operator's CRDs no longer serve. Fields that a version
-  lacks are refused as well, or silently removed where the client does not validate strictly.
-fix: |
-  {operator_check.remedy}.
+why: >-
+  Kubernetes rejects API versions that the operator's CRDs do not serve. It rejects removed fields
+  too, or drops them silently if the client does not validate strictly.
+problems:
+  version-removed:
+    title: Strimzi no longer serves this API version
+    message: "{resource.name} uses apiVersion {version}, which Strimzi {release} and later reject."
+    fix:
+      summary: >-
+        Convert the resource to the API version of your operator: v1beta2 up to Strimzi 0.48, and v1
+        from 0.49
+      note: >-
+        Use `api-conversion.sh convert-file` of Strimzi 0.22 for v1beta2, then `v1-api-conversion.sh
+        convert-file` for v1. Both are on Strimzi's release page.
+  field-removed:
+    title: Field does not exist in the v1 API
+    message: "{resource.name} sets {item}, which the v1 API does not have."
+    fix:
+      summary: Replace {item} with {replacement}
+      note:
+        - when: item == "spec.zookeeper"
+          text: >-
+            Migrate an existing cluster to KRaft with Strimzi 0.45 and Kafka 3.9 first. Removing
+            ZooKeeper without a migration loses its metadata.
+        - when: item == "spec.storage.overrides"
+          text: Use one KafkaNodePool for each storage class.
+ko:
+  title: Strimzi에서 제거된 API 버전이나 필드입니다
+  why: Kubernetes는 오퍼레이터의 CRD가 제공하지 않는 API 버전을 거부합니다. 제거된 필드도 거부하며, 클라이언트가 엄격히 검증하지 않으면 알리지 않고 버립니다.
+  problems:
+    version-removed:
+      title: Strimzi가 이 API 버전을 더 이상 제공하지 않습니다
+      message: "{resource.name}의 apiVersion({version})은 Strimzi {release}부터 거부됩니다."
+      fix:
+        summary: 리소스를 오퍼레이터의 API 버전(Strimzi 0.48까지 v1beta2, 0.49부터 v1)으로 변환합니다
+        note: >-
+          v1beta2에는 Strimzi 0.22의 `api-conversion.sh convert-file`을, 이어서
+          v1에는 `v1-api-conversion.sh convert-file`을 사용하십시오. 둘 다 Strimzi
+          릴리스 페이지에 있습니다.
+    field-removed:
+      title: v1 API에 없는 필드입니다
+      message: "{resource.name}에 v1 API에는 없는 {item} 필드가 있습니다."
+      fix:
+        summary: "{item} 대신 {replacement} 필드를 사용합니다"
+        note:
+          - >-
+            기존 클러스터는 먼저 Strimzi 0.45와 Kafka 3.9에서 KRaft로 마이그레이션하십시오.
+            마이그레이션 없이 ZooKeeper를 제거하면 메타데이터를 잃습니다.
+          - 스토리지 클래스마다 KafkaNodePool을 하나씩 사용하십시오.
 examples:
   - bad: strimzi
     name: brokers in the Kafka resource itself
@@ -34,7 +77,7 @@ examples:
           config:
             default.replication.factor: 3
             min.insync.replicas: 2
-          # finding:
+          # finding: field-removed
           replicas: 3
         entityOperator:
           topicOperator: {}
@@ -52,6 +95,16 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+  - bad: strimzi
+    name: an API version of Strimzi 0.22
+    text: |
+      # finding: version-removed
+      apiVersion: kafka.strimzi.io/v1beta1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
   - good: strimzi
     name: the current version
     text: |
@@ -88,3 +141,10 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+        template:
+          pod:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {strimzi.io/name: orders-kafka}}

@@ -1,18 +1,26 @@
 id: strimzi-field-misplaced
-title: The Strimzi resource has a field at the wrong place
+title: Strimzi resource has a field at the wrong level
 impact: broken
 severity: {production: high, test: high, development: medium}
-for: operator-check
-when: operator_check.outcome == "misplaced"
-require: operator_check.problem == ""
-message: "{operator_check.name} has no field {operator_check.problem}: Kubernetes drops it"
+for: resource
+when: cluster.platform == "strimzi"
+check: kubernetes.strimzi_api.misplaced
 references:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
-why: |
-  Kubernetes drops fields that the definition of a resource does not have there. kubectl reports an error,
-  but Helm and Argo CD apply the rest without one: the cluster then runs with defaults.
-fix: |
-  {operator_check.remedy}.
+why: >-
+  Kubernetes drops unknown fields. kubectl reports an error, but Helm and Argo CD apply the rest,
+  and the cluster runs with defaults.
+problems:
+  field-misplaced:
+    message: "{resource.name} sets {item}, which is not a field at that level."
+    fix: Move {item} to {target}.
+ko:
+  title: Strimzi 리소스의 필드가 잘못된 위치에 있습니다
+  why: Kubernetes는 알 수 없는 필드를 버립니다. kubectl은 오류를 내지만 Helm과 Argo CD는 나머지를 적용하므로 클러스터가 기본값으로 실행됩니다.
+  problems:
+    field-misplaced:
+      message: "{resource.name}의 {item} 필드는 그 위치에 올 수 없습니다."
+      fix: "{item} 필드를 {target} 위치로 옮깁니다."
 examples:
   - bad: strimzi
     name: settings and storage one level too high
@@ -31,7 +39,7 @@ examples:
               tls: true
               authentication:
                 type: scram-sha-512
-        # finding:
+        # finding: field-misplaced
         config:
           default.replication.factor: 3
           min.insync.replicas: 2
@@ -45,7 +53,7 @@ examples:
       spec:
         replicas: 3
         roles: [broker, controller]
-        # finding:
+        # finding: field-misplaced
         size: 100Gi
         storage:
           type: persistent-claim
@@ -67,7 +75,7 @@ examples:
               tls: true
               authentication:
                 type: scram-sha-512
-          # finding:
+          # finding: field-misplaced
           min.insync.replicas: 2
       ---
       apiVersion: kafka.strimzi.io/v1
@@ -114,3 +122,10 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+        template:
+          pod:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {strimzi.io/name: orders-kafka}}

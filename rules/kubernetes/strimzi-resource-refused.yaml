@@ -1,19 +1,236 @@
 id: strimzi-resource-refused
-title: The Strimzi operator refuses the resource
+title: Strimzi rejects the resource
 impact: broken
 severity: {production: critical, test: critical, development: critical}
-for: operator-check
-when: operator_check.outcome == "refused"
-require: operator_check.problem == ""
-message: "the operator refuses {operator_check.name}: {operator_check.problem}"
+for: resource
+when: cluster.platform == "strimzi"
+check: kubernetes.strimzi_validation.rejected
 references:
   - https://strimzi.io/docs/operators/latest/configuring.html
 peers: [strimzi/ListenersValidator, strimzi/NodePoolUtils]
-why: |
-  kubectl apply accepts the resource, and only its status says NotReady. A new cluster is never created.
-  An existing one keeps running on its old configuration, and no later change reaches it.
-fix: |
-  {operator_check.remedy}.
+why: >-
+  The resource is rejected, often with no sign other than the status NotReady. A new cluster is not
+  created, and an existing one receives no further changes.
+problems:
+  name-invalid:
+    title: Resource name is not valid in Kubernetes
+    message: The name of {resource.name} contains uppercase letters, underscores or spaces.
+    why: Kubernetes rejects the resource, so the operator never sees it.
+    fix:
+      summary: Use only lowercase letters, digits, hyphens and dots in metadata.name
+      note:
+        - when: kind == "KafkaTopic"
+          text: Keep the topic's Kafka name in spec.topicName.
+  listener-duplicate:
+    title: Listeners share a name or port
+    message: Several listeners of {resource.name} have {item}.
+    fix: Give each listener a unique name and port.
+  listener-name-invalid:
+    title: Listener name is not valid in Strimzi
+    message: "{resource.name} has the invalid listener name {item}."
+    fix: Use a name of at most 11 lowercase letters and digits.
+  listener-port-reserved:
+    title: Listener uses a port that Strimzi reserves
+    message: Listener {item} of {resource.name} uses the reserved port {port}.
+    fix: Use port 9092 or higher, except 9404 and 9999.
+  listener-needs-tls:
+    title: Listener option requires TLS
+    message: "Listener {item} of {resource.name} sets tls: false, but needs TLS for {options}."
+    fix: "Set tls: true on listener {item}. Its clients must then connect with TLS."
+  listener-option-unsupported:
+    title: Listener type does not support an option
+    message: Listener {listener} of {resource.name} sets {option}, which type {kind} does not support.
+    fix: "Remove {option}, or use a listener type that supports it: {kinds}."
+  listener-option-missing:
+    title: Listener lacks an option that its type requires
+    message: Listener {item} of {resource.name} has type {kind}, but does not set {options}.
+    fix: Set {options} in the configuration of listener {item}.
+  version-not-in-operator:
+    title: Installed operator does not support the Kafka version
+    message: "{resource.name} uses Kafka {version}, which Strimzi {release} does not support."
+    fix: Use a supported version ({supported}), or install a Strimzi release that supports {version}.
+  version-not-in-api:
+    title: Kafka version does not fit the Strimzi API version
+    message: >-
+      {resource.name} uses Kafka {version}, which no release of Strimzi with the {api} API supports.
+    fix: >-
+      Use a Kafka version and an apiVersion that the installed operator supports. Upgrade a running
+      cluster one minor version at a time.
+  metadata-version-too-old:
+    title: Metadata version is too old
+    message: "{resource.name} has metadataVersion {version}, which is older than 3.3-IV3."
+    fix: Remove metadataVersion, or set it to status.kafkaMetadataVersion if the cluster is running.
+  zookeeper-unsupported:
+    title: ZooKeeper is no longer supported
+    message: "{resource.name} uses ZooKeeper, which {software} {version} does not support."
+    fix:
+      summary: Use KRaft, with brokers and controllers in KafkaNodePool resources
+      note: >-
+        Migrate an existing cluster to KRaft with Strimzi 0.45 and Kafka 3.9 first. Removing
+        ZooKeeper without a migration loses its metadata.
+  kraft-not-enabled:
+    title: Cluster has neither ZooKeeper nor KRaft
+    message: >-
+      {resource.name} runs Kafka {version} without ZooKeeper, but its annotations do not enable
+      {annotations}.
+    fix:
+      summary: Enable KRaft and node pools on the Kafka resource
+      code: |
+        metadata:
+          annotations:
+            strimzi.io/kraft: enabled
+            strimzi.io/node-pools: enabled
+      note: If the cluster already runs with ZooKeeper, restore spec.zookeeper and migrate it instead.
+  pool-without-roles:
+    title: Node pool has no roles
+    message: In {resource.name}, {item} has no roles.
+    fix: Set spec.roles to [broker], [controller] or [broker, controller].
+  controller-with-zookeeper:
+    title: ZooKeeper cluster has a controller pool
+    message: "{resource.name} uses ZooKeeper, but {item} has the role controller."
+    fix: >-
+      Remove the role controller. To migrate to KRaft instead, use a dedicated controller pool and
+      the annotation strimzi.io/kraft: migration.
+  role-without-nodes:
+    title: Cluster has no brokers or no controllers
+    message: No KafkaNodePool of {resource.name} has a node with the role {item}.
+    fix: Define a KafkaNodePool with the role {item} and at least one replica.
+  storage-field-missing:
+    title: Storage lacks a required field
+    message: The storage of {owner} in {resource.name} has no {key}.
+    fix: >-
+      Set {key}. JBOD storage needs volumes with a unique id each, and a persistent-claim needs a
+      size such as 100Gi.
+  storage-type-invalid:
+    title: Storage type does not exist
+    message: A volume of {item} in {resource.name} has the invalid type {kind}.
+    fix: Set type to persistent-claim, or to ephemeral if the data may be lost.
+  min-isr-exceeds-brokers:
+    title: Transaction log needs more brokers than exist
+    message: >-
+      {resource.name} sets transaction.state.log.min.isr to {min_isr}, but its broker count is
+      {brokers}.
+    fix: Add brokers, or set transaction.state.log.min.isr to {brokers} or less.
+  cruise-control-single-broker:
+    title: Cruise Control needs at least two brokers
+    message: "{resource.name} enables Cruise Control with fewer than two brokers."
+    fix: Add brokers, or remove spec.cruiseControl.
+  storage-quotas-conflict:
+    title: Storage quotas are mutually exclusive
+    message: "{resource.name} sets both minAvailableBytesPerVolume and minAvailableRatioPerVolume."
+    fix: Remove one of the two from spec.kafka.quotas.
+  metrics-key-missing:
+    title: Metrics ConfigMap lacks the referenced key
+    message: >-
+      The metricsConfig of {resource.name} refers to key {key}, which ConfigMap {config_map} does
+      not have.
+    fix: Set configMapKeyRef.key to a key in the data of ConfigMap {config_map}.
+  connect-cluster-unknown:
+    title: connectCluster is not a defined alias
+    message: "{resource.name} sets connectCluster to {alias}, which is not an alias in spec.clusters."
+    fix: Set connectCluster to the alias of the cluster that the mirrors write to.
+ko:
+  title: Strimzi가 리소스를 거부합니다
+  why: 리소스가 거부되며, 흔히 status의 NotReady로만 드러납니다. 새 클러스터는 생성되지 않고 기존 클러스터에는 이후의 변경이 적용되지 않습니다.
+  problems:
+    name-invalid:
+      title: Kubernetes에서 쓸 수 없는 리소스 이름입니다
+      message: "{resource.name}의 이름에 대문자, 밑줄 또는 공백이 있습니다."
+      why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
+      fix:
+        summary: metadata.name에는 소문자, 숫자, 하이픈, 점만 사용합니다
+        note:
+          - Kafka의 토픽 이름은 spec.topicName에 유지하십시오.
+    listener-duplicate:
+      title: 리스너의 이름이나 포트가 중복됩니다
+      message: "{resource.name}의 여러 리스너에 {item} 설정이 중복됩니다."
+      fix: 리스너마다 고유한 이름과 포트를 지정합니다.
+    listener-name-invalid:
+      title: Strimzi에서 쓸 수 없는 리스너 이름입니다
+      message: "{resource.name}의 리스너 이름({item})이 올바르지 않습니다."
+      fix: 소문자와 숫자로 된 11자 이하의 이름을 사용합니다.
+    listener-port-reserved:
+      title: 리스너가 Strimzi의 예약 포트를 사용합니다
+      message: "{resource.name}의 {item} 리스너가 예약된 {port} 포트를 사용합니다."
+      fix: 9404와 9999를 제외한 9092 이상의 포트를 사용합니다.
+    listener-needs-tls:
+      title: TLS가 필요한 리스너 옵션입니다
+      message: "{resource.name}의 {item} 리스너는 tls: false이지만 {options} 옵션에는 TLS가 필요합니다."
+      fix: "{item} 리스너에 tls: true를 설정합니다. 이후 클라이언트는 TLS로 연결해야 합니다."
+    listener-option-unsupported:
+      title: 리스너 유형이 지원하지 않는 옵션입니다
+      message: "{resource.name}의 {listener} 리스너에 {kind} 유형이 지원하지 않는 {option} 옵션이 있습니다."
+      fix: "{option} 옵션을 제거하거나 이를 지원하는 리스너 유형({kinds})을 사용합니다."
+    listener-option-missing:
+      title: 리스너 유형에 필요한 옵션이 없습니다
+      message: "{resource.name}의 {item} 리스너는 {kind} 유형이지만 {options} 옵션이 없습니다."
+      fix: "{item} 리스너의 configuration에 {options} 옵션을 설정합니다."
+    version-not-in-operator:
+      title: 설치된 오퍼레이터가 Kafka 버전을 지원하지 않습니다
+      message: "{resource.name}의 Kafka {version} 버전은 Strimzi {release}에서 지원되지 않습니다."
+      fix: 지원되는 버전({supported})을 사용하거나 {version} 버전을 지원하는 Strimzi 릴리스를 설치합니다.
+    version-not-in-api:
+      title: Kafka 버전이 Strimzi API 버전과 맞지 않습니다
+      message: "{resource.name}의 Kafka {version} 버전을 지원하면서 {api} API를 제공하는 Strimzi 릴리스는 없습니다."
+      fix: 설치된 오퍼레이터가 지원하는 Kafka 버전과 apiVersion을 사용합니다. 운영 중인 클러스터는 마이너 버전을 한 단계씩 올립니다.
+    metadata-version-too-old:
+      title: 메타데이터 버전이 너무 낮습니다
+      message: "{resource.name}의 metadataVersion({version})이 3.3-IV3보다 낮습니다."
+      fix: metadataVersion을 제거하거나, 운영 중인 클러스터라면 status.kafkaMetadataVersion 값으로 설정합니다.
+    zookeeper-unsupported:
+      title: ZooKeeper가 더 이상 지원되지 않습니다
+      message: "{resource.name}에서 쓰는 ZooKeeper는 {software} {version}에서 지원되지 않습니다."
+      fix:
+        summary: 브로커와 컨트롤러를 KafkaNodePool 리소스에 정의하고 KRaft를 사용합니다
+        note: >-
+          기존 클러스터는 먼저 Strimzi 0.45와 Kafka 3.9에서 KRaft로 마이그레이션하십시오.
+          마이그레이션 없이 ZooKeeper를 제거하면 메타데이터를 잃습니다.
+    kraft-not-enabled:
+      title: 클러스터에 ZooKeeper도 KRaft도 없습니다
+      message: "{resource.name} 리소스는 ZooKeeper 없이 Kafka {version} 버전을 쓰지만 {annotations} 어노테이션이 켜져 있지 않습니다."
+      fix:
+        summary: Kafka 리소스에서 KRaft와 노드 풀을 활성화합니다
+        note: 이미 ZooKeeper로 운영 중인 클러스터라면 대신 spec.zookeeper를 복원하고 마이그레이션하십시오.
+    pool-without-roles:
+      title: 노드 풀에 역할이 없습니다
+      message: "{resource.name}의 {item}에 roles가 없습니다."
+      fix: spec.roles를 [broker], [controller], [broker, controller] 중 하나로 설정합니다.
+    controller-with-zookeeper:
+      title: ZooKeeper 클러스터에 컨트롤러 풀이 있습니다
+      message: "{resource.name} 리소스는 ZooKeeper를 쓰지만 {item}에 controller 역할이 있습니다."
+      fix: "controller 역할을 제거합니다. KRaft로 마이그레이션하려면 전용 컨트롤러 풀과 strimzi.io/kraft: migration 어노테이션을 사용합니다."
+    role-without-nodes:
+      title: 클러스터에 브로커나 컨트롤러가 없습니다
+      message: "{resource.name}의 어느 KafkaNodePool에도 {item} 역할의 노드가 없습니다."
+      fix: 역할이 {item}이고 replicas가 1 이상인 KafkaNodePool을 정의합니다.
+    storage-field-missing:
+      title: 스토리지에 필수 필드가 없습니다
+      message: "{resource.name}의 {owner} 스토리지에 {key} 필드가 없습니다."
+      fix: "{key} 필드를 설정합니다. JBOD 스토리지에는 고유한 id를 가진 volumes가, persistent-claim에는 100Gi 같은 size가 필요합니다."
+    storage-type-invalid:
+      title: 존재하지 않는 스토리지 유형입니다
+      message: "{resource.name}의 {item} 볼륨 유형({kind})이 올바르지 않습니다."
+      fix: type을 persistent-claim으로, 데이터를 잃어도 된다면 ephemeral로 설정합니다.
+    min-isr-exceeds-brokers:
+      title: 트랜잭션 로그에 필요한 브로커가 부족합니다
+      message: "{resource.name}의 transaction.state.log.min.isr은 {min_isr}이지만 브로커는 {brokers}대입니다."
+      fix: 브로커를 추가하거나 transaction.state.log.min.isr을 {brokers} 이하로 설정합니다.
+    cruise-control-single-broker:
+      title: Cruise Control에는 브로커가 두 대 이상 필요합니다
+      message: "{resource.name}에서 브로커 두 대 미만으로 Cruise Control을 사용합니다."
+      fix: 브로커를 추가하거나 spec.cruiseControl을 제거합니다.
+    storage-quotas-conflict:
+      title: 함께 쓸 수 없는 스토리지 쿼터입니다
+      message: "{resource.name}에 minAvailableBytesPerVolume과 minAvailableRatioPerVolume이 모두 설정되어 있습니다."
+      fix: spec.kafka.quotas에서 둘 중 하나를 제거합니다.
+    metrics-key-missing:
+      title: 메트릭 ConfigMap에 참조한 키가 없습니다
+      message: "{resource.name}의 metricsConfig가 ConfigMap {config_map}에 없는 {key} 키를 참조합니다."
+      fix: configMapKeyRef.key를 ConfigMap {config_map}의 data에 있는 키로 설정합니다.
+    connect-cluster-unknown:
+      title: connectCluster가 정의된 별칭이 아닙니다
+      message: "{resource.name}의 connectCluster({alias})가 spec.clusters의 별칭에 없습니다."
+      fix: connectCluster를 미러가 기록하는 클러스터의 별칭으로 설정합니다.
 examples:
   - bad: strimzi
     name: client certificates on a listener without TLS
@@ -29,7 +246,7 @@ examples:
             - name: secure
               port: 9093
               type: internal
-              # finding:
+              # finding: listener-needs-tls
               tls: false
               authentication:
                 type: tls
@@ -64,7 +281,7 @@ examples:
           version: 4.3.1
           listeners:
             - name: external
-              # finding:
+              # finding: listener-port-reserved
               port: 9091
               type: nodeport
               tls: true
@@ -119,7 +336,7 @@ examples:
           strimzi.io/cluster: orders
       spec:
         replicas: 3
-        # finding:
+        # finding: role-without-nodes
         roles: [broker]
         storage:
           type: persistent-claim
@@ -144,7 +361,7 @@ examples:
       metadata:
         name: copy
       spec:
-        # finding:
+        # finding: connect-cluster-unknown
         connectCluster: orders
         clusters:
           - {alias: remote, bootstrapServers: "kafka.example.com:9093"}
@@ -160,7 +377,7 @@ examples:
         name: orders
       spec:
         kafka:
-          # finding:
+          # finding: zookeeper-unsupported
           version: 4.0.0
           replicas: 3
           listeners:
@@ -173,7 +390,7 @@ examples:
       apiVersion: kafka.strimzi.io/v1beta2
       kind: Kafka
       metadata:
-        # finding:
+        # finding: kraft-not-enabled
         name: orders
       spec:
         kafka:
@@ -209,7 +426,7 @@ examples:
         annotations: {strimzi.io/kraft: enabled, strimzi.io/node-pools: enabled}
       spec:
         kafka:
-          # finding:
+          # finding: version-not-in-operator
           version: 4.0.0
           listeners:
             - {name: tls, port: 9093, type: internal, tls: true}
@@ -230,9 +447,137 @@ examples:
           replicas: 3
           listeners:
             - {name: tls, port: 9093, type: internal, tls: true}
-        # finding:
+        # finding: zookeeper-unsupported
         zookeeper:
           replicas: 3
+  - bad: strimzi
+    name: invalid listeners
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners:
+            # finding: listener-name-invalid
+            - {name: internal-tls, port: 9093, type: internal, tls: true}
+            # finding: listener-duplicate
+            - {name: plain, port: 9093, type: internal, tls: false}
+            # finding: listener-option-missing
+            - {name: external, port: 9094, type: ingress, tls: true}
+            # finding: listener-option-unsupported
+            - {name: nodes, port: 9095, type: nodeport, tls: true, configuration: {class: nginx}}
+  - bad: strimzi
+    name: old versions and conflicting quotas
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          # finding: version-not-in-api
+          version: 3.9.0
+          # finding: metadata-version-too-old
+          metadataVersion: 3.2-IV0
+          # finding: storage-quotas-conflict
+          quotas: {type: strimzi, minAvailableBytesPerVolume: 1000000, minAvailableRatioPerVolume: 0.1}
+  - bad: strimzi
+    name: options that need more than one broker
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          # finding: min-isr-exceeds-brokers
+          config: {transaction.state.log.min.isr: 2}
+        # finding: cruise-control-single-broker
+        cruiseControl: {}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+      spec:
+        replicas: 1
+        roles: [broker, controller]
+  - bad: strimzi
+    name: an incomplete node pool
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+      # finding: pool-without-roles
+      spec:
+        replicas: 3
+        storage:
+          type: jbod
+          volumes:
+            # finding: storage-field-missing
+            - {id: 0, type: persistent-claim}
+            # finding: storage-type-invalid
+            - {id: 1, type: persistent, size: 100Gi}
+  - bad: strimzi
+    name: controllers in a ZooKeeper cluster
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+        zookeeper: {replicas: 3}
+      ---
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+      spec:
+        replicas: 3
+        # finding: controller-with-zookeeper
+        roles: [broker, controller]
+  - bad: strimzi
+    name: metrics rules under another key
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          metricsConfig:
+            type: jmxPrometheusExporter
+            # finding: metrics-key-missing
+            valueFrom: {configMapKeyRef: {name: metrics, key: kafka.yml}}
+      ---
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: {name: metrics}
+      data: {rules.yml: "rules: []"}
+  - good: strimzi
+    name: a ZooKeeper cluster needs no controllers
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders, annotations: {strimzi.io/node-pools: enabled}}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+        zookeeper: {replicas: 1}
+      ---
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: KafkaNodePool
+      metadata: {name: nodes, labels: {strimzi.io/cluster: orders}}
+      spec:
+        replicas: 1
+        roles: [broker]
   - good: strimzi
     name: a listener with passwords over TLS
     text: |
@@ -269,6 +614,13 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+        template:
+          pod:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {strimzi.io/name: orders-kafka}}
   - undecided: strimzi
     name: whether the listener has TLS is a value of the chart
     text: |
@@ -321,7 +673,7 @@ examples:
       apiVersion: kafka.strimzi.io/v1
       kind: KafkaTopic
       metadata:
-        # finding:
+        # finding: name-invalid
         name: open_orders
         labels: {strimzi.io/cluster: orders}
       spec: {partitions: 3, replicas: 3}

@@ -1,21 +1,25 @@
 id: volume-deleted-with-cluster
-title: Deleting the resource deletes the data
+title: Volumes are deleted with the Strimzi resource
 impact: data-loss
 severity: {production: medium, test: low, development: off}
 for: directory
 when: has(directory.is_deleted_with_cluster) && directory.storage_kind == "volume"
 require: "!directory.is_deleted_with_cluster"
-message: "{directory.node.name}: deleteClaim is true, so deleting the Strimzi resource also deletes the volumes and their data"
+message: The storage of {directory.node.name} sets deleteClaim to true.
 references:
   - https://strimzi.io/docs/operators/latest/configuring.html#type-PersistentClaimStorage-reference
-why: |
-  A resource is deleted by a wrong kubectl command, by Argo CD or Flux when its file moves, or with its
-  namespace's contents. Without deleteClaim the volumes stay, and a cluster that is created again under the
-  same name takes them over.
+why: >-
+  All data is lost if the resource is deleted by accident, for example when Argo CD or Flux prunes a
+  file that was moved.
 fix:
-  summary: Set deleteClaim to false, and delete volumes by hand when you no longer need their data
+  summary: Set deleteClaim to false, and delete volumes manually when you no longer need their data
   argument:
     deleteClaim: false
+ko:
+  title: Strimzi 리소스를 삭제하면 볼륨도 삭제됩니다
+  message: "{directory.node.name}의 스토리지에서 deleteClaim이 true입니다."
+  why: Argo CD나 Flux가 옮겨진 파일을 정리하는 경우처럼 리소스가 실수로 삭제되면 모든 데이터가 사라집니다.
+  fix: deleteClaim을 false로 설정하고, 데이터가 필요 없어진 볼륨은 직접 삭제합니다
 examples:
   - bad: strimzi
     name: volumes that go with the node pool
@@ -91,6 +95,13 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+        template:
+          pod:
+            topologySpreadConstraints:
+              - maxSkew: 1
+                topologyKey: kubernetes.io/hostname
+                whenUnsatisfiable: DoNotSchedule
+                labelSelector: {matchLabels: {strimzi.io/name: orders-kafka}}
   - undecided: strimzi
     name: a value of the chart
     text: |

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
-from kafkalint.kafka import charts, written_mistakes
+from kafkalint.kafka import charts
+from kafkalint.kubernetes.declared.resources import HelmRelease
 from kafkalint.kubernetes.fields import Field
-from kafkalint.model import Cluster, Node, OperatorCheck, RelatedService, Topic
+from kafkalint.model import Cluster, Node, RelatedService, Topic
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources.helm import (
     bitnami_roles,
@@ -17,7 +18,7 @@ from kafkalint.sources.helm import (
     zookeeper_pods,
 )
 from kafkalint.sources.helm.chart_values import ChartValues
-from kafkalint.values import Value, known
+from kafkalint.values import Value
 
 _ROLES = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""
@@ -36,7 +37,8 @@ def cluster(values: ChartValues) -> Cluster | None:
     nodes = tuple(_nodes(values))
     if not nodes:
         return None
-    path = values.place.path
+    path, chart = values.place.path, values.chart
+    release = HelmRelease(chart.title, values.place, chart, values.root, values.key, values.outside)
     return Cluster(
         "kafka",
         nodes[0].anchor,
@@ -46,7 +48,7 @@ def cluster(values: ChartValues) -> Cluster | None:
         declared_topics=tuple(_topics(values)),
         related_services=tuple(_exporters(values)),
         files=values.files,
-        operator_checks=(*_ignored(values), *_mistakes(values)),
+        resources=(release,),
     )
 
 
@@ -88,44 +90,3 @@ def _topics(values: ChartValues) -> Iterator[Topic]:
 def _count(values: ChartValues, item: Field, key: str, default: str) -> Value[int]:
     own = item.get(key).integer()
     return values.number(f"provisioning.{default}") if own.is_absent else own
-
-
-def _mistakes(values: ChartValues) -> Iterable[OperatorCheck]:
-    mistakes = written_mistakes.of("charts", values.chart.name)
-    texts = [*written_mistakes.tree_texts(values.root.node)] if values.root.node else []
-    return written_mistakes.checks(mistakes, values.chart.title, values.place, texts)
-
-
-def _ignored(values: ChartValues) -> Iterator[OperatorCheck]:
-    """Values that the installed version of the chart does not read, though others do."""
-    if values.outside:
-        names = ", ".join(entry.key.text for entry in values.outside)
-        places = [entry.origin for entry in values.outside]
-        yield OperatorCheck(
-            values.chart.title,
-            places[0],
-            outcome="ignored-value",
-            problem=known(f"{names} (outside {values.key})", *places),
-            remedy=f"Put them under {values.key}, the name of the chart in Chart.yaml",
-        )
-    outside = values.field("externalAccess").entries()
-    written = (
-        *values.root.entries(),
-        *((f"externalAccess.{key}", field) for key, field in outside),
-    )
-    fields = [(key, field) for key, field in written if values.chart.ignores(key)]
-    if fields:
-        names = ", ".join(key for key, _ in fields)
-        places = [field.place for _, field in fields]
-        renamed = [f"{new} for {key}" for key, _ in fields if (new := values.chart.instead(key))]
-        later = [f"{key} since {v}" for key, _ in fields if (v := values.chart.first_with(key))]
-        older = (
-            f"upgrade the chart, which has {', '.join(later)}" if later else "use an older chart"
-        )
-        yield OperatorCheck(
-            values.chart.title,
-            places[0],
-            outcome="ignored-value",
-            problem=known(names, *places),
-            remedy=f"Use {', '.join(renamed)}" if renamed else f"Remove them, or {older}",
-        )

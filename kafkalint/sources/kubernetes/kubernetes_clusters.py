@@ -15,7 +15,7 @@ from kafkalint.findings import Notice
 from kafkalint.formats.text import Text
 from kafkalint.formats.tree_node import Node, Scalar
 from kafkalint.kubernetes import kustomize, objects
-from kafkalint.kubernetes.object_mistakes import known_mistakes
+from kafkalint.kubernetes.declared.resources import KubernetesResource, used_storage_classes
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import Cluster
 from kafkalint.property_files import file_grouping
@@ -181,9 +181,11 @@ def _clusters(resources: Resources) -> list[Cluster]:
     files = tuple(path for path in paths if path not in others)
     deployment = Deployment("kubernetes", files, programs, partial)
     clusters = container_clusters.clusters(deployment, members, resources.notices)
-    applied = (each for each in resources.objects if each.root.path in files)
-    if clusters and (checks := tuple(known_mistakes(applied))):
-        clusters[0] = replace(clusters[0], operator_checks=checks)
+    if clusters:
+        applied = [manifest for manifest in resources.objects if manifest.root.path in files]
+        used = [manifest for manifest in applied if manifest.kind != "StorageClass"]
+        used += used_storage_classes(applied)
+        clusters[0] = replace(clusters[0], resources=tuple(map(KubernetesResource.of, used)))
     return clusters
 
 

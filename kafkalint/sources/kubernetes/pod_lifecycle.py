@@ -10,7 +10,7 @@ from kafkalint.model import Pod as NodePod
 from kafkalint.regex import regex
 from kafkalint.sources.kubernetes import pod_network
 from kafkalint.sources.kubernetes.pod_environment import Environment
-from kafkalint.sources.kubernetes.resources import Resources, selects
+from kafkalint.sources.kubernetes.resources import Resources, selects, texts
 from kafkalint.sources.kubernetes.workloads import Pod, command_words
 from kafkalint.values import Value, absent, known, unknown
 
@@ -50,7 +50,13 @@ def read(
         starts_one_by_one=is_ordered,
         late_names=dict(_late_names(pod, resources, names)),
         unresolved=environment.unresolved,
-        unnamed=_unnamed(pod, resources),
+        undeclared_service=_undeclared_service(pod, resources),
+        headless_services=tuple(
+            known(service.name, root(service).place)
+            for service in pod_network.services(pod, resources)
+            if pod_network.is_headless(service)
+        ),
+        selector=texts(spec.get("selector", "matchLabels")) or workload.labels,
         renewed=_renewed(pod, resources),
     )
 
@@ -139,12 +145,8 @@ def _late_names(
                     yield name, known(service.name, root(service).place)
 
 
-def _unnamed(pod: Pod, resources: Resources) -> Value[str]:
-    """Why the DNS has no name for this pod alone; absent where it may have one."""
-    name, written = pod.governing_service, pod.workload.root.get("spec", "serviceName")
-    selecting = pod_network.services(pod, resources)
-    others = [each for each in selecting if pod_network.is_headless(each)]
-    if name and others and resources.named("Service", name, pod.namespace) is None:
-        text = f"serviceName is {name}, and its headless Service is called {others[0].name}"
-        return known(text, written.place, root(others[0]).place)
-    return absent(written.place)
+def _undeclared_service(pod: Pod, resources: Resources) -> Value[str]:
+    name, field = pod.governing_service, pod.workload.root.get("spec", "serviceName")
+    if name and resources.named("Service", name, pod.namespace) is None:
+        return known(name, field.place)
+    return absent(field.place)

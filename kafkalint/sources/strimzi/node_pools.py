@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import Any
 
 from kafkalint.kafka import strimzi_operator
 from kafkalint.kubernetes import node_parts
+from kafkalint.kubernetes.declared.strimzi import KEPT_BY, DescribedKafka, Pool, volumes
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.node_parts import DirectorySpec, supplied
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.kubernetes.pod_machines import spot_label
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.sources.strimzi import strimzi_listeners, strimzi_settings
-from kafkalint.sources.strimzi.strimzi_settings import SUPPLIED, DescribedKafka
+from kafkalint.sources.strimzi.strimzi_settings import SUPPLIED
 from kafkalint.values import Value, absent, derive, known, unknown
 
 _ZOOKEEPER = {
@@ -24,28 +25,6 @@ _ZOOKEEPER = {
 }
 """What the operator writes into zoo.cfg, and that only its own certificates are let in
 (`ssl.clientAuth=need`): ZookeeperConfiguration and zookeeper_config_generator.sh of 0.45."""
-
-
-class Pool(NamedTuple):
-    """Nodes that are described together: a `KafkaNodePool`, or `spec.kafka` and `spec.zookeeper`.
-
-    `field` holds replicas and storage; `roles` are "broker" and "controller".
-    """
-
-    name: str
-    field: Field
-    roles: Value[tuple[str, ...]]
-    labels: dict[str, str]
-
-    @property
-    def replicas(self) -> Value[int]:
-        return self.field.get("replicas").integer()
-
-    @property
-    def place(self) -> Field:
-        """The line that says how many nodes there are, else the resource."""
-        replicas = self.field.get("replicas")
-        return replicas if replicas.node is not None else self.field
 
 
 def read_pool(owner: KubernetesObject) -> Pool:
@@ -62,7 +41,7 @@ def read_pool(owner: KubernetesObject) -> Pool:
     return Pool(f"pool {owner.name}", spec, value, labels)
 
 
-def kafka_nodes(cluster: DescribedKafka, pools: list[Pool]) -> Iterator[Node]:
+def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node]:
     """The nodes that stand for all replicas of each pool of brokers or controllers."""
     kafka, config = cluster.kafka, cluster.kafka.get("config")
     settings = strimzi_settings.settings_of(cluster)
@@ -173,17 +152,6 @@ def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") ->
     if has_racks and strimzi_operator.may_prefer_zones(cluster.releases):
         return known("preferred", rack.place)
     return known("none", pool.place.place)
-
-
-KEPT_BY = {"ephemeral": "pod", "persistent-claim": "volume"}
-"""The types of a volume, and what its data lives as long as."""
-
-
-def volumes(storage: Field) -> list[Field]:
-    """The volumes of a `storage` block: itself, unless it is a JBOD."""
-    if storage.get("type").word == "jbod":
-        return storage.get("volumes").items()
-    return [] if storage.is_absent else [storage]
 
 
 def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.containers import client_secrets
 from kafkalint.containers.image_references import parse_image
+from kafkalint.kubernetes.declared.strimzi import StrimziListener
+from kafkalint.kubernetes.declared.strimzi_index import Resources, share_namespace
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import Container, RelatedService, Variable
 from kafkalint.model.client_routes import BootstrapService, Routes
 from kafkalint.regex import regex
-from kafkalint.sources.strimzi.strimzi_listeners import StrimziListener
-from kafkalint.sources.strimzi.strimzi_resources import Resources, share_namespace
 from kafkalint.values import Value
 
 KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")

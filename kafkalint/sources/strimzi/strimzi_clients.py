@@ -2,27 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from kafkalint.kubernetes.declared.strimzi_index import Resources, distance
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.objects import KubernetesObject
-from kafkalint.model import OperatorCheck, RelatedService
+from kafkalint.model import RelatedService
 from kafkalint.record import replace
 from kafkalint.regex import regex
-from kafkalint.sources.strimzi.objections import check
-from kafkalint.sources.strimzi.strimzi_listeners import StrimziListener
-from kafkalint.sources.strimzi.strimzi_resources import Resources, distance, unresolved
 from kafkalint.values import Value, absent, known
 
 _ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridge": "rest-proxy"}
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
 _CONNECTORS = ("sourceConnector", "checkpointConnector")
-_STORAGE = tuple(f"{name}.storage.replication.factor" for name in ("config", "offset", "status"))
 _GROUPS = {"KafkaConnect": "connect-cluster", "KafkaMirrorMaker2": "mirrormaker2-cluster"}
 """What the operator sets as group.id in v1beta2, which does not ask for one."""
-_NEEDED = 3
-"""The replicas that Connect's own topics have by default (DistributedConfig)."""
 
 
 class KafkaClient(NamedTuple):
@@ -30,8 +25,6 @@ class KafkaClient(NamedTuple):
 
     resource: KubernetesObject
     target: Field
-    is_certain: bool  # no other file describes a cluster of the same name
-    lost: str = ""  # why it does not find the cluster's Service
 
 
 def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaClient]:
@@ -40,15 +33,12 @@ def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaC
     For None, those of clusters that these files do not describe.
     """
     result = []
-    names = [each.name for each in resources.clusters]
-    is_certain = kafka is not None and names.count(kafka.name) == 1
     for resource in resources.of_kind(*_ROLES):
         spec = root(resource).get("spec")
         target = _target(spec) if resource.kind == "KafkaMirrorMaker2" else spec
         host = _HOST.match(target.get("bootstrapServers").word)
         if (resources.addressed(resource, host[0]) if host else None) is kafka:
-            lost = unresolved(resource, kafka, host[0]) if host and kafka else ""
-            result.append(KafkaClient(resource, target, is_certain, lost))
+            result.append(KafkaClient(resource, target))
     return result
 
 
@@ -123,68 +113,3 @@ def _flows(
         yield f"{name}->{alias}.enabled", known("true", mirror.place)
         if (topics := mirror.get("topicsPattern").text()).is_known:
             yield f"{name}->{alias}.topics", topics
-
-
-def checks(
-    programs: Iterable[KafkaClient], brokers: Value[int], listeners: Sequence[StrimziListener]
-) -> Iterator[OperatorCheck]:
-    """Programs that cannot connect, mirror or create their topics."""
-    for client in programs:
-        resource, target, config = client.resource, client.target, client.target.get("config")
-        yield from _mirror_check(resource)
-        if client.is_certain:
-            place = target.get("bootstrapServers").place
-            problem = _connection(target, listeners)
-            if client.lost:
-                problem = client.lost, "Add the cluster's namespace to the name"
-            yield check(resource, "without-effect", *problem, place)
-            missing = [key for key in _STORAGE if config.get(key).is_absent]
-            if resource.kind != "KafkaBridge" and missing and brokers.or_else(_NEEDED) < _NEEDED:
-                text = f"its topics need {_NEEDED} brokers by default, and there are {brokers.data}"
-                keys = f"Set {', '.join(missing)} to -1 in its config"
-                remedy = f"{keys}, which takes the brokers' default"
-                places = (config.place, *brokers.origins)
-                yield check(resource, "without-effect", text, remedy, *places)
-
-
-def _mirror_check(resource: KubernetesObject) -> Iterator[OperatorCheck]:
-    """Workers beside another cluster than the target, which is the only one that they write to.
-
-    Strimzi refuses them since 0.49: KafkaMirrorMaker2Cluster.validateAndUpdateToNewAPI.
-    """
-    spec = root(resource).get("spec")
-    connect = spec.get("connectCluster").text()
-    aliases = [each.get("alias").text() for each in spec.get("clusters").items()]
-    targets = [each.get("targetCluster").text() for each in spec.get("mirrors").items()]
-    if not all(value.is_known for value in (connect, *aliases, *targets)) or not aliases:
-        return
-    text, outcome = "", "refused"
-    if connect.data not in [alias.data for alias in aliases]:
-        text = f"connectCluster is {connect.data}, but no cluster in spec.clusters has this alias"
-    elif other := next((each.data for each in targets if each.data != connect.data), ""):
-        text = f"connectCluster is {connect.data}, so nothing is copied to {other}"
-        outcome = "without-effect"
-    remedy = "Set connectCluster to the alias of the cluster that the mirrors write to"
-    yield check(resource, outcome, text, remedy, *connect.origins)
-
-
-def _connection(target: Field, listeners: Sequence[StrimziListener]) -> tuple[str, str]:
-    """Why the listener behind an address refuses the program, and what to do; "" if it does not.
-
-    The service *-kafka-bootstrap has the ports of the internal listeners alone.
-    """
-    port = target.get("bootstrapServers").word.rpartition(":")[2]
-    inner = [each for each in listeners if each.kind.or_else("internal") == "internal"]
-    if "," in port or any(not each.port.is_known for each in inner):
-        return "", ""
-    listener = next((each for each in inner if str(each.port.data) == port), None)
-    if listener is None:
-        ports = ", ".join(str(each.port.data) for each in inner) or "none"
-        text = f"no internal listener has port {port}"
-        return text, f"Use the port of an internal listener (there is {ports})"
-    for key, value in (("tls", listener.tls), ("authentication", listener.authentication)):
-        if value.is_known and value.data and target.get(key).is_absent:
-            needs = "TLS" if key == "tls" else f"authentication of type {value.data}"
-            text = f"listener {listener.name.data} needs {needs}, but this resource has no {key}"
-            return text, f"Set {key} beside its bootstrapServers"
-    return "", ""

@@ -2,33 +2,41 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from kafkalint.containers.container_clusters import of_clients
 from kafkalint.containers.related_services import is_auditable_alone
 from kafkalint.kubernetes import fields, operator_manifests
-from kafkalint.kubernetes.object_mistakes import known_mistakes
+from kafkalint.kubernetes.declared.resources import KubernetesResource, used_storage_classes
+from kafkalint.kubernetes.declared.strimzi import (
+    DescribedKafka,
+    KafkaListeners,
+    KafkaSuperUsers,
+    Pool,
+    StrimziClient,
+    StrimziConnector,
+    StrimziKafka,
+    StrimziResource,
+    UnownedResource,
+)
+from kafkalint.kubernetes.declared.strimzi_index import (
+    CLOSE,
+    CLUSTER_LABEL,
+    GROUP,
+    Resources,
+    distance,
+)
 from kafkalint.kubernetes.objects import KubernetesObject
-from kafkalint.model import Cluster, OperatorCheck, RelatedService
+from kafkalint.model import Cluster, DeclaredResource, RelatedService
 from kafkalint.record import replace
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources.strimzi import (
-    api_checks,
-    cluster_checks,
     operator_releases,
     strimzi_applications,
     strimzi_clients,
 )
-from kafkalint.sources.strimzi.membership_checks import (
-    connectors,
-    in_other_namespaces,
-    topics_and_users,
-    unlabelled,
-    without_cluster,
-)
-from kafkalint.sources.strimzi.node_pools import Pool, kafka_nodes, read_pool, zookeeper_node
+from kafkalint.sources.strimzi.node_pools import kafka_nodes, read_pool, zookeeper_node
 from kafkalint.sources.strimzi.strimzi_clients import KafkaClient
-from kafkalint.sources.strimzi.strimzi_resources import GROUP, Resources
 from kafkalint.sources.strimzi.strimzi_settings import describe
 from kafkalint.sources.strimzi.topics_and_users import acls, quotas, topic
 from kafkalint.values import known
@@ -45,21 +53,62 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     resources = Resources([each for own in by_folder.values() for each in own], labelled)
     reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
     for client in strimzi_clients.clients(None, resources):
-        service, checks = strimzi_clients.related_service(client), _checks(client, resources)
-        if is_auditable_alone(service) or checks:
+        service = strimzi_clients.related_service(client)
+        declared, *connectors = _client_resources(client, None, resources)
+        if is_auditable_alone(service) or connectors or client.resource.has("version"):
             cluster = of_clients([service], "strimzi", (service.anchor.path,))
-            reading.clusters.append(replace(cluster, operator_checks=checks))
+            reading.clusters.append(replace(cluster, resources=(declared, *connectors)))
     for name, members in resources.of_clusters_elsewhere().items():
         reading.clusters.append(_elsewhere(name, members, resources))
     return reading
 
 
-def _checks(client: KafkaClient, resources: Resources) -> tuple[OperatorCheck, ...]:
-    """What is wrong with a program, wherever its cluster is described."""
-    is_worker = client.resource.kind == "KafkaConnect"
-    own = connectors(client.resource, resources) if is_worker else ()
-    refused = operator_releases.refused_version(client.resource, resources)
-    return (*refused, *known_mistakes([client.resource]), *own)
+def _client_resources(
+    client: KafkaClient, kafka: DescribedKafka | None, index: Resources
+) -> Iterator[DeclaredResource]:
+    manifest, operators = client.resource, operator_releases.installed(client.resource, index)
+    yield StrimziClient.of(
+        manifest, kafka=kafka, index=index, operators=operators, target=client.target
+    )
+    if manifest.kind == "KafkaConnect":
+        for connector in index.of_kind("KafkaConnector"):
+            if distance(connector, manifest) <= 1:
+                yield StrimziConnector.of(connector, worker=manifest, index=index)
+
+
+def _cluster_resources(
+    kafka: DescribedKafka,
+    members: Sequence[KubernetesObject],
+    clients: Sequence[KafkaClient],
+    index: Resources,
+) -> Iterator[DeclaredResource]:
+    manifest, operators = kafka.resource, operator_releases.installed(kafka.resource, index)
+    resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operators=operators)
+    yield resource
+    if (authorization := kafka.kafka.get("authorization")).is_known:
+        users = authorization.get("superUsers")
+        yield KafkaListeners(f"a listener of {resource.name}", resource.anchor, kafka)
+        yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
+    for member in members:
+        yield StrimziResource.of(member, kafka=kafka, index=index)
+    classes = used_storage_classes((manifest, *members, *index.of_kind("StorageClass")))
+    yield from map(KubernetesResource.of, classes)
+    for client in clients:
+        yield from _client_resources(client, kafka, index)
+    for other in index.unowned():
+        if distance(other, manifest) <= CLOSE:
+            yield UnownedResource.of(other, cluster_name=manifest.name, kafka=manifest, index=index)
+
+
+def _member_resources(
+    name: str, members: Sequence[KubernetesObject], index: Resources
+) -> Iterator[DeclaredResource]:
+    files = {member.root.path for member in members}
+    for member in members:
+        yield StrimziResource.of(member, kafka=None, index=index)
+    for other in index.of_kind("KafkaTopic", "KafkaUser"):
+        if other.root.path in files and not other.labels.get(CLUSTER_LABEL):
+            yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)
 
 
 def _elsewhere(name: str, members: Sequence[KubernetesObject], resources: Resources) -> Cluster:
@@ -79,10 +128,7 @@ def _elsewhere(name: str, members: Sequence[KubernetesObject], resources: Resour
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,
-        operator_checks=(
-            *unlabelled(name, members, resources),
-            *known_mistakes(members),
-        ),
+        resources=tuple(_member_resources(name, members, resources)),
     )
 
 
@@ -93,22 +139,16 @@ def _is_managed(resource: KubernetesObject) -> bool:
 
 
 def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
-    described = describe(resource)
-    spec, kafka, exporter = described.spec, described.kafka, described.spec.get("kafkaExporter")
     members = resources.members(resource, "KafkaNodePool")
-    pools = [read_pool(each) for each in members]
+    pools = tuple(map(read_pool, members))
+    described = describe(resource, pools)
+    kafka, exporter = described.kafka, described.spec.get("kafkaExporter")
     topics = list(filter(_is_managed, resources.members(resource, "KafkaTopic")))
     users = resources.members(resource, "KafkaUser")
     clients = strimzi_clients.clients(resource, resources)
     together = (resource, *members, *topics, *users, *(each.resource for each in clients))
-    # Up to Strimzi 0.45 a `Kafka` without node pools described its brokers itself.
-    has_pools = resource.version == "v1" or (
-        resource.annotations.get("strimzi.io/node-pools") == "enabled"
-    )
-    is_alone = not has_pools and not kafka.get("replicas").is_absent
     namespace = fields.root(resource).get("metadata", "namespace").text()
     own = [Pool("the brokers", kafka, known(("broker",), kafka.place), {})]
-    brokers = cluster_checks.count_brokers(pools or (own if is_alone else []), spec)
     programs = [*strimzi_clients.related_services(clients)]
     programs += strimzi_applications.misled(resource, resources, described.listeners)
     if exporter.is_known:
@@ -125,25 +165,14 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
         declared_topics=tuple(map(topic, topics)),
         related_services=tuple(programs),
         unknown_nodes_reason=""
-        if pools or is_alone
+        if pools or described.has_inline_brokers
         else "its KafkaNodePools are not in these files",
         files=tuple(dict.fromkeys(each.root.path for each in together)),
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,
         metadata={} if namespace.is_absent else {"namespace": namespace},
-        operator_checks=(
-            *cluster_checks.checks(described, pools, resources.of_kind("ConfigMap")),
-            *topics_and_users(spec, (*topics, *users), described.listeners),
-            *api_checks.checks(together),
-            *known_mistakes(
-                (resource, *members, *topics, *users, *resources.of_kind("StorageClass"))
-            ),
-            *strimzi_clients.checks(clients, brokers, described.listeners),
-            *without_cluster(resource, resources),
-            *in_other_namespaces(resource, resources),
-            *operator_releases.refused_version(resource, resources),
-            *operator_releases.refused_zookeeper(resource, resources),
-            *(check for each in clients for check in _checks(each, resources)),
+        resources=tuple(
+            _cluster_resources(described, (*members, *topics, *users), clients, resources)
         ),
     )

@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Iterator
 from ipaddress import IPv4Network
-from typing import NamedTuple
 
 from kafkalint.kubernetes import node_parts
+from kafkalint.kubernetes.declared.strimzi import StrimziListener
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.node_parts import ListenerSpec, supplied
 from kafkalint.kubernetes.objects import KubernetesObject
@@ -33,33 +33,6 @@ _VALIDATOR = "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHand
 _MECHANISMS = {"scram-sha-512": "SCRAM-SHA-512", "oauth": "OAUTHBEARER"}
 
 
-class StrimziListener(NamedTuple):
-    """One entry of `spec.kafka.listeners`."""
-
-    field: Field
-    name: Value[str]
-    port: Value[int]
-    kind: Value[str]  # "internal", "loadbalancer"…
-    tls: Value[bool]
-
-    @property
-    def authentication(self) -> Value[str]:
-        """ "tls", "scram-sha-512", "custom"…; absent where there is none."""
-        return self.field.get("authentication", "type").text()
-
-    @property
-    def is_external(self) -> Value[bool]:
-        """Whether it is reachable from outside, and not only from private networks."""
-        if self.kind.data == "loadbalancer" and _is_private(self.field.get("configuration")):
-            return known(False, *self.kind.origins)
-        return self.kind.map(lambda kind: kind not in _INTERNAL)
-
-    @property
-    def identifier(self) -> str:
-        """What the operator calls it: "external-9094"."""
-        return f"{self.name.data}-{self.port.or_else('?')}" if self.name.is_known else "?"
-
-
 def read_listeners(listeners: Field) -> list[StrimziListener]:
     """The listeners that `spec.kafka.listeners` describes, also in the form of v1beta1."""
     if listeners.reason:
@@ -77,6 +50,13 @@ def read_listeners(listeners: Field) -> list[StrimziListener]:
         parts = known(key, field.place), known(number, field.place), kind, tls
         parsed.append(StrimziListener(field, *parts))
     return parsed
+
+
+def _is_external(listener: StrimziListener) -> Value[bool]:
+    """Return whether it is reachable from outside, and not only from private networks."""
+    if listener.kind.data == "loadbalancer" and _is_private(listener.field.get("configuration")):
+        return known(False, *listener.kind.origins)
+    return listener.kind.map(lambda kind: kind not in _INTERNAL)
 
 
 def _is_private(configuration: Field) -> bool:
@@ -108,7 +88,7 @@ def of_node(
             protocol = derive(node_parts.protocol, each.tls, _uses_sasl(each))
             where = each.field.place
             yield ListenerSpec(
-                each.identifier, "client", protocol, each.port, where, each.is_external
+                each.identifier, "client", protocol, each.port, where, _is_external(each)
             )
         number = known(9091, place)
         yield ListenerSpec("replication-9091", "inter-broker", _internal(kafka), number, place)

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from kafkalint.kafka import strimzi_operator, versions
 from kafkalint.kubernetes import node_parts
+from kafkalint.kubernetes.declared.strimzi import DescribedKafka, Pool
 from kafkalint.kubernetes.fields import Field, root
 from kafkalint.kubernetes.node_parts import supplied
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.sources.strimzi.strimzi_listeners import (
-    StrimziListener,
     listener_settings,
     read_listeners,
 )
@@ -25,37 +23,18 @@ _AUTHORIZERS = {
 _REPORTER = "io.strimzi.kafka.metrics.prometheus.ServerKafkaMetricsReporter"
 _AGENT = "-javaagent:/opt/kafka/libs/jmx_prometheus_javaagent.jar"
 
-KRAFT = "strimzi.io/kraft"
 SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "authorizer.class.name"})
 """What the operator sets by itself or from other fields than `config`."""
 
 
-class DescribedKafka(NamedTuple):
-    """A `Kafka`, and the `releases` of the operator that may run it."""
-
-    resource: KubernetesObject
-    spec: Field
-    listeners: list[StrimziListener]
-    releases: tuple[str, ...]
-
-    @property
-    def kafka(self) -> Field:
-        return self.spec.get("kafka")
-
-    @property
-    def is_kraft(self) -> bool:
-        has_zookeeper = self.spec.get("zookeeper").is_known
-        is_switched = self.resource.annotations.get(KRAFT) == "enabled"
-        return self.resource.version == "v1" or not has_zookeeper or is_switched
-
-
-def describe(resource: KubernetesObject) -> DescribedKafka:
+def describe(resource: KubernetesObject, pools: tuple[Pool, ...]) -> DescribedKafka:
     """What a complete `Kafka` says."""
     spec = root(resource).get("spec")
     releases = strimzi_operator.possible_releases(
         resource.version, spec.get("kafka", "version").word
     )
-    return DescribedKafka(resource, spec, read_listeners(spec.get("kafka", "listeners")), releases)
+    listeners = read_listeners(spec.get("kafka", "listeners"))
+    return DescribedKafka(resource, spec, listeners, releases, pools)
 
 
 def settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:

@@ -200,7 +200,7 @@ def test_keys_of_two_generations_are_for_the_newer_chart(check: Check) -> None:
         if finding.rule.id == "helm-values-ignored"
     )
 
-    assert ignored.message.endswith("does not read these values: offsetsTopicReplicationFactor")
+    assert (ignored.code, ignored.item) == ("value-moved", "offsetsTopicReplicationFactor")
 
 
 @pytest.mark.parametrize(

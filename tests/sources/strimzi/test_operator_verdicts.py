@@ -211,11 +211,11 @@ VERDICTS: dict[str, tuple[Any, ...]] = {
 }
 
 
-def rules(folder: Path, text: str) -> dict[str, str]:
-    """The rules with a finding on a manifest, and their messages."""
+def rules(folder: Path, text: str) -> set[str]:
+    """Return the rule and the rule/code of every finding on a manifest."""
     (folder / "kafka.yaml").write_text(text)
     report = audit.audit_paths([str(folder)], audit.Options(environment="production"))
-    return {finding.rule.id: finding.message for finding in report.findings}
+    return {name for finding in report.findings for name in (finding.rule.id, finding.name)}
 
 
 @pytest.mark.parametrize("condition", VERDICTS)
@@ -230,7 +230,7 @@ def test_condition_that_the_operator_objects_to_is_found(condition: str, tmp_pat
 
 def test_resource_that_the_operator_accepts_has_no_objection(tmp_path: Path) -> None:
     found = rules(tmp_path, ORDERS)
-    assert not {REFUSED, WARNED, DROPPED, "strimzi-api-removed"} & found.keys()
+    assert not {REFUSED, WARNED, DROPPED, "strimzi-api-removed"} & found
 
 
 @pytest.mark.parametrize(
@@ -254,4 +254,4 @@ def test_passwords_without_tls_are_accepted_and_reported(tmp_path: Path) -> None
 )
 def test_version_that_some_operator_runs_is_not_refused(version: str, tmp_path: Path) -> None:
     older = ORDERS.replace(*OLDER[0]).replace("4.3.1", version)
-    assert "no release" not in rules(tmp_path, older).get(REFUSED, "")
+    assert f"{REFUSED}/version-not-in-api" not in rules(tmp_path, older)

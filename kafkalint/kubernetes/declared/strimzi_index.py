@@ -57,6 +57,10 @@ class Resources:
                 closest[each.name] = each
         return list(closest.values())
 
+    def unowned(self) -> Iterator[KubernetesObject]:
+        """Yield the node pools, topics and users that no `Kafka` in these files selects."""
+        return (member for member in self.of_kind(*_LABELLED) if not self._owners[id(member)])
+
     def of_clusters_elsewhere(self) -> dict[str, list[KubernetesObject]]:
         """Topics and users whose label names a cluster that no file describes, by that name."""
         result: dict[str, list[KubernetesObject]] = {}
@@ -98,13 +102,6 @@ class Resources:
             if distance(each, resource) <= CLOSE
         ]
         return others[0] if len(others) == 1 else None
-
-
-def unresolved(resource: KubernetesObject, kafka: KubernetesObject, host: str) -> str:
-    """Why the pods of `resource` do not find the Service of `kafka`; "" if they do."""
-    if "." in host or share_namespace(resource, kafka):
-        return ""
-    return f"{host} is in namespace {kafka.namespace} and does not resolve in {resource.namespace}"
 
 
 def _owners(

@@ -1,0 +1,1 @@
+"""Checks of pods, Kubernetes resources, Helm values and Strimzi resources."""

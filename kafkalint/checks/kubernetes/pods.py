@@ -1,0 +1,142 @@
+"""Checks of how Kubernetes starts, names, probes, replaces and evicts pods."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.containers import addresses
+from kafkalint.facts.kubernetes.pods import pod_count, siblings
+from kafkalint.facts.listeners.resolved_listeners import listeners
+from kafkalint.facts.nodes.node_roles import is_controller, is_kraft
+from kafkalint.facts.quorum.node_ids import node_id
+from kafkalint.facts.settings.effective_settings import text_of
+from kafkalint.facts.storage.data_directories import directories, mount_of
+from kafkalint.kafka import versions
+from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.model import Node
+from kafkalint.regex import regex
+from kafkalint.values import Value, all_origins
+
+_MIN_RECOVERY_SECONDS = 180
+_VARIABLE = regex(r"\$[({]?[A-Z][A-Z_]*[)}]?")
+"""A reference that is clearly not part of a password."""
+
+
+@check
+def variable_references(node: Node) -> Problems:
+    """Yield the variables with a reference that Kubernetes does not expand."""
+    for name, reference in node.pod.unresolved if node.pod else ():
+        if not name.startswith(("KAFKA_", "ZOO")):
+            continue
+        if is_sensitive(name) and not _VARIABLE.fullmatch(reference.data):
+            reference = reference.as_secret()
+        variable = reference.map(lambda text: text.strip("${}()"))
+        if not variable.data.isidentifier():
+            code = "shell-expression"
+        else:
+            code = "variable-undefined" if reference.data.startswith("$(") else "shell-variable"
+        yield Problem(code, reference.origins, name, reference=reference, variable=variable)
+
+
+@check
+def dns_name(node: Node) -> Problems:
+    """Yield a problem if a setting uses the pod's DNS name, and no Service provides it."""
+    pod, host = node.pod, node.container.hostname.or_else("") if node.container else ""
+    if pod is None or not host or pod.undeclared_service.is_absent or not pod.headless_services:
+        return
+    service, headless = pod.undeclared_service, pod.headless_services[0]
+    pod_name = re.compile(rf"(?<![\w.-]){re.escape(host)}\.\w")
+    for value in (value for other in node.cluster.nodes for value in other.settings.values()):
+        if pod_name.search(str(value.or_else(""))):
+            origins = all_origins((service, headless, value))
+            yield Problem("service-name-mismatch", origins, service=service, headless=headless)
+            return
+
+
+@check
+def disruption_budget(node: Node) -> Problems:
+    """Yield a problem unless a PodDisruptionBudget allows exactly one eviction at a time."""
+    if node.pod is None:
+        return
+    count = node.pod.evictable
+    if count.is_absent:
+        yield Problem("selector-mismatch" if len(count.origins) > 1 else "budget-missing")
+    elif count.need() == 0:
+        yield Problem("evictions-blocked", count.origins, count=count)
+    elif count.data != 1:
+        yield Problem("budget-too-large", count.origins, count=count)
+
+
+@check
+def replacement(node: Node) -> Problems:
+    """Yield the reason why a workload other than a StatefulSet cannot replace its pods."""
+    pod, count = node.pod, pod_count(node)
+    if pod is None or pod.workload.data in ("StatefulSet", "Pod"):
+        return
+    if count.or_else(1) > 1:
+        yield Problem("no-stable-identity", all_origins((pod.workload, count)), kind=pod.workload)
+        return
+    if pod.update.data == "Recreate":
+        return
+    for mount in map(mount_of, directories(node)):
+        if mount is not None and mount.kind == "volume":
+            origins = (*pod.workload.origins, mount.origin)
+            yield pod.update if pod.update.is_unknown else Problem("volume-in-use", origins)
+            return
+    broker_id = node_id(node)
+    if broker_id.is_known and not pod.ready_port.is_absent and node.software == "kafka":
+        yield Problem("id-in-use", all_origins((pod.workload, broker_id)), id=broker_id.data)
+
+
+@check
+def liveness_probe(node: Node) -> Problems:
+    """Yield the ways in which a liveness probe kills a healthy broker.
+
+    Brokers open their ports after log recovery, except in KRaft mode of Kafka 3.0 to 3.4
+    (KAFKA-14658).
+    """
+    if node.pod is None:
+        return
+    server, seconds = node.pod.lives_by, node.pod.patience
+    if server.or_else(""):
+        yield Problem("probes-other-server", server.origins, server=server)
+        return  # The probe does not wait for this broker's port.
+    if is_kraft(node).or_else(False) and not versions.at_least(node.version, "3.5").or_else(False):
+        return
+    if seconds.or_else(_MIN_RECOVERY_SECONDS) < _MIN_RECOVERY_SECONDS:
+        yield Problem("interrupts-recovery", seconds.origins, seconds=seconds.data)
+
+
+@check
+def quorum_startup(node: Node) -> Problems:
+    """Yield the settings that make a new KRaft quorum wait for its own readiness.
+
+    From Kafka 3.5 a combined node opens its client ports only once there is an active controller
+    (kafka.server.BrokerServer), which takes a majority of the voters.
+    """
+    pod = node.pod
+    voters = [sibling for sibling in siblings(node) if is_controller(sibling).or_else(False)]
+    if pod is None or node not in voters or pod.ready_port.is_absent:
+        return
+    port, probe = pod.ready_port.need(), pod.ready_port.origins
+    probed = [listener for listener in listeners(node) if listener.port.or_else(-1) == port]
+    if not probed or probed[0].is_controller.or_else(True):
+        return
+    if versions.at_least(node.version, "3.5").need():
+        if len(voters) > 1 and pod.starts_one_by_one.or_else(False):
+            yield Problem("ordered-startup", (*probe, *pod.starts_one_by_one.origins))
+        for service in _services_of_ready_pods(node, is_alone=len(voters) == 1):
+            yield Problem("addresses-not-published", (*service.origins, *probe), service.data)
+
+
+def _services_of_ready_pods(node: Node, is_alone: bool) -> Iterator[Value[str]]:
+    """Yield the Services that resolve the node's voter names only once it is ready."""
+    late = node.pod.late_names if node.pod else {}
+    prefix = f"{node.container.hostname.or_else('')}." if node.container else ""
+    for key in addresses.QUORUM_KEYS:
+        for address in addresses.voters(text_of(node, key).or_else("") or ""):
+            in_hosts_file = is_alone and address.host.startswith(prefix) and ".svc." in address.host
+            if address.host in late and not in_hosts_file:
+                yield late[address.host]

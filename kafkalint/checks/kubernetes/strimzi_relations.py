@@ -1,0 +1,212 @@
+"""Checks for Strimzi resources that are valid, but do not fit the cluster that they are for."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.formats import flat_settings
+from kafkalint.formats.placeholders import placeholder
+from kafkalint.kubernetes.declared.resources import KubernetesResource
+from kafkalint.kubernetes.declared.strimzi import (
+    DescribedKafka,
+    KafkaListeners,
+    KafkaSuperUsers,
+    StrimziClient,
+    StrimziConnector,
+    StrimziResource,
+    UnownedResource,
+)
+from kafkalint.kubernetes.declared.strimzi_index import (
+    CLOSE,
+    CLUSTER_LABEL,
+    distance,
+    share_namespace,
+)
+from kafkalint.kubernetes.fields import Field, root
+from kafkalint.model import DeclaredResource
+from kafkalint.regex import regex
+
+_OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
+_LISTENER_AUTHENTICATION = {"tls": "tls", "tls-external": "tls", "scram-sha-512": "scram-sha-512"}
+_USE_CONNECTORS = "strimzi.io/use-connector-resources"
+_BUNDLED_PACKAGES = ("org.apache.kafka.", "io.strimzi.")
+_PROVIDER_REFERENCE = regex(r"\$\{(file|directory|env|secrets|configmaps):(?![-=?+])[^{}]+\}")
+_STORAGE_KEYS = tuple(
+    f"{name}.storage.replication.factor" for name in ("config", "offset", "status")
+)
+_DEFAULT_STORAGE_REPLICAS = 3  # DistributedConfig
+
+
+@check
+def without_effect(resource: DeclaredResource) -> Problems:
+    """Yield the reasons why a resource, or a part of a `Kafka`, has no effect."""
+    if isinstance(resource, KafkaListeners):
+        yield from _anonymous_listeners(resource.kafka)
+    elif isinstance(resource, KafkaSuperUsers):
+        for user in resource.users.items():
+            if (name := user.word.removeprefix("User:")) != user.word:
+                yield Problem("super-user-prefixed", [user.place], name)
+    elif isinstance(resource, UnownedResource):
+        yield from _unowned(resource)
+    elif isinstance(resource, StrimziConnector):
+        yield from _connector(resource)
+    elif isinstance(resource, StrimziClient):
+        yield from _mirror_targets(resource.get("spec"))
+        yield from _client(resource)
+    elif isinstance(resource, StrimziResource) and resource.kafka:
+        yield from _topic_or_user(resource, resource.kafka)
+
+
+def _anonymous_listeners(cluster: DescribedKafka) -> Problems:
+    """Yield the listeners whose clients are User:ANONYMOUS, for which there is no KafkaUser."""
+    authorization = cluster.kafka.get("authorization")
+    users = [user.word for user in authorization.get("superUsers").items()]
+    everyone = cluster.kafka.get("config", "allow.everyone.if.no.acl.found").text()
+    denies = everyone.is_absent or everyone.or_else("true").lower() == "false"
+    if authorization.get("type").word != "simple" or not denies or "ANONYMOUS" in users:
+        return
+    for listener in cluster.listeners:
+        if listener.authentication.is_absent and listener.name.is_known:
+            yield Problem("anonymous-clients-denied", listener.name.origins, listener.name.data)
+
+
+def _wrong_label(resource: KubernetesResource, kind: str, name: str) -> Problem:
+    origins = [resource.get("metadata", "labels", CLUSTER_LABEL).place]
+    if label := resource.manifest.labels.get(CLUSTER_LABEL):
+        return Problem("cluster-label-unknown", origins, label=label, kind=kind, expected=name)
+    return Problem("cluster-label-missing", origins, expected=name)
+
+
+def _unowned(resource: UnownedResource) -> Problems:
+    manifest, kafka, index = resource.manifest, resource.kafka, resource.index
+    label = manifest.labels.get(CLUSTER_LABEL, "")
+    if placeholder(label) or (not label and manifest.root.path in index.labelled):
+        return
+    if kafka is None:
+        if resource.get("metadata", "labels", CLUSTER_LABEL).is_absent:
+            yield _wrong_label(resource, "Kafka", resource.cluster_name)
+    elif label == kafka.name:
+        operator = root(kafka).get("spec", "entityOperator", _OPERATORS.get(manifest.kind, ""))
+        if operator.get("watchedNamespace").is_absent:
+            origins = [resource.get("metadata", "namespace").place]
+            yield Problem(
+                "namespace-not-watched",
+                origins,
+                actual=manifest.namespace,
+                expected=kafka.namespace,
+            )
+    else:
+        # Resources in other directories may be for a cluster that is defined elsewhere.
+        is_adjacent = index.closest(manifest) is kafka and distance(manifest, kafka) <= 1
+        if is_adjacent and label not in index.cluster_names:
+            yield _wrong_label(resource, "Kafka", kafka.name)
+
+
+def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Problems:
+    operator = _OPERATORS.get(resource.manifest.kind)
+    # A distant resource may be for a cluster of the same name that is defined elsewhere.
+    if operator is None or distance(resource.manifest, cluster.resource) > CLOSE:
+        return
+    if cluster.spec.get("entityOperator", operator).is_absent:
+        yield Problem("entity-operator-missing", [resource.anchor], operator=operator)
+    if resource.manifest.kind != "KafkaUser":
+        return
+    kind, acls = (
+        resource.get("spec", "authentication", "type"),
+        resource.get("spec", "authorization"),
+    )
+    required = _LISTENER_AUTHENTICATION.get(kind.word)
+    offered = [listener.authentication for listener in cluster.listeners]
+    if required and not any(
+        value.is_unknown or value.data in (required, "custom") for value in offered
+    ):
+        yield Problem("authentication-not-offered", [kind.place], kind=required)
+    if acls.is_known and cluster.kafka.get("authorization").is_absent:
+        yield Problem("authorization-disabled", [acls.place])
+
+
+def _connector(connector: StrimziConnector) -> Problems:
+    worker, index = connector.worker, connector.index
+    label = connector.manifest.labels.get(CLUSTER_LABEL, "")
+    if placeholder(label) or connector.manifest.root.path in index.labelled:
+        return
+    if label != worker.name:
+        if all(other.name == worker.name for other in index.of_kind("KafkaConnect")):
+            yield _wrong_label(connector, "KafkaConnect", worker.name)
+        return
+    if worker.annotations.get(_USE_CONNECTORS, "false") == "false":
+        yield Problem("connector-resources-disabled", [root(worker).place], worker=worker.name)
+    spec, plugin = root(worker).get("spec"), connector.get("spec", "class")
+    is_stock_image = all(
+        spec.get(key).is_absent for key in ("image", "build", "template", "plugins")
+    )
+    if is_stock_image and "." in plugin.word and not plugin.word.startswith(_BUNDLED_PACKAGES):
+        yield Problem("plugin-missing", [plugin.place], worker=worker.name, plugin=plugin.word)
+    yield from _config_providers(connector)
+
+
+def _config_providers(connector: StrimziConnector) -> Problems:
+    worker = connector.worker
+    providers = root(worker).get("spec", "config", "config.providers").text()
+    names = providers.or_else("").replace(" ", "").split(",")
+    for _, scalar in flat_settings.below(connector.manifest.root):
+        for name in _PROVIDER_REFERENCE.findall(scalar.text):
+            if providers.is_unknown:
+                yield providers
+            elif name not in names:
+                yield Problem("config-provider-missing", [scalar.origin], name, worker=worker.name)
+
+
+def _mirror_targets(spec: Field) -> Problems:
+    """Yield the targets other than the cluster of the workers, which only write to their own."""
+    alias = spec.get("connectCluster")
+    if alias.word and alias.word in (field.word for field in spec.find("clusters[].alias")):
+        for target in spec.find("mirrors[].targetCluster"):
+            if target.word not in ("", alias.word):
+                yield Problem(
+                    "mirror-target-mismatch", [alias.place], target.word, alias=alias.word
+                )
+
+
+def _client(client: StrimziClient) -> Problems:
+    cluster, names = client.kafka, [kafka.name for kafka in client.index.clusters]
+    if cluster is None or names.count(cluster.resource.name) > 1:
+        return
+    yield from _connection(client, cluster)
+    config, brokers = client.target.get("config"), cluster.broker_count
+    keys = tuple(key for key in _STORAGE_KEYS if config.get(key).is_absent)
+    is_small = brokers.is_known and brokers.data < _DEFAULT_STORAGE_REPLICAS
+    if client.manifest.kind != "KafkaBridge" and keys and is_small:
+        origins = (config.place, *brokers.origins)
+        yield Problem("storage-topics-exceed-brokers", origins, keys=keys, brokers=brokers)
+
+
+def _connection(client: StrimziClient, cluster: DescribedKafka) -> Problems:
+    servers, kafka = client.target.get("bootstrapServers"), cluster.resource
+    host, _, port = servers.word.partition(",")[0].strip().partition(":")
+    origins = [servers.place]
+    if "." not in host and not share_namespace(client.manifest, kafka):
+        yield Problem(
+            "bootstrap-unresolvable",
+            origins,
+            host=host,
+            actual=client.manifest.namespace,
+            expected=kafka.namespace,
+        )
+    # The bootstrap Service only has the ports of internal listeners.
+    by_port = {
+        str(listener.port.or_else("")): listener
+        for listener in cluster.listeners
+        if listener.kind.or_else("internal") == "internal"
+    }
+    if "" in by_port:
+        return
+    if (listener := by_port.get(port)) is None:
+        yield Problem(
+            "bootstrap-port-unknown", origins, address=servers.text(), ports=tuple(by_port)
+        )
+        return
+    for key, value in (("tls", listener.tls), ("authentication", listener.authentication)):
+        if value.or_else(None) and client.target.get(key).is_absent:
+            yield Problem(
+                "client-security-missing", origins, key, listener=listener.name, value=value
+            )

@@ -1,0 +1,224 @@
+"""Checks of what the Strimzi operator rejects, ignores or warns about."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.kubernetes.strimzi_listeners import invalid_listeners
+from kafkalint.formats.placeholders import placeholder
+from kafkalint.kafka import strimzi_operator, versions
+from kafkalint.kubernetes.declared.strimzi import (
+    KEPT_BY,
+    KRAFT,
+    NODE_POOLS,
+    DescribedKafka,
+    Pool,
+    StrimziClient,
+    StrimziKafka,
+    StrimziResource,
+    StrimziWorkload,
+    volumes,
+)
+from kafkalint.kubernetes.fields import Field, root
+from kafkalint.model import DeclaredResource
+from kafkalint.regex import regex
+from kafkalint.values import Value, all_origins, derive, unknown
+
+_INVALID_IN_NAME = regex(r"[A-Z_\s]")
+_OLDEST_METADATA = (3, 3)
+_PAUSE = "strimzi.io/pause-reconciliation"
+_ZOOKEEPER_ONLY_KEYS = ("inter.broker.protocol.version", "log.message.format.version")
+_EXCLUSIVE_QUOTAS = ("minAvailableBytesPerVolume", "minAvailableRatioPerVolume")
+
+
+@check
+def rejected(resource: DeclaredResource) -> Problems:
+    """Yield the problems for which Kubernetes or the operator rejects a Strimzi resource."""
+    if not isinstance(resource, StrimziResource):
+        return
+    name = resource.manifest.name
+    if _INVALID_IN_NAME.search(name) and not placeholder(name):
+        yield Problem("name-invalid", [resource.anchor], kind=resource.manifest.kind)
+    if isinstance(resource, StrimziClient):
+        yield from _kafka_version(resource, resource.get("spec", "version").text())
+        yield from _connect_cluster(resource.get("spec"))
+    elif isinstance(resource, StrimziKafka):
+        cluster = resource.kafka
+        yield from invalid_listeners(cluster.listeners)
+        yield from _kafka_version(resource, cluster.kafka.get("version").text())
+        yield from _zookeeper(resource)
+        yield from _kraft(cluster)
+        yield from _roles(cluster)
+        owners = {pool.name: pool.field for pool in cluster.pools} or {"spec.kafka": cluster.kafka}
+        for owner, field in owners.items():
+            yield from _storage(owner, field.get("storage"))
+        yield from _limits(cluster)
+        yield from _metrics_key(resource)
+
+
+def _kafka_version(resource: StrimziWorkload, version: Value[str]) -> Problems:
+    api = resource.manifest.version
+    serving = strimzi_operator.possible_releases(api)
+    installed = [release for release in resource.operators if release in serving]
+    if not strimzi_operator.is_refused_version(version.or_else(""), installed or serving):
+        return
+    if installed:
+        origins = (*version.origins, *(resource.operators[release] for release in installed))
+        supported = strimzi_operator.releases()[installed[-1]].kafka
+        yield Problem(
+            "version-not-in-operator",
+            origins,
+            version=version,
+            release=installed[-1],
+            supported=supported,
+        )
+    else:
+        yield Problem("version-not-in-api", version.origins, version=version, api=api)
+
+
+def _connect_cluster(spec: Field) -> Problems:
+    alias = spec.get("connectCluster").text()
+    aliases = [field.word for field in spec.find("clusters[].alias")]
+    if alias.is_known and aliases and all(aliases) and alias.data not in aliases:
+        yield Problem("connect-cluster-unknown", alias.origins, alias=alias)
+
+
+def _zookeeper(resource: StrimziKafka) -> Problems:
+    cluster, operators = resource.kafka, resource.operators
+    zookeeper, replicas = cluster.spec.get("zookeeper"), cluster.kafka.get("replicas")
+    if not zookeeper.is_known or replicas.is_absent:
+        return
+    version = cluster.kafka.get("version").text()
+    is_kraft_only = operators and all(map(strimzi_operator.is_without_zookeeper, operators))
+    if not cluster.pools and versions.at_least(version, "4.0").or_else(False):
+        yield Problem("zookeeper-unsupported", version.origins, software="Kafka", version=version)
+    elif is_kraft_only and replicas.is_known and KRAFT not in cluster.resource.annotations:
+        origins = (zookeeper.place, *operators.values())
+        yield Problem("zookeeper-unsupported", origins, software="Strimzi", version=min(operators))
+
+
+def _is_disabled(cluster: DescribedKafka, annotation: str) -> bool:
+    return cluster.resource.annotations.get(annotation, "disabled") == "disabled"
+
+
+def _kraft(cluster: DescribedKafka) -> Problems:
+    version, metadata = (cluster.kafka.get(key).text() for key in ("version", "metadataVersion"))
+    if (versions.parts(metadata.or_else("")) or _OLDEST_METADATA) < _OLDEST_METADATA:
+        yield Problem("metadata-version-too-old", metadata.origins, version=metadata)
+    # KRaft is opt-in up to Strimzi 0.47 (KafkaAssemblyOperator.reconcile).
+    releases = cluster.releases if version.is_known else ()
+    is_opt_in = releases and not any(map(strimzi_operator.is_kraft_by_itself, releases))
+    missing = tuple(key for key in (KRAFT, NODE_POOLS) if _is_disabled(cluster, key))
+    if is_opt_in and missing and cluster.spec.get("zookeeper").is_absent:
+        origins = [root(cluster.resource).place]
+        yield Problem("kraft-not-enabled", origins, version=version, annotations=missing)
+
+
+def _roles(cluster: DescribedKafka) -> Problems:
+    uses_zookeeper = cluster.spec.get("zookeeper").is_known and _is_disabled(cluster, KRAFT)
+    # If a pool is in another file, more pools may be in files that are not checked.
+    is_complete = {pool.field.place.path for pool in cluster.pools} == {cluster.resource.root.path}
+    for pool in cluster.pools:
+        if pool.roles.is_absent or pool.roles.or_else(None) == ():
+            is_complete = False
+            yield Problem("pool-without-roles", [pool.field.place], pool.name)
+        elif uses_zookeeper and "controller" in pool.roles.or_else(()):
+            yield Problem("controller-with-zookeeper", pool.roles.origins, pool.name)
+    if not is_complete:
+        return
+    for role in ("broker",) if uses_zookeeper else ("broker", "controller"):
+        counts = [_nodes_with_role(pool, role) for pool in cluster.pools]
+        if all(count.or_else(None) == 0 for count in counts):
+            yield Problem("role-without-nodes", all_origins(counts), role)
+
+
+def _nodes_with_role(pool: Pool, role: str) -> Value[int]:
+    return derive(lambda roles, count: count if role in roles else 0, pool.roles, pool.replicas)
+
+
+def _storage(owner: str, storage: Field) -> Problems:
+    is_jbod = storage.get("type").word == "jbod"
+    missing: dict[str, list[Field]] = {"volumes": [], "id": [], "size": []}
+    if is_jbod and not volumes(storage) and not storage.is_open:
+        missing["volumes"].append(storage)
+    for volume in volumes(storage):
+        kind = volume.get("type").text()
+        if kind.is_known and kind.data not in KEPT_BY:
+            yield Problem("storage-type-invalid", kind.origins, owner, kind=kind)
+        for key, is_required in (("id", is_jbod), ("size", kind.data == "persistent-claim")):
+            if is_required and volume.get(key).is_absent:
+                missing[key].append(volume)
+    for key, fields in missing.items():
+        if origins := [field.place for field in fields]:
+            yield Problem("storage-field-missing", origins, f"{owner}.{key}", owner=owner, key=key)
+
+
+def _limits(cluster: DescribedKafka) -> Problems:
+    brokers, cruise_control = cluster.broker_count, cluster.spec.get("cruiseControl")
+    min_isr = cluster.kafka.get("config", "transaction.state.log.min.isr").integer()
+    if brokers.is_known and min_isr.is_known and min_isr.data > brokers.data:
+        origins = all_origins((min_isr, brokers))
+        yield Problem("min-isr-exceeds-brokers", origins, min_isr=min_isr, brokers=brokers)
+    if cruise_control.is_known and brokers.or_else(2) < 2:
+        yield Problem("cruise-control-single-broker", [cruise_control.place])
+    quotas = [cluster.kafka.get("quotas", key).text() for key in _EXCLUSIVE_QUOTAS]
+    if all(quota.is_known for quota in quotas):
+        yield Problem("storage-quotas-conflict", all_origins(quotas))
+
+
+def _metrics_key(resource: StrimziKafka) -> Problems:
+    reference = resource.get("spec", "kafka", "metricsConfig", "valueFrom", "configMapKeyRef")
+    name, key = reference.get("name").text(), reference.get("key").text()
+    if not (name.is_known and key.is_known):
+        return
+    entries = [
+        root(config_map).get("data", key.data)
+        for config_map in resource.index.of_kind("ConfigMap")
+        if config_map.name == name.data
+    ]
+    if entries and all(entry.is_absent for entry in entries):
+        origins = (*key.origins, entries[0].place)
+        yield Problem("metrics-key-missing", origins, config_map=name, key=key)
+
+
+@check
+def ignored_settings(resource: DeclaredResource) -> Problems:
+    """Yield the keys of `spec.kafka.config` that the operator drops."""
+    if not isinstance(resource, StrimziKafka):
+        return
+    cluster = resource.kafka
+    listeners = [listener.identifier for listener in cluster.listeners]
+    for key, field in cluster.kafka.get("config").entries():
+        is_ignored = strimzi_operator.ignores(key, cluster.releases, listeners)
+        if is_ignored is None:
+            yield unknown(
+                f"whether {key} is ignored depends on the operator's version", field.place
+            )
+        elif is_ignored and (replacement := strimzi_operator.replacement(key)):
+            yield Problem("setting-has-field", [field.place], key, replacement=replacement)
+        elif is_ignored:
+            yield Problem("setting-managed", [field.place], key)
+
+
+@check
+def warnings(resource: DeclaredResource) -> Problems:
+    """Yield the conditions that the operator reports in the status of a `Kafka`."""
+    if not isinstance(resource, StrimziKafka):
+        return
+    cluster = resource.kafka
+    if resource.manifest.annotations.get(_PAUSE) == "true":
+        yield Problem(
+            "reconciliation-paused", [resource.get("metadata", "annotations", _PAUSE).place]
+        )
+    version, metadata = (cluster.kafka.get(key).text() for key in ("version", "metadataVersion"))
+    running, stored = versions.parts(version.or_else("")), versions.parts(metadata.or_else(""))
+    if running and stored and stored < running:
+        origins = all_origins((metadata, version))
+        yield Problem("upgrade-unfinished", origins, metadata=metadata, version=version)
+    for listener in cluster.listeners:
+        if listener.kind.data == "ingress":
+            yield Problem("ingress-deprecated", listener.kind.origins, listener.name.or_else("?"))
+    # Kafka 4.0 removed these keys, which another rule reports.
+    if cluster.spec.get("zookeeper").is_absent and running and running < (4, 0):
+        for key in _ZOOKEEPER_ONLY_KEYS:
+            if (field := cluster.kafka.get("config", key)).is_known:
+                yield Problem("setting-unused-in-kraft", [field.place], key)
