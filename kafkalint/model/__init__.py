@@ -4,10 +4,6 @@ These classes hold what was read; what follows from it is in `kafkalint.facts`.
 """
 
 from kafkalint.model.cluster import (
-    DELETES,
-    LOGROTATE,
-    MOUNT,
-    SHIPPED_LOG4J,
     UNSEEN_BROKERS,
     Acl,
     Cluster,

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.container import Container
 from kafkalint.model.entity import Entity, Part
+from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
@@ -37,16 +38,6 @@ class Topic(Part):
     unnamed: str = ""  # why its name is not known; `name` is then what its source calls it
 
 
-MOUNT = "mount "
-"""What the key of a machine's file system begins with, among the settings of a host's file."""
-DELETES = "deletes in "
-"""The same of a folder in which a job of the machine deletes files."""
-LOGROTATE = "logrotate"
-"""The key with which a configuration of logrotate stands among the files of a host."""
-SHIPPED_LOG4J = "log4j of the release"
-"""The key of a task that installs Kafka, where no file changes how it logs."""
-
-
 UNSEEN_BROKERS = "the brokers on these machines are configured elsewhere"
 """Why nodes are unknown where only their machines are described."""
 
@@ -74,6 +65,7 @@ class RelatedService(Part):
     role: str = "client"
     settings: dict[str, Value[str]] = field(default_factory=dict)
     container: Container | None = None
+    host_setup: HostSetup = field(default_factory=HostSetup)
     certificates: dict[str, Value[float]] = field(default_factory=dict)  # as those of a node
     refusals: tuple[StartupError, ...] = ()  # why its image or its Kafka client exits
     partial: str = ""  # why it may have settings that are not in these files

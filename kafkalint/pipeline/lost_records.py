@@ -6,7 +6,7 @@ import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 
-from kafkalint.facts.storage.separated_data import data_places
+from kafkalint.facts.storage.separated_data import DataLocation, data_places
 from kafkalint.files.boundary import Boundary
 from kafkalint.findings import Notice
 from kafkalint.model import Cluster, Topic
@@ -26,7 +26,7 @@ def with_earlier(comparison: Comparison) -> list[Cluster]:
     One for development does not take over the data of one for production.
     """
     compared, boundary = list[Cluster](), Boundary(base=comparison.revision)
-    report, holders = comparison.report, defaultdict[str, set[Cluster]](set)
+    report, holders = comparison.report, defaultdict[DataLocation, set[Cluster]](set)
     for cluster in report.clusters:
         for place in data_places(cluster):
             holders[place].add(cluster)

@@ -4,20 +4,29 @@ impact: upkeep
 severity: {production: low, test: low, development: off}
 for: broker
 require: broker["auto.create.topics.enable"] == false
-message: "{broker.name}: auto.create.topics.enable is true, so a misspelled topic name creates a new topic"
+message: "{broker.name} has auto.create.topics.enable=true."
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_auto.create.topics.enable
 peers: [conduktor/OPS-008, axonops/config.topics.auto_create, superstream/auto-topic-creation]
-why: |
-  A misspelled topic name creates a topic with the broker defaults, and its records never reach the
-  intended consumers. A deleted topic also comes back as soon as a client requests it.
+why: >-
+  A misspelled topic name creates a topic with the broker defaults, and its records never reach
+  the intended consumers. A deleted topic comes back as soon as a client requests it.
 fix:
-  summary: Disable the automatic creation of topics
+  summary: Set auto.create.topics.enable=false
   set:
     auto.create.topics.enable: false
   effect: rolling-restart
   unsafe: true
-  note: First create the topics that clients rely on.
+  note: First create the topics that clients rely on. Existing topics are not affected.
+ko:
+  title: 토픽이 자동으로 생성됩니다
+  message: "{broker.name}에 auto.create.topics.enable=true 설정이 적용됩니다."
+  why: >-
+    토픽 이름을 잘못 쓰면 브로커 기본값으로 새 토픽이 생기고, 레코드가 원래 컨슈머에 전달되지 않습니다. 삭제한 토픽도
+    클라이언트가 요청하면 다시 생깁니다.
+  fix:
+    summary: auto.create.topics.enable=false로 설정합니다
+    note: 클라이언트에 필요한 토픽을 먼저 만드십시오. 기존 토픽은 영향을 받지 않습니다.
 examples:
   - bad: server.properties
     name: Kafka defaults to true

@@ -3,20 +3,27 @@ title: Ansible restarts all brokers at once
 impact: outage
 severity: {production: medium, test: off, development: off}
 for: related-service
-when: cluster.related_services.exists(each, has(each.settings["restarted"]))
-require: is_absent(related_service.settings["hosts"])
-message: "{related_service.name}: the play does not set serial, so a changed setting restarts all brokers of {related_service.settings['hosts']} at the same time"
+when: cluster.is_restarted_by_ansible
+check: operations.shutdown.parallel_restart
 references:
   - https://docs.ansible.com/ansible/latest/playbook_guide/playbooks_strategies.html
   - https://kafka.apache.org/documentation/#basic_ops_restarting
-why: |
-  Ansible runs each task and handler on all hosts of a play before the next one. Where a handler restarts
-  Kafka, all partitions are offline until the brokers have started again, and records with fewer replicas
-  than usual can be lost.
-fix:
-  summary: Let the play change one broker after the other, and wait until no partition is under-replicated
-  by-hand: Ansible has to wait for the replicas as well
-  note: "Add serial: 1 to the play."
+why: >-
+  Ansible runs a handler on all hosts of a play in parallel. When it restarts Kafka, every
+  partition is offline until the brokers are back.
+problems:
+  serial-missing:
+    message: The play for hosts {item} in {related_service.name} restarts Kafka without setting serial.
+    fix: "Add `serial: 1` to the play, and wait after each restart until no partition is under-replicated."
+ko:
+  title: Ansible이 모든 브로커를 동시에 재시작합니다
+  why: >-
+    Ansible은 플레이의 모든 호스트에서 핸들러를 병렬로 실행합니다. Kafka를 재시작하면 브로커가 돌아올 때까지
+    모든 파티션이 오프라인이 됩니다.
+  problems:
+    serial-missing:
+      message: "{related_service.name}의 {item} 호스트용 플레이가 serial 설정 없이 Kafka를 재시작합니다."
+      fix: "플레이에 `serial: 1`을 추가하고, 재시작할 때마다 복제 부족 파티션이 없어질 때까지 기다립니다."
 examples:
   - bad: server.properties
     files:
@@ -30,7 +37,7 @@ examples:
             name: kafka
             state: restarted
       site.yml: |
-        # finding:
+        # finding: serial-missing
         - hosts: kafka
           roles: [kafka]
   - good: server.properties

@@ -1,20 +1,34 @@
 id: gc-log-unbounded
-title: The log of Java's garbage collection grows without a limit
+title: Garbage collection log is never rotated
 impact: outage
 severity: {production: medium, test: low, development: off}
 for: node
 when: size(node.jvm_options) > 0
-require: node.endless_gc_log == ""
-message: "{node.name}: the garbage collection log ({node.endless_gc_log}) is never rotated and fills the disk"
+require: is_absent(node.endless_gc_log)
+message: "{node.name} has the Java option {node.endless_gc_log} without log rotation."
 references:
   - https://kafka.apache.org/documentation/#java
-why: |
-  Kafka's start script rotates this log, but KAFKA_GC_LOG_OPTS replaces its options. Java 8 then
-  writes one file until the process ends, and a broker runs for months.
+why: >-
+  KAFKA_GC_LOG_OPTS replaces the rotation options of Kafka's start script. The log then grows for
+  as long as the process runs and can fill the disk.
 fix:
-  summary: Remove KAFKA_GC_LOG_OPTS, or add -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=10 -XX:GCLogFileSize=100M
+  summary: Remove KAFKA_GC_LOG_OPTS, or add rotation to it
   effect: rolling-restart
-  by-hand: other options of the same line have to stay
+  note: >-
+    With -Xlog, use filecount=10,filesize=100M. On Java 8, add -XX:+UseGCLogFileRotation
+    -XX:NumberOfGCLogFiles=10 -XX:GCLogFileSize=100M.
+ko:
+  title: GC 로그가 순환되지 않습니다
+  message: "{node.name}에서 Java 옵션({node.endless_gc_log})을 로그 순환 없이 사용합니다."
+  why: >-
+    KAFKA_GC_LOG_OPTS는 Kafka 시작 스크립트의 순환 옵션을 대체합니다. 프로세스가 실행되는 동안 로그가
+    계속 커져 디스크를 채울 수 있습니다.
+  fix:
+    summary: KAFKA_GC_LOG_OPTS를 제거하거나 순환 옵션을 추가합니다
+    note: >-
+      -Xlog에는 filecount=10,filesize=100M을 사용합니다. Java 8에서는
+      -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=10
+      -XX:GCLogFileSize=100M을 추가합니다.
 examples:
   - bad: server.properties
     files:

@@ -1,25 +1,53 @@
 id: image-withdrawn
-title: This image can no longer be pulled
+title: Image can no longer be pulled
 impact: broken
 severity: {production: high, test: high, development: high}
 for: node
 when: node.is_containerised
-require: node.moved_image == ""
-message: "{node.name}: {node.shown_image} was removed from Docker Hub, so hosts without a cached copy cannot start it"
+require: is_absent(node.moved_image)
+message: "{node.name} has the image {node.image_name}, which was removed from Docker Hub."
 yields-to: [latest-without-zookeeper]
 references:
   - https://github.com/bitnami/containers/issues/83267
-why: |
-  Bitnami moved all tags to bitnamilegacy in September 2025, and Debezium's ZooKeeper has no tag "latest"
-  there any more. Pulling the old name fails with "manifest
-  unknown" or "not found". A machine that has the image keeps running it until the image is removed,
-  or the container starts on another machine.
+why: >-
+  A host without a cached copy cannot start the container. The pull fails with "manifest unknown"
+  or "not found".
 fix:
-  summary: Take the same image from its new place
+  summary: Use the archived image {node.moved_image}
   service:
     image: "{node.moved_image}"
   effect: restart
-  note: Images there get no updates. Plan a move to apache/kafka or confluentinc/cp-kafka.
+  note: Archived images get no updates. Plan a move to a maintained image.
+  platforms:
+    helm:
+      summary: Set image.repository to bitnamilegacy/{node.software}, and allow it in the chart
+      code: |
+        image:
+          repository: bitnamilegacy/{node.software}
+        global:
+          security:
+            allowInsecureImages: true
+      note:
+        - when: node.software == "zookeeper"
+          text: In the Kafka chart, ZooKeeper's image is under zookeeper.image.
+        - Archived images get no updates. Plan a move to a maintained image.
+ko:
+  title: 더 이상 받을 수 없는 이미지입니다
+  message: "{node.name}의 이미지({node.image_name})가 Docker Hub에서 삭제되었습니다."
+  why: >-
+    캐시된 이미지가 없는 호스트에서는 컨테이너를 시작할 수 없습니다. 다운로드가 "manifest unknown" 또는
+    "not found" 오류로 실패합니다.
+  fix:
+    summary: 보관된 이미지({node.moved_image})를 사용합니다
+    note: 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
+    platforms:
+      helm:
+        summary: >-
+          image.repository에 bitnamilegacy/{node.software} 저장소를 지정하고
+          차트에서 허용합니다
+        note:
+          - Kafka 차트에서 ZooKeeper 이미지는 zookeeper.image 아래에 설정합니다.
+          - 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
 examples:
   - bad: compose
     environment: development
@@ -40,6 +68,7 @@ examples:
           image: debezium/zookeeper
   - good: compose
     name: a mirror may still have it
+    environment: test
     text: |
       services:
         kafka:

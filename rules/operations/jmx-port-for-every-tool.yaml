@@ -1,5 +1,5 @@
 id: jmx-port-for-every-tool
-title: Kafka's tools fail in the container because they open the broker's port
+title: Kafka's CLI tools fail in the broker's container
 impact: upkeep
 severity: {production: low, test: low, development: low}
 escalate:
@@ -8,22 +8,42 @@ escalate:
     impact: broken
 for: variable
 when: variable.name in ["JMX_PORT", "KAFKA_OPTS", "KAFKA_JMX_OPTS"]
-require: variable.port_in_tools == ""
-message: "{variable.node.name}: CLI tools fail in this container, because {variable.name} makes them open port {variable.port_in_tools}, which the broker already uses"
+require: size(variable.port_in_tools) == 0
+message: >-
+  {variable.name} on {variable.node.name} makes CLI tools open port {variable.port_in_tools},
+  which the broker already uses.
 references:
   - https://github.com/apache/kafka/blob/trunk/bin/kafka-run-class.sh
   - https://github.com/bitnami/charts/issues/1522
   - https://github.com/wurstmeister/kafka-docker/issues/433
-why: |
-  Every script of Kafka reads JMX_PORT and KAFKA_OPTS, and opens the port of remote JMX or of an agent
-  there. In the broker's container the broker holds it already, so kafka-topics.sh and the others,
-  health checks among them, stop with "Port already in use" or "Address already in use".
+why: >-
+  Every Kafka script reads this variable. In the broker's container, kafka-topics.sh and health
+  checks that use it fail with "Port already in use" or "Address already in use".
 fix:
-  summary: '{variable.port_for_broker_alone == "" ? "Unset " + variable.name + " before running a tool in the container" : "Use " + variable.port_for_broker_alone + ", which only the broker reads"}'
+  summary: Keep {variable.name} out of the environment of CLI tools
   service:
     variables:
       JMX_PORT: "{variable.port_for_broker_alone}"
-  note: '{variable.port_for_broker_alone == "" ? "" : "This takes effect when the container is recreated."}'
+  note:
+    - when: variable.port_for_broker_alone == ""
+      text: Unset the variable before you run a tool in the container, also in health checks.
+    - when: variable.port_for_broker_alone != ""
+      text: >-
+        Rename it to {variable.port_for_broker_alone}, which only the broker reads, and recreate
+        the container.
+ko:
+  title: 브로커 컨테이너에서 Kafka CLI 도구가 실패합니다
+  message: >-
+    {variable.node.name}의 {variable.name} 때문에 CLI 도구가 브로커에서 사용 중인
+    {variable.port_in_tools} 포트를 열려고 합니다.
+  why: >-
+    Kafka의 모든 스크립트가 이 변수를 읽습니다. 브로커 컨테이너에서 kafka-topics.sh와 이를 쓰는 헬스
+    체크가 "Port already in use" 또는 "Address already in use" 오류로 실패합니다.
+  fix:
+    summary: CLI 도구의 환경에서 {variable.name} 변수를 제외합니다
+    note:
+      - 헬스 체크를 포함해 컨테이너에서 도구를 실행하기 전에 이 변수를 해제합니다.
+      - 브로커만 읽는 {variable.port_for_broker_alone} 변수로 바꾸고 컨테이너를 다시 만듭니다.
 examples:
   - bad: compose
     text: |
@@ -80,6 +100,7 @@ examples:
                   # finding:
                   - {name: JMX_PORT, value: "5555"}
   - good: compose
+    environment: test
     text: |
       services:
         kafka:

@@ -1,32 +1,103 @@
 id: kafka-version-unsupported
-title: This Kafka version no longer receives fixes
+title: Kafka version no longer receives fixes
 impact: upkeep
 severity: {production: high, test: medium, development: low}
 escalate:
   - when: "!at_least(broker.version, '2.0')"
     severity: {production: critical, test: high, development: medium}
     impact: data-loss
-  - when: broker.newest_fault != ""
+  - when: size(broker.data_loss_faults) > 0
     severity: {production: high}
     impact: data-loss
 for: broker
 when: is_known(broker.version) && has(broker.version) && !broker.has_vendor_support
 require: broker.has_supported_version
-message: "{broker.name}: Kafka {broker.version} no longer receives fixes {broker.newest_fault == '' ? '(supported: ' + cluster.supported_versions + ')' : 'and is affected by ' + broker.newest_fault}"
+message: >-
+  Kafka {broker.version} on {broker.name} is no longer supported as of
+  {cluster.supported_versions_date}.
 references:
   - https://cwiki.apache.org/confluence/display/KAFKA/Time+Based+Release+Plan
   - https://kafka.apache.org/downloads
 peers: [prowler/kafka_cluster_uses_latest_version]
-why: |
-  Apache Kafka fixes only its three latest minor releases. Security holes and data-loss bugs found
-  in older ones remain there.
+why: Vulnerabilities and bugs that lose data stay unfixed in versions that are out of support.
 fix:
-  summary: Upgrade to a version that still gets fixes
+  summary: Upgrade to a supported version ({cluster.supported_versions})
   service:
     image: "{broker.image_with_version}"
   effect: rolling-restart
   unsafe: true
-  note: '{cluster.is_msk ? "On MSK change the Kafka version: the brokers are upgraded one by one" : cluster.has_kraft_nodes ? "When all nodes run the new version, raise metadata.version with `kafka-features.sh upgrade`" : "A cluster with ZooKeeper goes to 3.9 first, and from there to KRaft. Keep inter.broker.protocol.version at the old version during the upgrade, and raise it when all brokers run the new one"}.'
+  note:
+    - when: is_known(broker.data_loss_faults) && size(broker.data_loss_faults) > 0
+      text: &note-1-text This release is affected by {broker.data_loss_faults}, which can lose data or stop clients.
+    - when: cluster.has_kraft_nodes
+      text: When all nodes run the new version, raise metadata.version with `kafka-features.sh upgrade`.
+    - when: "!cluster.has_kraft_nodes"
+      text: >-
+        Upgrade to 3.9 first, and then migrate from ZooKeeper to KRaft. Keep
+        inter.broker.protocol.version at the old version until all brokers run 3.9, and then raise
+        it.
+  platforms:
+    msk terraform:
+      summary: Set kafka_version to a version that MSK supports ({cluster.supported_versions})
+      note: &msk-note
+        - when: is_known(broker.data_loss_faults) && size(broker.data_loss_faults) > 0
+          text: *note-1-text
+        - "`aws kafka get-compatible-kafka-versions` lists the versions that this cluster can be upgraded to."
+    msk cloudformation:
+      summary: Set KafkaVersion to a version that MSK supports ({cluster.supported_versions})
+      note: *msk-note
+    msk:
+      note: *msk-note
+    aiven, confluent-cloud:
+      note: []
+    strimzi:
+      summary: Raise spec.kafka.version to a supported version ({cluster.supported_versions})
+      note:
+        - when: is_known(broker.data_loss_faults) && size(broker.data_loss_faults) > 0
+          text: *note-1-text
+        - >-
+          Upgrade Kafka and the operator in turns. Before each operator upgrade, move to a Kafka
+          version that both operator releases support.
+        - when: "!cluster.has_kraft_nodes"
+          text: Migrate from ZooKeeper to KRaft with Strimzi 0.45 before you go further.
+        - In KRaft mode, raise spec.kafka.metadataVersion when all nodes run the new version.
+ko:
+  title: 더 이상 수정이 제공되지 않는 Kafka 버전입니다
+  message: >-
+    {broker.name}의 Kafka {broker.version} 버전은
+    {cluster.supported_versions_date} 기준으로 지원되지 않습니다.
+  why: 지원이 끝난 버전에서는 취약점과 데이터 유실 버그가 수정되지 않습니다.
+  fix:
+    summary: 지원되는 버전({cluster.supported_versions})으로 업그레이드합니다
+    note:
+      - 이 릴리스에는 데이터 유실이나 클라이언트 중단을 일으키는 버그({broker.data_loss_faults})가 있습니다.
+      - 모든 노드가 새 버전으로 실행되면 `kafka-features.sh upgrade`로 metadata.version을 올립니다.
+      - >-
+        먼저 3.9로 업그레이드한 뒤 ZooKeeper에서 KRaft로 마이그레이션합니다.
+        inter.broker.protocol.version은 기존 버전으로 두었다가 모든 브로커가 3.9로 실행되면
+        올립니다.
+    platforms:
+      msk terraform:
+        summary: kafka_version을 MSK가 지원하는 버전({cluster.supported_versions})으로 설정합니다
+        note: &ko-msk-note
+          - 이 릴리스에는 데이터 유실이나 클라이언트 중단을 일으키는 버그({broker.data_loss_faults})가 있습니다.
+          - >-
+            이 클러스터에서 업그레이드할 수 있는 버전은
+            `aws kafka get-compatible-kafka-versions`로 확인합니다.
+      msk cloudformation:
+        summary: KafkaVersion을 MSK가 지원하는 버전({cluster.supported_versions})으로 설정합니다
+        note: *ko-msk-note
+      msk:
+        note: *ko-msk-note
+      strimzi:
+        summary: spec.kafka.version을 지원되는 버전({cluster.supported_versions})으로 올립니다
+        note:
+          - 이 릴리스에는 데이터 유실이나 클라이언트 중단을 일으키는 버그({broker.data_loss_faults})가 있습니다.
+          - >-
+            Kafka와 오퍼레이터를 번갈아 업그레이드합니다. 오퍼레이터를 올리기 전에 두 오퍼레이터 릴리스가 모두
+            지원하는 Kafka 버전으로 옮깁니다.
+          - 더 올리기 전에 Strimzi 0.45에서 ZooKeeper를 KRaft로 마이그레이션합니다.
+          - KRaft 모드에서는 모든 노드가 새 버전으로 실행되면 spec.kafka.metadataVersion을 올립니다.
 examples:
   - bad: compose
     text: |
@@ -54,6 +125,7 @@ examples:
           image: bitnami/kafka:3.1.0
           environment: {KAFKA_CFG_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_CFG_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092", ALLOW_PLAINTEXT_LISTENER: "yes"}
   - good: compose
+    environment: test
     text: |
       services:
         kafka:
@@ -61,6 +133,7 @@ examples:
           environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
   - good: compose
     name: an unknown version is not reported
+    environment: test
     text: |
       services:
         kafka:

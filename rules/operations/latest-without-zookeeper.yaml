@@ -1,26 +1,39 @@
 id: latest-without-zookeeper
-title: The image no longer supports ZooKeeper mode
+title: Image no longer supports ZooKeeper mode
 impact: broken
 severity: {production: high, test: high, development: high}
 escalate:
-  - when: node.exits_without_roles
+  - when: at_least(node.version, "4.0")
     severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.is_containerised && node.follows_latest
 require: "!node.is_past_zookeeper"
-message: "{node.name} is configured for ZooKeeper, but {node.shown_image} has Kafka 4 or later, which only runs in KRaft mode"
+message: >-
+  {node.name} is configured for ZooKeeper, but {node.image_name} has Kafka 4 or later, which only
+  runs in KRaft mode.
 references:
   - https://kafka.apache.org/documentation/#zk2kraft
   - https://docs.confluent.io/platform/current/release-notes/index.html
-why: |
-  Kafka 4 removed ZooKeeper mode, so the container exits, because process.roles is not set. The latest
-  tag moved to Kafka 4, too: a machine that has an older image keeps running it until the next pull.
+why: >-
+  The container exits because process.roles is not set. A host with an older cached image keeps
+  working only until the next pull.
 fix:
   summary: Use {node.image_with_zookeeper}, the last release with ZooKeeper mode
   service:
     image: "{node.image_with_zookeeper}"
   effect: restart
-  note: 'Never go below the version that runs now: Kafka logs it at every start (Kafka version: …). Kafka 4 and later need KRaft, so plan the migration.'
+  note: >-
+    Never go below the version that runs now, which Kafka logs after "Kafka version:". Plan the
+    migration to KRaft.
+ko:
+  title: 이미지가 ZooKeeper 모드를 더 이상 지원하지 않습니다
+  message: >-
+    {node.name}의 설정은 ZooKeeper용이지만 {node.image_name} 이미지의 Kafka 4 이상은
+    KRaft 모드로만 실행됩니다.
+  why: process.roles가 없어 컨테이너가 종료됩니다. 예전 이미지가 캐시된 호스트도 이미지를 다시 받으면 실패합니다.
+  fix:
+    summary: ZooKeeper 모드가 있는 마지막 릴리스({node.image_with_zookeeper})를 사용합니다
+    note: 현재 실행 중인 버전(로그의 "Kafka version:")보다 낮추지 마십시오. KRaft 마이그레이션을 계획하십시오.
 examples:
   - bad: compose
     environment: development
@@ -45,6 +58,7 @@ examples:
             ALLOW_PLAINTEXT_LISTENER: "yes"
   - good: compose
     name: a release with ZooKeeper mode
+    environment: test
     text: |
       services:
         kafka:
@@ -54,6 +68,7 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   - good: compose
     name: KRaft mode
+    environment: test
     text: |
       services:
         kafka:

@@ -1,19 +1,29 @@
 id: log-level-verbose
-title: The broker logs every request
+title: Broker logs every request
 impact: outage
 severity: {production: medium, test: off, development: off}
 for: node
 require: is_absent(node.verbose_log)
-message: "{node.name}: {node.verbose_log} logs at least one line per request, which slows the broker and fills the disk"
+message: "{node.name} has the log level {node.verbose_log}."
 references:
   - https://kafka.apache.org/documentation/#monitoring
-why: |
-  At DEBUG and TRACE, Kafka describes each request and each response. A busy broker then writes gigabytes
-  an hour about itself, and its request threads wait for the log.
+why: >-
+  At DEBUG and TRACE, a busy broker writes gigabytes of logs an hour, which slows its request
+  threads and fills the disk.
 fix:
   summary: Use INFO, and WARN for kafka.request.logger
-  by-hand: a search for a fault may still need it
-  note: kafka-configs.sh with --entity-type broker-loggers changes a level for a while, without a restart.
+  note: >-
+    To change a level temporarily and without a restart, use
+    `kafka-configs.sh --entity-type broker-loggers`.
+ko:
+  title: 브로커가 모든 요청을 로그에 기록합니다
+  message: "{node.name}의 로그 레벨 설정은 {node.verbose_log}입니다."
+  why: DEBUG와 TRACE에서는 부하가 큰 브로커가 시간당 수 GB의 로그를 써서 요청 스레드가 느려지고 디스크가 가득 찹니다.
+  fix:
+    summary: INFO를 사용하고 kafka.request.logger에는 WARN을 사용합니다
+    note: >-
+      재시작 없이 레벨을 잠시 바꾸려면
+      `kafka-configs.sh --entity-type broker-loggers`를 사용합니다.
 examples:
   - bad: compose
     text: |
@@ -45,7 +55,7 @@ examples:
         log4j.appender.kafkaAppender=org.apache.log4j.RollingFileAppender
         log4j.logger.kafka.request.logger=WARN, kafkaAppender
         log4j.logger.state.change.logger=TRACE, kafkaAppender
-  - good: compose
+  - good: swarm
     text: |
       services:
         kafka:
@@ -55,3 +65,4 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_LOG4J_ROOT_LOGLEVEL: WARN
             KAFKA_LOG4J_LOGGERS: kafka=INFO,kafka.producer.async.DefaultEventHandler=DEBUG
+          deploy: {placement: {constraints: [node.hostname == kafka-a]}}

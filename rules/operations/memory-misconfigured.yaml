@@ -2,33 +2,154 @@ id: memory-misconfigured
 title: Heap size or memory limit does not suit a broker
 impact: outage
 severity: {production: high, test: medium, development: low}
-escalate:
-  - when: broker.memory_problem.contains("needs more than") || broker.memory_problem.contains("cannot start")
-    severity: {production: critical, test: critical, development: high}
-    impact: broken
-  - when: broker.memory_problem.contains("no memory is requested") || broker.memory_problem.contains("bursts")
-    severity: {production: medium, test: low, development: off}
 for: broker
-when: broker.is_containerised || (size(broker.jvm_options) > 0 && is_known(broker.memory_problem))
-require: broker.memory_problem == ""
-message: "{broker.name}: {broker.memory_problem}"
+when: >-
+  broker.is_containerised || (size(broker.jvm_options) > 0 && is_known(broker.heap_bytes))
+  || (is_known(broker.reserves_memory) && !broker.reserves_memory)
+check: operations.memory.memory
 references:
   - https://kafka.apache.org/documentation/#java
-why: |
-  Kafka serves reads from the page cache, which uses the memory that the heap leaves free, and Java
-  needs several hundred MiB besides its heap. A container limit close to the heap size gets the
-  broker killed for lack of memory. A very small heap causes constant garbage collection. Kubernetes
-  keeps no memory free for pods that request none, and kills them before all others.
+why: >-
+  Java needs several hundred MiB besides its heap, and Kafka serves reads from the page cache. A
+  broker that reaches its memory limit is killed.
 fix:
-  summary: Give Java a heap of 4 to 6 GiB (1 GiB for a small load), and the container at least twice as much memory
+  summary: Give the broker a heap of {xmx} and {memory} of memory
   service:
     environment:
-      KAFKA_HEAP_OPTS: "{broker.suitable_heap}"
-    mem_limit: "{broker.suitable_memory_limit}"
-  unset:
-    - '{broker.memory_problem.contains("socket.request.max.bytes") ? "socket.request.max.bytes" : ""}'
+      KAFKA_HEAP_OPTS: "{new_heap_options}"
+    mem_limit: "{new_limit}"
   effect: restart
-  note: The machine needs that much memory to spare.
+  note: >-
+    The host needs that much free memory. A busy broker needs a heap of 4 to 6 GiB, and at least
+    twice as much memory.
+  platforms:
+    strimzi:
+      code: |
+        # spec of the KafkaNodePool, or spec.kafka without pools
+        resources:
+          requests:
+            memory: {memory}
+          limits:
+            memory: {memory}
+        jvmOptions:
+          -Xms: {xmx}
+          -Xmx: {xmx}
+    helm:
+      code: |
+        controller:  # and broker; up to chart 23, at the top level
+          heapOpts: -Xms{xmx} -Xmx{xmx}
+          resources:
+            limits:
+              memory: {memory}
+    vm:
+      code: KAFKA_HEAP_OPTS="-Xms{xmx} -Xmx{xmx}"
+problems:
+  memory-not-requested:
+    title: Broker pod requests no memory
+    severity: {production: medium, test: low, development: off}
+    message: No memory is requested for {broker.name} in resources.requests.
+    why: Kubernetes reserves no memory for the pod, and evicts it first when the node runs out of memory.
+  heap-exceeds-limit:
+    title: Heap does not fit in the memory limit
+    impact: broken
+    severity: {production: critical, test: critical, development: high}
+    message: &heap-exceeds-limit-message "{broker.name} has a heap of {heap} and a memory limit of only {limit}."
+  limit-close-to-heap:
+    title: Memory limit leaves too little room beside the heap
+    message: *heap-exceeds-limit-message
+  healthcheck-exceeds-limit:
+    title: Memory limit leaves no room for the health check
+    message: >-
+      The health check of {broker.name} starts a second JVM beside a heap of {heap}, within a
+      memory limit of {limit}.
+  heap-below-cleaner-buffer:
+    title: Heap cannot hold the log cleaner's buffer
+    impact: broken
+    severity: {production: critical, test: critical, development: high}
+    message: "{broker.name} has a heap of {heap}, and log.cleaner.dedupe.buffer.size takes {buffer}."
+    why: Kafka allocates the buffer at startup, and exits with an OutOfMemoryError.
+  heap-too-small:
+    title: Heap is too small for a broker
+    message: "{broker.name} has a heap of only {heap}."
+    why: &heap-too-small-why Under load, a small heap causes constant garbage collection or an OutOfMemoryError.
+  heap-small-for-threads:
+    title: Heap is too small for the expected load
+    message: "{broker.name} has num.io.threads={threads}, but a heap of only {heap}."
+    why: *heap-too-small-why
+  heap-minimal:
+    title: Heap leaves no room for load peaks
+    severity: {production: medium, test: low, development: off}
+    message: "{broker.name} has a heap of only {heap}."
+    why: *heap-too-small-why
+  heap-too-large:
+    title: Heap is too large
+    message: "{broker.name} has a heap of {heap}."
+    why: A heap above 32 GiB causes long garbage collection pauses and takes memory from the page cache.
+  requests-fill-heap:
+    title: A few large requests can fill the heap
+    message: "{broker.name} accepts requests of {request} (socket.request.max.bytes) with a heap of {heap}."
+    why: The broker holds each request in its heap, and can fail with an OutOfMemoryError.
+    fix:
+      summary: Remove socket.request.max.bytes to restore the default of 100 MiB
+      unset:
+        - socket.request.max.bytes
+      effect: restart
+      note: If clients send larger requests, enlarge the heap instead.
+ko:
+  title: 힙 크기나 메모리 제한이 브로커에 맞지 않습니다
+  why: >-
+    Java는 힙 외에도 수백 MiB가 필요하고 Kafka는 페이지 캐시로 읽기를 처리합니다. 메모리 제한에 도달한
+    브로커는 강제 종료됩니다.
+  fix:
+    summary: 브로커에 힙 {xmx}, 메모리 {memory} 용량을 할당합니다
+    note: 호스트에 그만큼의 여유 메모리가 있어야 합니다. 부하가 큰 브로커에는 4~6 GiB의 힙과 그 두 배 이상의 메모리가 필요합니다.
+  problems:
+    memory-not-requested:
+      title: 브로커 파드에 메모리 요청이 없습니다
+      message: "{broker.name}의 resources.requests에 메모리 요청이 없습니다."
+      why: Kubernetes가 이 파드의 메모리를 예약하지 않으며, 노드의 메모리가 부족하면 가장 먼저 축출합니다.
+    heap-exceeds-limit:
+      title: 힙이 메모리 제한에 들어가지 않습니다
+      message: "{broker.name}의 힙은 {heap}인데 메모리 제한은 {limit}입니다."
+    limit-close-to-heap:
+      title: 메모리 제한에 힙 외의 여유가 부족합니다
+      message: "{broker.name}의 힙은 {heap}인데 메모리 제한은 {limit}입니다."
+    healthcheck-exceeds-limit:
+      title: 메모리 제한에 헬스 체크를 위한 여유가 없습니다
+      message: >-
+        {broker.name}의 헬스 체크가 메모리 제한({limit}) 안에서 힙({heap})과 별도로 JVM을
+        하나 더 시작합니다.
+    heap-below-cleaner-buffer:
+      title: 힙에 로그 클리너 버퍼가 들어가지 않습니다
+      message: >-
+        {broker.name}의 힙은 {heap}인데 log.cleaner.dedupe.buffer.size가
+        {buffer}입니다.
+      why: Kafka가 시작할 때 이 버퍼를 할당하다가 OutOfMemoryError로 종료됩니다.
+    heap-too-small:
+      title: 브로커의 힙이 너무 작습니다
+      message: "{broker.name}의 힙이 {heap}에 불과합니다."
+      why: 부하가 걸리면 작은 힙 때문에 GC가 계속 실행되거나 OutOfMemoryError가 발생합니다.
+    heap-small-for-threads:
+      title: 예상 부하에 비해 힙이 너무 작습니다
+      message: "{broker.name}의 설정은 num.io.threads={threads}인데 힙은 {heap}에 불과합니다."
+      why: 부하가 걸리면 작은 힙 때문에 GC가 계속 실행되거나 OutOfMemoryError가 발생합니다.
+    heap-minimal:
+      title: 힙에 부하 급증을 견딜 여유가 없습니다
+      message: "{broker.name}의 힙이 {heap}에 불과합니다."
+      why: 부하가 걸리면 작은 힙 때문에 GC가 계속 실행되거나 OutOfMemoryError가 발생합니다.
+    heap-too-large:
+      title: 힙이 너무 큽니다
+      message: "{broker.name}의 힙이 {heap}입니다."
+      why: 32 GiB를 넘는 힙은 GC 정지 시간을 늘리고 페이지 캐시가 쓸 메모리를 줄입니다.
+    requests-fill-heap:
+      title: 큰 요청 몇 개로 힙이 가득 찰 수 있습니다
+      message: >-
+        {broker.name}의 힙은 {heap}인데 요청을 {request}까지
+        허용합니다(socket.request.max.bytes).
+      why: 브로커는 요청을 힙에 보관하므로 OutOfMemoryError로 중단될 수 있습니다.
+      fix:
+        summary: socket.request.max.bytes를 제거해 기본값 100 MiB로 되돌립니다
+        note: 클라이언트가 더 큰 요청을 보낸다면 대신 힙을 늘립니다.
 examples:
   - bad: compose
     text: |
@@ -38,7 +159,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: heap-too-small
             KAFKA_HEAP_OPTS: -Xmx256M -Xms256M
   - bad: server.properties
     name: threads for much load, and Kafka's default heap
@@ -51,7 +172,7 @@ examples:
         num.io.threads=16
       kafka.service: |
         [Service]
-        # finding:
+        # finding: heap-small-for-threads
         Environment="KAFKA_HEAP_OPTS=-Xms1g -Xmx1g"
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
         Restart=on-failure
@@ -65,7 +186,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       kafka.service: |
         [Service]
-        # finding:
+        # finding: heap-minimal
         Environment="KAFKA_HEAP_OPTS=-Xms1g -Xmx1g"
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
         Restart=on-failure
@@ -76,7 +197,7 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
-          # finding:
+          # finding: heap-exceeds-limit
           mem_limit: 1g
   - bad: compose
     name: a health check that starts Java beside the broker
@@ -86,7 +207,7 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           healthcheck: {test: "kafka-topics --bootstrap-server kafka:9092 --list"}
-          # finding:
+          # finding: healthcheck-exceeds-limit
           mem_limit: 1500m
   - bad: compose
     name: a few requests fill the heap
@@ -97,7 +218,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: requests-fill-heap
             KAFKA_SOCKET_REQUEST_MAX_BYTES: 524288000
   - bad: kubernetes
     text: |
@@ -116,7 +237,7 @@ examples:
                 image: confluentinc/cp-kafka:7.9.0
                 resources:
                   limits:
-                    # finding:
+                    # finding: limit-close-to-heap
                     memory: 1100Mi
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk.example.com:2181"}
@@ -132,7 +253,7 @@ examples:
         replicas: 3
         roles: [broker, controller]
         storage: {type: persistent-claim, size: 100Gi}
-        # finding:
+        # finding: heap-exceeds-limit
         resources: {limits: {memory: 4Gi}}
         jvmOptions: {-Xmx: 4g}
       ---
@@ -147,7 +268,7 @@ examples:
       apiVersion: kafka.strimzi.io/v1
       kind: KafkaNodePool
       metadata: {name: brokers, labels: {strimzi.io/cluster: events}}
-      # finding:
+      # finding: memory-not-requested
       spec:
         replicas: 3
         roles: [broker, controller]
@@ -167,7 +288,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       kafka.service: |
         [Service]
-        # finding:
+        # finding: heap-too-small
         Environment="KAFKA_HEAP_OPTS=-Xmx256m -Xms256m"
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
   - bad: server.properties
@@ -181,10 +302,11 @@ examples:
       kafka.service: |
         [Service]
         Environment="KAFKA_HEAP_OPTS=-Xmx6g -Xms6g"
-        # finding:
+        # finding: heap-exceeds-limit
         MemoryMax=4G
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
   - good: compose
+    environment: test
     text: |
       services:
         kafka:
@@ -207,7 +329,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       kafka.service: |
         [Service]
-        # finding:
+        # finding: heap-minimal
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
   - good: server.properties
     name: a unit whose environment is elsewhere
@@ -220,3 +342,26 @@ examples:
         [Service]
         EnvironmentFile=/etc/default/broker
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
+  - bad: compose
+    name: a small heap and a small limit are separate problems
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.9.0
+          # finding: limit-close-to-heap
+          mem_limit: 150m
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+            # finding: heap-below-cleaner-buffer
+            KAFKA_HEAP_OPTS: -Xmx128M
+  - bad: compose
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.9.0
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+            # finding: heap-too-large
+            KAFKA_HEAP_OPTS: -Xmx48G

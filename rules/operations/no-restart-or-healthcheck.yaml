@@ -1,21 +1,47 @@
 id: no-restart-or-healthcheck
-title: The node does not restart after a crash
+title: Node does not restart after a crash
 impact: outage
 severity: {production: medium, test: low, development: off}
 for: node
 when: has(node.restarts)
 require: node.restarts
-message: "{node.name} is not restarted automatically after a crash{node.is_containerised ? ' or a host reboot' : ''}"
+message: "{node.name} is not restarted automatically after a crash."
 guide: "3"
 references:
   - https://docs.docker.com/reference/compose-file/services/#restart
-why: |
-  If Kafka runs out of memory or the machine reboots, the node stays down until it is started by
-  hand. Its replicas fall behind, and the next failure can take partitions offline.
+why: >-
+  The node stays down until someone starts it. Meanwhile its copy of the data falls behind, and
+  the next failure can take partitions offline.
 fix:
-  summary: '{node.is_containerised ? "Let Docker restart the container after a crash or a reboot" : "Set Restart=on-failure in its systemd unit"}'
+  summary: Set a restart policy that restarts the node after a crash
   service:
     restart: unless-stopped
+  platforms:
+    swarm: Set deploy.restart_policy.condition to any
+    compose: "Set `restart: unless-stopped` on the service"
+    kubernetes: "Set `restartPolicy: Always` in the pod's spec"
+    vm:
+      note:
+        - when: "!node.is_containerised"
+          text: Set Restart=on-failure under [Service] in the systemd unit, and run `systemctl daemon-reload`.
+        - when: node.is_containerised
+          text: Give the container the restart policy unless-stopped.
+ko:
+  title: 장애 후 노드가 재시작되지 않습니다
+  message: "{node.name} 노드는 비정상 종료 후 자동으로 재시작되지 않습니다."
+  why: 누군가 시작할 때까지 노드가 중단된 상태로 남습니다. 그동안 데이터 복제가 뒤처지고, 다음 장애 때 파티션이 오프라인이 될 수 있습니다.
+  fix:
+    summary: 비정상 종료 후 노드를 다시 시작하도록 재시작 정책을 설정합니다
+    platforms:
+      swarm: deploy.restart_policy.condition을 any로 설정합니다
+      compose: "서비스에 `restart: unless-stopped`를 설정합니다"
+      kubernetes: "파드의 spec에 `restartPolicy: Always`를 설정합니다"
+      vm:
+        note:
+          - >-
+            systemd 유닛의 [Service]에 Restart=on-failure를 설정하고
+            `systemctl daemon-reload`를 실행합니다.
+          - 컨테이너의 재시작 정책을 unless-stopped로 설정합니다.
 examples:
   - bad: server.properties
     name: systemd does not restart services by default
@@ -39,6 +65,7 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
   - good: compose
+    environment: test
     text: |
       services:
         kafka:

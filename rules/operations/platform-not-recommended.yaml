@@ -1,5 +1,5 @@
 id: platform-not-recommended
-title: The platform does not suit this environment
+title: Platform does not suit this environment
 impact: outage
 severity: {production: critical, test: medium, development: off}
 escalate:
@@ -9,18 +9,23 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.platform != "compose" && cluster.platform != "swarm"
-message: 'the cluster runs on {cluster.platform_title}, which {cluster.platform == "compose" ? "does not reschedule a broker when its host fails" : "can move a broker to another host; the data stays behind unless a volume driver moves it"}'
+message: The cluster runs on {cluster.platform_title}.
 yields-to: [single-host-deployment]
 guide: "7"
 references:
   - https://docs.docker.com/compose/
   - https://kafka.apache.org/documentation/#hwandos
-why: |
-  Docker Compose manages a single machine. Used on several servers, it does not move a broker when
-  its server fails. Docker Swarm does, but the data stays behind, unless a volume driver moves that.
-fix:
-  summary: In production, use a managed service, Strimzi on Kubernetes, or one machine for each broker under configuration management
-  by-hand: another platform is needed
+why: >-
+  When a host fails, this platform does not by itself bring the broker back on another host
+  together with its data.
+fix: >-
+  In production, use a managed service, Strimzi on Kubernetes, or one VM per broker under
+  configuration management.
+ko:
+  title: 이 환경에 적합하지 않은 플랫폼입니다
+  message: 클러스터가 {cluster.platform_title}에서 실행됩니다.
+  why: 이 플랫폼만으로는 호스트 장애 시 브로커를 데이터와 함께 다른 호스트에서 복구할 수 없습니다.
+  fix: 운영 환경에서는 관리형 서비스, Kubernetes의 Strimzi, 또는 구성 관리 도구로 관리하는 브로커별 VM을 사용합니다.
 examples:
   - bad: compose
     name: one Compose file on each of three servers

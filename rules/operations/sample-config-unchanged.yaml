@@ -1,20 +1,28 @@
 id: sample-config-unchanged
-title: The sample configuration of Kafka's download is unchanged
+title: Kafka's sample configuration is unchanged
 impact: data-loss
 severity: {production: high, test: low, development: off}
 for: cluster
 require: "!cluster.is_sample"
-message: "this is Kafka's unchanged sample configuration: clients need no login, nothing is encrypted, and the data is in /tmp"
+message: >-
+  This is Kafka's unchanged sample configuration, with no authentication, no encryption and its
+  data in /tmp.
 references:
   - https://kafka.apache.org/documentation/#quickstart
   - https://kafka.apache.org/documentation/#prodconfig
-why: |
-  The sample is meant for a first try on a laptop. A server that is started with it keeps its data in
-  a directory that the system empties, has no copy of it, and accepts every client. To see each of
-  these findings, check the file by itself.
+why: >-
+  A server that starts with the sample accepts every client, and keeps the only copy of its data
+  in a directory that the operating system empties.
 fix:
-  summary: If a server is started with this file, write a configuration of your own. If not, leave the download out of the check
-  by-hand: what the server is for is not in the file
+  summary: Write your own configuration, or exclude this file if no server uses it
+  note: To see the individual findings, check the file by itself.
+ko:
+  title: Kafka 예제 설정을 그대로 사용합니다
+  message: 인증과 암호화가 없고 데이터를 /tmp에 두는 Kafka 예제 설정 그대로입니다.
+  why: 예제 설정으로 시작한 서버는 모든 클라이언트를 허용하고, 하나뿐인 데이터 사본을 운영체제가 비우는 디렉터리에 둡니다.
+  fix:
+    summary: 설정을 직접 작성하거나, 사용하는 서버가 없다면 이 파일을 검사에서 제외합니다
+    note: 개별 문제를 보려면 이 파일만 따로 검사합니다.
 examples:
   - bad: server.properties
     text: |

@@ -1,32 +1,87 @@
 id: server-logs-unbounded
-title: Brokers never delete their own log files
+title: Application logs grow without limit
 impact: outage
 severity: {production: medium, test: low, development: off}
 for: related-service
 when: related_service.role == "host"
-require: related_service.endless_logs == ""
-message: "{related_service.name}: application logs grow without limit and fill the disk ({related_service.endless_logs})"
+check: operations.server_logs.unbounded_logs
 references:
   - https://logging.apache.org/log4j/1.x/apidocs/org/apache/log4j/DailyRollingFileAppender.html
   - https://logging.apache.org/log4j/1.x/apidocs/org/apache/log4j/RollingFileAppender.html
   - https://logging.apache.org/log4j/2.x/manual/appenders/rolling-file.html
-why: |
-  The log4j.properties and log4j2.yaml of Kafka's releases start a new file every hour and keep all
-  of them. After weeks or months the disk is full: a broker that has its data or its system there
-  stops.
-fix:
-  summary: Limit the size and the number of the log files
-  set:
-    "{related_service.endless_appenders}": org.apache.log4j.RollingFileAppender
-    "{related_service.endless_appenders.map(key, key + '.MaxFileSize')}": 100MB
-    "{related_service.endless_appenders.map(key, key + '.MaxBackupIndex')}": 10
-    StandardOutput: '{related_service.endless_output != "" && related_service.quiet_command == "" ? "journal" : ""}'
-    ExecStart: '{related_service.endless_output == "" ? "" : related_service.quiet_command}'
-    Type: '{related_service.endless_output == "kafkaServer.out" ? "simple" : ""}'
-  unset:
-    - "{related_service.endless_appenders.map(key, key + '.DatePattern')}"
-  effect: rolling-restart
-  note: "{related_service.endless_logs.contains('own Log4j') ? 'Install a Log4j configuration that deletes old files, and name it in KAFKA_LOG4J_OPTS' : size(related_service.dated_appenders) == 0 ? '' : 'Log4j 2 deletes old files where an appender has a DefaultRolloverStrategy with a Delete action'}"
+why: >-
+  After weeks or months the logs fill the disk. A broker with its data or operating system on that
+  disk stops.
+problems:
+  default-log4j:
+    title: Default Log4j configuration never deletes logs
+    message: >-
+      {related_service.name} installs Kafka with its default Log4j configuration, which keeps
+      every server.log.* file.
+    fix:
+      summary: Install a Log4j configuration that deletes old files, and select it in KAFKA_LOG4J_OPTS
+      effect: rolling-restart
+  log4j-appender:
+    title: Log4j appender never deletes old files
+    message: &log4j-appender-message "{related_service.name} sets no limit on the log files of {appenders}."
+    fix:
+      summary: Use RollingFileAppender with MaxFileSize and MaxBackupIndex
+      set:
+        "{keys}": org.apache.log4j.RollingFileAppender
+        "{keys.map(key, key + '.MaxFileSize')}": 100MB
+        "{keys.map(key, key + '.MaxBackupIndex')}": 10
+      unset:
+        - "{keys.map(key, key + '.DatePattern')}"
+      effect: rolling-restart
+  log4j2-appender:
+    title: Log4j 2 appender never deletes old files
+    message: *log4j-appender-message
+    fix:
+      summary: Give each appender a DefaultRolloverStrategy with a Delete action for its own files
+      effect: rolling-restart
+  standard-output:
+    title: systemd writes Kafka's output to an unrotated file
+    message: StandardOutput in {related_service.name} writes to {file}, which is never rotated.
+    fix:
+      summary: Send the output to the journal
+      set:
+        StandardOutput: journal
+      effect: rolling-restart
+  redirected-output:
+    title: Start command writes Kafka's output to an unrotated file
+    message: ExecStart in {related_service.name} writes to {file}, which is never rotated.
+    fix:
+      summary: Run Kafka in the foreground without redirecting its output
+      set:
+        ExecStart: "{command}"
+        Type: '{is_daemon ? "simple" : ""}'
+      effect: rolling-restart
+ko:
+  title: 애플리케이션 로그가 제한 없이 커집니다
+  why: 몇 주나 몇 달이 지나면 로그가 디스크를 채웁니다. 그 디스크에 데이터나 운영체제가 있는 브로커는 중단됩니다.
+  problems:
+    default-log4j:
+      title: 기본 Log4j 설정은 로그를 삭제하지 않습니다
+      message: >-
+        {related_service.name}에서 server.log.* 파일을 모두 보관하는 기본 Log4j
+        설정으로 Kafka를 설치합니다.
+      fix: 오래된 파일을 삭제하는 Log4j 설정을 설치하고 KAFKA_LOG4J_OPTS에 지정합니다
+    log4j-appender:
+      title: Log4j 어펜더가 오래된 파일을 삭제하지 않습니다
+      message: "{related_service.name}에 {appenders}의 로그 파일에 대한 제한이 없습니다."
+      fix: RollingFileAppender를 MaxFileSize, MaxBackupIndex와 함께 사용합니다
+    log4j2-appender:
+      title: Log4j 2 어펜더가 오래된 파일을 삭제하지 않습니다
+      message: "{related_service.name}에 {appenders}의 로그 파일에 대한 제한이 없습니다."
+      fix: 각 어펜더에 자신의 파일만 지우는 Delete 액션이 있는 DefaultRolloverStrategy를 추가합니다
+    standard-output:
+      title: systemd가 Kafka 출력을 순환되지 않는 파일에 씁니다
+      message: "{related_service.name}의 StandardOutput이 순환되지 않는 파일({file})에 기록합니다."
+      fix: 출력을 저널로 보냅니다
+    redirected-output:
+      title: 시작 명령이 Kafka 출력을 순환되지 않는 파일에 씁니다
+      message: "{related_service.name}의 ExecStart가 순환되지 않는 파일({file})에 기록합니다."
+      fix: 출력을 리디렉션하지 않고 Kafka를 포그라운드에서 실행합니다
 examples:
   - bad: server.properties
     files:
@@ -37,7 +92,7 @@ examples:
       log4j.properties: |
         log4j.rootLogger=INFO, stdout, kafkaAppender
         log4j.appender.stdout=org.apache.log4j.ConsoleAppender
-        # finding:
+        # finding: log4j-appender
         log4j.appender.kafkaAppender=org.apache.log4j.DailyRollingFileAppender
         log4j.appender.kafkaAppender.DatePattern='.'yyyy-MM-dd-HH
         log4j.appender.kafkaAppender.File=${kafka.logs.dir}/server.log
@@ -56,7 +111,7 @@ examples:
             RollingFile:
               - name: KafkaAppender
                 fileName: "${sys:kafka.logs.dir}/server.log"
-                # finding:
+                # finding: log4j2-appender
                 filePattern: "${sys:kafka.logs.dir}/server.log.%d{yyyy-MM-dd-HH}"
                 TimeBasedTriggeringPolicy: {modulate: true, interval: 1}
   - bad: server.properties
@@ -71,7 +126,7 @@ examples:
       log4j2.properties: |
         appender.file.type=RollingFile
         appender.file.name=file
-        # finding:
+        # finding: log4j2-appender
         appender.file.filePattern=/var/log/kafka/server.log.%d{yyyy-MM-dd}
         appender.pruned.type=RollingFile
         appender.pruned.filePattern=/var/log/kafka/controller.log.%d{yyyy-MM-dd}
@@ -86,7 +141,7 @@ examples:
       kafka.service: |
         [Service]
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
-        # finding:
+        # finding: standard-output
         StandardOutput=append:/var/log/kafka/output.log
   - bad: server.properties
     name: a shell writes it to a file
@@ -94,7 +149,7 @@ examples:
       server.properties: *broker
       kafka.service: |
         [Service]
-        # finding:
+        # finding: redirected-output
         ExecStart=/bin/sh -c '/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties > /opt/kafka/kafka.log 2>&1'
   - bad: server.properties
     name: in the background, the start script writes it to kafkaServer.out
@@ -103,7 +158,7 @@ examples:
       kafka.service: |
         [Service]
         Type=forking
-        # finding:
+        # finding: redirected-output
         ExecStart=/opt/kafka/bin/kafka-server-start.sh -daemon /etc/kafka/server.properties
   - good: server.properties
     name: logrotate takes care of the file
@@ -173,7 +228,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       roles/kafka/tasks/main.yml: |
         - name: Install Kafka
-          # finding:
+          # finding: default-log4j
           ansible.builtin.unarchive: {src: kafka_2.13-3.9.1.tgz, dest: /opt}
   - good: server.properties
     name: a role that installs its own configuration of Log4j

@@ -1,30 +1,98 @@
 id: stop-grace-period-short
-title: The broker has too little time to stop
+title: Broker cannot shut down cleanly
 impact: outage
 severity: {production: medium, test: low, development: off}
-escalate:
-  - when: broker.shutdown_problem.contains("of disks")
-    severity: {production: low, test: off}
-  - when: broker["controlled.shutdown.enable"] == false || has(broker.killer)
-    severity: {production: high}
 for: broker
-when: broker.is_containerised || broker["controlled.shutdown.enable"] == false || has(broker.killer)
-require: broker.shutdown_problem == ""
-message: "{broker.name}: {broker.shutdown_problem}"
+when: broker.is_containerised || broker["controlled.shutdown.enable"] == false || has(broker.kill_directive)
+check: operations.shutdown.shutdown
 references:
   - https://docs.docker.com/reference/compose-file/services/#stop_grace_period
   - https://kafka.apache.org/documentation/#basic_ops_restarting
-why: |
-  On SIGTERM, a broker hands the leadership of its partitions to other brokers and closes its logs.
-  If it is killed before that, its partitions have no leader until the failure is detected, and the
-  next start has to recover the logs. Only the first process of a container gets the signal: a shell
-  has to give its place to Kafka, with exec.
-fix:
-  summary: '{has(broker.killer) ? "Let systemd send SIGTERM, as it does by default, and wait" : broker.keeps_signal ? "Put exec before the command that starts Kafka" : is_known(broker.stop_seconds) && broker.stop_seconds < 30 ? "Set stop_grace_period to 2m, or more with many partitions" : broker.shutdown_problem.contains("of disks") ? "Give it half an hour to stop: it only takes what it needs" : "Let the broker hand over its partitions before it stops"}'
-  set:
-    controlled.shutdown.enable: '{broker["controlled.shutdown.enable"] == false ? "true" : ""}'
-  service:
-    stop_grace_period: '{broker.shutdown_problem.contains("of disks") ? "30m" : broker.stop_seconds < 30 ? "2m" : ""}'
+why: >-
+  A broker that is killed has not handed over partition leadership or closed its logs. Its
+  partitions are offline for a while, and the next start has to recover the logs.
+problems:
+  grace-period-short:
+    title: Broker has too little time to stop
+    message: "{broker.name} has only {seconds} seconds to shut down before being killed."
+    fix:
+      summary: Allow 120 seconds to stop, or more with many partitions
+      service:
+        stop_grace_period: 2m
+      platforms:
+        compose: Set stop_grace_period to 2m, or more with many partitions
+        strimzi: Set template.pod.terminationGracePeriodSeconds to 120, or more with many partitions
+        kubernetes, helm: Set terminationGracePeriodSeconds to 120, or more with many partitions
+  large-disks:
+    title: Broker with large disks has too little time to stop
+    severity: {production: low, test: off, development: off}
+    message: "{broker.name} has {seconds} seconds to close the logs on {disks} of disks."
+    fix:
+      summary: Allow 30 minutes to stop
+      service:
+        stop_grace_period: 30m
+      note: The broker only takes as long as it needs.
+      platforms:
+        strimzi: Set template.pod.terminationGracePeriodSeconds to 1800
+        kubernetes, helm: Set terminationGracePeriodSeconds to 1800
+  signal-not-forwarded:
+    title: Stop signal does not reach Kafka
+    message: The startup shell of {broker.name} does not forward SIGTERM to Kafka.
+    fix: Put exec before the command that starts Kafka.
+  controlled-shutdown-disabled:
+    title: Controlled shutdown is disabled
+    severity: {production: high, test: low, development: off}
+    message: "{broker.name} has controlled.shutdown.enable=false."
+    why: The broker stops without handing over leadership, so its partitions go offline at every restart.
+    fix:
+      summary: Enable controlled shutdown
+      set:
+        controlled.shutdown.enable: true
+  killed-by-systemd:
+    title: systemd kills the broker at every stop
+    severity: {production: high, test: low, development: off}
+    message: The systemd unit of {broker.name} sends SIGKILL with {directive}.
+    fix: Remove this line from the unit, so that systemd sends SIGTERM and waits.
+ko:
+  title: 브로커가 정상적으로 종료될 수 없습니다
+  why: >-
+    강제 종료된 브로커는 파티션 리더를 넘기거나 로그를 닫지 못합니다. 파티션이 한동안 오프라인이 되고, 다음 시작 때
+    로그를 복구해야 합니다.
+  problems:
+    grace-period-short:
+      title: 브로커의 종료 대기 시간이 너무 짧습니다
+      message: "{broker.name} 브로커는 {seconds}초 안에 종료하지 못하면 강제 종료됩니다."
+      fix:
+        summary: 종료 대기 시간을 120초로, 파티션이 많으면 더 길게 설정합니다
+        platforms:
+          compose: stop_grace_period를 2m으로, 파티션이 많으면 더 길게 설정합니다
+          strimzi: >-
+            template.pod.terminationGracePeriodSeconds를 120으로, 파티션이
+            많으면 더 길게 설정합니다
+          kubernetes, helm: >-
+            terminationGracePeriodSeconds를 120으로, 파티션이 많으면 더 길게 설정합니다
+    large-disks:
+      title: 디스크가 큰 브로커의 종료 대기 시간이 부족합니다
+      message: "{broker.name}에서 {disks} 디스크의 로그를 닫을 시간이 {seconds}초뿐입니다."
+      fix:
+        summary: 종료 대기 시간을 30분으로 설정합니다
+        note: 브로커는 필요한 시간만 사용합니다.
+        platforms:
+          strimzi: template.pod.terminationGracePeriodSeconds를 1800으로 설정합니다
+          kubernetes, helm: terminationGracePeriodSeconds를 1800으로 설정합니다
+    signal-not-forwarded:
+      title: 종료 신호가 Kafka에 전달되지 않습니다
+      message: "{broker.name}의 시작 셸이 SIGTERM을 Kafka에 전달하지 않습니다."
+      fix: Kafka를 시작하는 명령 앞에 exec를 붙입니다.
+    controlled-shutdown-disabled:
+      title: 제어된 종료가 꺼져 있습니다
+      message: "{broker.name}에 controlled.shutdown.enable=false 설정이 있습니다."
+      why: 브로커가 리더를 넘기지 않고 종료하므로 재시작할 때마다 파티션이 오프라인이 됩니다.
+      fix: 제어된 종료를 켭니다
+    killed-by-systemd:
+      title: systemd가 중지할 때마다 브로커를 강제 종료합니다
+      message: "{broker.name}의 systemd 유닛이 SIGKILL을 보냅니다({directive})."
+      fix: systemd가 SIGTERM을 보내고 기다리도록 유닛에서 이 줄을 제거합니다.
 examples:
   - bad: server.properties
     name: leaders that are not moved
@@ -32,13 +100,13 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding:
+      # finding: controlled-shutdown-disabled
       controlled.shutdown.enable=false
   - bad: compose
     name: Docker waits ten seconds by default
     text: |
       services:
-        # finding:
+        # finding: grace-period-short
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
@@ -48,7 +116,7 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
-          # finding:
+          # finding: grace-period-short
           stop_grace_period: 15s
   - bad: manifest.yaml
     name: a shell that starts Kafka as its child
@@ -68,7 +136,7 @@ examples:
             containers:
               - name: kafka
                 image: confluentinc/cp-kafka:7.4.0
-                # finding:
+                # finding: signal-not-forwarded
                 command: [sh, -c, 'export KAFKA_BROKER_ID=${HOSTNAME##*-} && /etc/confluent/docker/run']
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}]
   - bad: manifest.yaml
@@ -85,7 +153,7 @@ examples:
         template:
           metadata: {labels: {app: kafka}}
           spec:
-            # finding:
+            # finding: large-disks
             terminationGracePeriodSeconds: 300
             containers:
               - name: kafka
@@ -108,7 +176,7 @@ examples:
       kafka.service: |
         [Service]
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
-        # finding:
+        # finding: killed-by-systemd
         ExecStop=/usr/bin/pkill -9 -f kafka.Kafka
   - good: manifest.yaml
     text: |
@@ -125,10 +193,11 @@ examples:
             terminationGracePeriodSeconds: 180
             containers:
               - name: kafka
-                image: confluentinc/cp-kafka:7.4.0
+                image: confluentinc/cp-kafka:7.9.0
                 command: [sh, -c, 'export KAFKA_BROKER_ID=${HOSTNAME##*-} && exec /etc/confluent/docker/run']
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zk:2181"}]
   - good: compose
+    environment: test
     text: |
       services:
         kafka:

@@ -1,5 +1,5 @@
 id: system-limit-low
-title: An operating system limit stops the broker
+title: Operating system limit is too low for a broker
 impact: outage
 severity: {production: medium, test: low, development: off}
 escalate:
@@ -8,22 +8,62 @@ escalate:
   - when: system_limit.value * 2 >= system_limit.needed
     severity: {production: low}
 for: system-limit
-require: system_limit.value < 0 || system_limit.value >= system_limit.needed
-message: "{system_limit.owner.name}: the limit of {system_limit.value} is below the recommended {system_limit.needed} {system_limit.resource}"
+check: operations.system_limits.system_limit
 references:
   - https://kafka.apache.org/documentation/#os
-why: |
-  A broker keeps every log segment and every connection open, and maps two index files of each
-  segment into memory. When it reaches the limit, it can open no new segment or connection: the log
-  directory goes offline, or the process exits. Where systemd ends it within seconds, it has not moved
-  its leaders, and the next start has to recover the logs.
+why: >-
+  Every log segment needs open files and two memory maps, and every connection a file descriptor.
+  At the limit, a log directory goes offline or the broker exits.
 fix:
-  summary: Allow a broker 100,000 open files, 262,144 memory maps and two minutes to stop, or more
+  summary: Raise the limit to at least {system_limit.needed}
   set:
-    "{system_limit.name}": '{system_limit.name == "ulimits" ? "" : system_limit.name == "TimeoutStopSec" ? 120 : system_limit.needed}'
+    "{system_limit.name}": '{system_limit.name == "ulimits" ? "" : system_limit.needed}'
   service:
     ulimits: '{system_limit.name == "ulimits" ? system_limit.needed : ""}'
   effect: rolling-restart
+problems:
+  open-files:
+    title: Limit on open files is too low
+    message: >-
+      {system_limit.owner.name} has a limit of {value} open files, below the recommended
+      {system_limit.needed}.
+  memory-maps:
+    title: Limit on memory maps is too low
+    message: >-
+      {system_limit.owner.name} leaves vm.max_map_count at {value}, below the recommended
+      {system_limit.needed} memory maps.
+  stop-timeout:
+    title: systemd gives the broker too little time to stop
+    message: TimeoutStopSec in {system_limit.owner.name} allows only {value} seconds for shutdown.
+    why: >-
+      The broker is killed before its partitions have new leaders, and the next start has to
+      recover the logs.
+    fix:
+      summary: Raise TimeoutStopSec to 120, and run `systemctl daemon-reload`
+      set:
+        TimeoutStopSec: 120
+ko:
+  title: 운영체제 제한이 브로커에 비해 너무 낮습니다
+  why: >-
+    로그 세그먼트마다 열린 파일과 메모리 맵 두 개가, 연결마다 파일 디스크립터가 필요합니다. 제한에 도달하면 로그
+    디렉터리가 오프라인이 되거나 브로커가 종료됩니다.
+  fix: 제한을 {system_limit.needed} 이상으로 올립니다
+  problems:
+    open-files:
+      title: 열린 파일 수 제한이 너무 낮습니다
+      message: >-
+        {system_limit.owner.name}의 열린 파일 수 제한({value})이 권장값
+        {system_limit.needed}보다 낮습니다.
+    memory-maps:
+      title: 메모리 맵 수 제한이 너무 낮습니다
+      message: >-
+        {system_limit.owner.name}의 vm.max_map_count 값({value})이 권장값
+        {system_limit.needed}보다 낮습니다.
+    stop-timeout:
+      title: systemd의 브로커 종료 대기 시간이 너무 짧습니다
+      message: "{system_limit.owner.name}의 TimeoutStopSec이 {value}초에 불과합니다."
+      why: 파티션의 새 리더가 정해지기 전에 브로커가 강제 종료되고, 다음 시작 때 로그를 복구해야 합니다.
+      fix: TimeoutStopSec을 120으로 올리고 `systemctl daemon-reload`를 실행합니다
 examples:
   - bad: server.properties
     name: limits.conf of the same machine
@@ -34,7 +74,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       etc/security/limits.d/kafka.conf: |
         kafka soft nofile 1024
-        # finding:
+        # finding: open-files
         kafka hard nofile 4096
   - bad: server.properties
     name: sysctl that leaves the memory maps at the default
@@ -44,7 +84,7 @@ examples:
         log.dirs=/var/lib/kafka
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       etc/sysctl.d/90-kafka.conf: |
-        # finding:
+        # finding: memory-maps
         vm.swappiness=1
   - bad: server.properties
     name: in the systemd unit
@@ -56,7 +96,7 @@ examples:
       kafka.service: |
         [Service]
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
-        # finding:
+        # finding: open-files
         LimitNOFILE=1024
   - bad: server.properties
     name: too little time to stop
@@ -69,7 +109,7 @@ examples:
         [Service]
         ExecStart=/opt/kafka/bin/kafka-server-start.sh /etc/kafka/server.properties
         LimitNOFILE=100000
-        # finding:
+        # finding: stop-timeout
         TimeoutStopSec=10
   - bad: server.properties
     name: in the kernel's settings
@@ -80,7 +120,7 @@ examples:
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       sysctl.conf: |
         vm.swappiness=1
-        # finding:
+        # finding: memory-maps
         vm.max_map_count=65530
   - bad: server.properties
     name: in tasks of Ansible
@@ -95,7 +135,7 @@ examples:
             domain: kafka
             limit_type: hard
             limit_item: nofile
-            # finding:
+            # finding: open-files
             value: 4096
   - bad: compose
     text: |
@@ -106,9 +146,10 @@ examples:
           ulimits:
             nofile:
               soft: 1024
-              # finding:
+              # finding: open-files
               hard: 4096
   - good: compose
+    environment: test
     text: |
       services:
         kafka:
@@ -156,7 +197,7 @@ examples:
         - name: Tune the kernel
           ansible.posix.sysctl: {name: "{{ item.name }}", value: "{{ item.value }}"}
           loop:
-            # finding:
+            # finding: memory-maps
             - {name: vm.swappiness, value: 1}
   - bad: server.properties
     name: open files of the whole machine
@@ -166,5 +207,5 @@ examples:
         log.dirs=/var/lib/kafka
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       sysctl.conf: |
-        # finding:
+        # finding: open-files
         fs.file-max=8192

@@ -1,29 +1,47 @@
 id: upgrade-unfinished
-title: The last upgrade of the brokers was not finished
+title: Broker upgrade was not finished
 impact: outage
 severity: {production: low, test: off, development: off}
-escalate:
-  - when: broker.unfinished_upgrade.contains("forget committed offsets")
-    severity: {production: high}
-    impact: data-loss
 for: broker
 when: cluster.is_zookeeper_mode
-require: broker.unfinished_upgrade == ""
-message: "{broker.name}: {broker.unfinished_upgrade}"
+check: operations.upgrades.unfinished_upgrade
 references:
   - https://kafka.apache.org/39/documentation.html#upgrade
   - https://issues.apache.org/jira/browse/KAFKA-8069
-why: |
-  An upgrade keeps the old inter.broker.protocol.version until all brokers run the new release, and then
-  raises it. If that is forgotten, fixes and features of the new release stay off, and combinations run for
-  years that are tested for an hour.
+why: Fixes and features of the new release stay disabled until the protocol version is raised.
 fix:
-  summary: When all brokers run the new release, raise the protocol to it
+  summary: When all brokers run {broker.version}, raise inter.broker.protocol.version to it
   set:
     inter.broker.protocol.version: "{broker.version}"
   effect: rolling-restart
   unsafe: true
-  note: There is no way back to the older release after that.
+  note: You cannot downgrade to the older release after that.
+problems:
+  protocol-outdated:
+    message: &protocol-outdated-message Kafka {broker.version} on {broker.name} still uses inter.broker.protocol.version={protocol}.
+  offsets-at-risk:
+    title: Unfinished upgrade can lose committed offsets
+    impact: data-loss
+    severity: {production: high, test: off, development: off}
+    message: *protocol-outdated-message
+    why: With an older protocol version, Kafka 2.1 can delete committed offsets after a restart (KAFKA-8069).
+ko:
+  title: 브로커 업그레이드가 마무리되지 않았습니다
+  why: 프로토콜 버전을 올릴 때까지 새 릴리스의 수정 사항과 기능이 비활성 상태로 남습니다.
+  fix:
+    summary: >-
+      모든 브로커가 {broker.version} 버전으로 실행되면
+      inter.broker.protocol.version을 그 버전으로 올립니다
+    note: 그 뒤에는 이전 릴리스로 되돌릴 수 없습니다.
+  problems:
+    protocol-outdated:
+      message: &ko-protocol-outdated-message >-
+        {broker.name}의 Kafka {broker.version}에서 아직
+        inter.broker.protocol.version={protocol} 설정을 사용합니다.
+    offsets-at-risk:
+      title: 마무리되지 않은 업그레이드로 커밋된 오프셋을 잃을 수 있습니다
+      message: *ko-protocol-outdated-message
+      why: Kafka 2.1은 이전 프로토콜 버전을 사용하면 재시작 후 커밋된 오프셋을 삭제할 수 있습니다(KAFKA-8069).
 examples:
   - bad: compose
     text: |
@@ -33,9 +51,9 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            # finding:
+            # finding: protocol-outdated
             KAFKA_INTER_BROKER_PROTOCOL_VERSION: "3.4"
-  - good: compose
+  - good: swarm
     text: |
       services:
         kafka:
@@ -44,3 +62,14 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_INTER_BROKER_PROTOCOL_VERSION: "3.6"
+          deploy: {placement: {constraints: [node.hostname == kafka-a]}}
+  - bad: compose
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:5.1.0
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+            # finding: offsets-at-risk
+            KAFKA_INTER_BROKER_PROTOCOL_VERSION: "2.0"

@@ -1,22 +1,73 @@
 id: data-left-behind
-title: A change separates the cluster from its data
+title: Change separates the cluster from its data
 impact: data-loss
 severity: {production: critical, test: medium, development: low}
 for: cluster
 when: has(cluster.earlier)
-require: cluster.separation == ""
-message: "{cluster.separation}"
+check: storage.separation.separation
 references:
   - https://docs.docker.com/engine/storage/volumes/
   - https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/aws-resource-msk-cluster.html
-why: |
-  A volume, a namespace or an MSK cluster with another name is a new one: Kafka starts there without
-  topics, offsets and records. Terraform deletes an MSK cluster whose resource is renamed without a
-  `moved` block, or gets other subnets, security groups or another key. With the data of another
-  node or cluster ID, Kafka does not start at all. Pull requests and `--since` are checked for this.
-fix:
-  summary: "Keep {cluster.data_keeper}, or move the data before you deploy this"
-  by-hand: whether the data is needed is a decision
+why: After this change is deployed, Kafka starts without its topics, offsets and records.
+fix: Keep {before}, or move the data before you deploy this change.
+problems:
+  storage-replaced:
+    message: The brokers' storage changes from {before} to {after}.
+  cluster-renamed:
+    title: Renaming the MSK cluster deletes its data
+    message: The new MSK cluster {after} replaces {before}.
+  resource-renamed:
+    title: Renaming the resource replaces the cluster
+    message: Terraform replaces {before} with {after}.
+    fix:
+      summary: Declare the new address in a `moved` block
+      code: |
+        moved {
+          from = {before}
+          to   = {after}
+        }
+  immutable-argument:
+    title: Changed argument replaces the cluster
+    message: Changing {item} replaces the cluster {cluster.name}.
+    fix: Revert the change to {item}, or copy the data to a new cluster first.
+  node-id-changed:
+    title: Node ID no longer matches the stored data
+    message: The data in {location} belongs to node {item}, but the node ID changes to {after}.
+    why: &node-id-changed-why Kafka fails to start if the ID differs from the one in meta.properties of its data directory.
+    fix: Keep the node ID {item}.
+  cluster-id-changed:
+    title: Cluster ID no longer matches the stored data
+    message: The cluster ID changes from {before} to {after}.
+    why: *node-id-changed-why
+    fix: Keep the cluster ID {before}.
+ko:
+  title: 변경으로 클러스터가 기존 데이터와 분리됩니다
+  why: 이 변경을 배포하면 Kafka가 기존 토픽, 오프셋, 레코드 없이 시작됩니다.
+  fix: 기존 값({before})을 유지하거나, 배포하기 전에 데이터를 옮깁니다.
+  problems:
+    storage-replaced:
+      message: 브로커의 스토리지가 기존 위치({before})에서 새 위치({after})로 바뀝니다.
+    cluster-renamed:
+      title: MSK 클러스터 이름을 바꾸면 데이터가 삭제됩니다
+      message: 새 MSK 클러스터({after})가 기존 클러스터({before})를 대체합니다.
+    resource-renamed:
+      title: 리소스 이름을 바꾸면 클러스터가 교체됩니다
+      message: Terraform이 기존 리소스({before})를 새 리소스({after})로 교체합니다.
+      fix: "`moved` 블록에 새 주소를 선언합니다"
+    immutable-argument:
+      title: 인수 변경으로 클러스터가 교체됩니다
+      message: "{item} 값을 바꾸면 {cluster.name} 클러스터가 교체됩니다."
+      fix: "{item} 변경을 되돌리거나, 먼저 새 클러스터로 데이터를 복사합니다."
+    node-id-changed:
+      title: 노드 ID가 저장된 데이터와 맞지 않습니다
+      message: "{location}의 데이터는 {item}번 노드의 것이지만 노드 ID가 {after}번으로 바뀝니다."
+      why: ID가 데이터 디렉터리의 meta.properties와 다르면 Kafka가 시작되지 않습니다.
+      fix: 기존 노드 ID({item})를 유지합니다.
+    cluster-id-changed:
+      title: 클러스터 ID가 저장된 데이터와 맞지 않습니다
+      message: 클러스터 ID가 기존 값({before})에서 새 값({after})으로 바뀝니다.
+      why: ID가 데이터 디렉터리의 meta.properties와 다르면 Kafka가 시작되지 않습니다.
+      fix: 기존 클러스터 ID({before})를 유지합니다.
 examples:
   - bad: compose.yml
     name: another volume
@@ -32,7 +83,7 @@ examples:
         services:
           kafka:
             image: apache/kafka:4.1.0
-            # finding:
+            # finding: storage-replaced
             volumes: ["orders:/data"]
             environment: {KAFKA_LOG_DIRS: /data/logs}
         volumes: {orders: }
@@ -59,7 +110,7 @@ examples:
         kind: Kafka
         metadata:
           name: orders
-          # finding:
+          # finding: storage-replaced
           namespace: streams
         spec: {kafka: {listeners: [{name: tls, port: 9093, type: internal, tls: true}]}}
   - bad: main.tf
@@ -72,7 +123,7 @@ examples:
         }
       main.tf: |
         resource "aws_msk_cluster" "orders" {
-          # finding:
+          # finding: cluster-renamed
           cluster_name  = "payments"
           kafka_version = "3.9.x"
         }
@@ -90,7 +141,7 @@ examples:
         services:
           kafka:
             image: apache/kafka:4.1.0
-            # finding:
+            # finding: node-id-changed
             volumes: ["kafka:/data"]
             environment: {KAFKA_LOG_DIRS: /data/logs, KAFKA_NODE_ID: 2}
         volumes: {kafka: }
@@ -120,7 +171,7 @@ examples:
           kafka_version = "3.9.x"
         }
       main.tf: |
-        # finding:
+        # finding: resource-renamed
         resource "aws_msk_cluster" "main" {
           cluster_name  = "orders"
           kafka_version = "3.9.x"
@@ -152,9 +203,27 @@ examples:
           broker_node_group_info { security_groups = [aws_security_group.kafka.id] }
         }
       main.tf: |
-        # finding:
+        # finding: immutable-argument
         resource "aws_msk_cluster" "orders" {
           cluster_name  = "orders"
           kafka_version = "3.9.x"
           broker_node_group_info { security_groups = [aws_security_group.kafka.id, "sg-1"] }
         }
+  - bad: compose.yml
+    name: another cluster ID for the same volume
+    files:
+      before/compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+            volumes: ["kafka:/data"]
+            environment: {KAFKA_LOG_DIRS: /data/logs, KAFKA_PROCESS_ROLES: broker, CLUSTER_ID: q1Sh-9_ISia_zwGINzRvyQ}
+        volumes: {kafka: }
+      compose.yml: |
+        services:
+          kafka:
+            image: apache/kafka:4.1.0
+            volumes: ["kafka:/data"]
+            # finding: cluster-id-changed
+            environment: {KAFKA_LOG_DIRS: /data/logs, KAFKA_PROCESS_ROLES: broker, CLUSTER_ID: b7Tk-2_ISia_zwGINzRvyQ}
+        volumes: {kafka: }

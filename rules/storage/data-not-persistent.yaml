@@ -1,5 +1,5 @@
 id: data-not-persistent
-title: Data is lost with the container
+title: Data is not on persistent storage
 impact: data-loss
 severity: {production: critical, test: medium, development: low}
 escalate:
@@ -13,29 +13,217 @@ escalate:
     severity: {production: medium, test: low}
 for: directory
 when: "!cluster.is_running"
-require: directory.storage_kind in ["volume", "host", "disk"]
-message: |-
-  {directory.node.name}: data{directory.shown_path == "" ? "" : " in "}{directory.shown_path} {directory.storage_problem}{directory.next_start}
+check: storage.directories.persistence
 yields-to: [volume-misses-log-dir]
 guide: "3"
 references:
   - https://docs.docker.com/engine/storage/volumes/
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
-why: |
-  The file system of a container is deleted with it. An anonymous volume, which only the image
-  declares, is not used again after docker compose down. A broker then starts without its replicas,
-  offsets and cluster ID, and a ZooKeeper server without its metadata.
+why: >-
+  The node comes back empty, a broker without its records and offsets, and a controller or
+  ZooKeeper server without the cluster's metadata. Data without another replica is lost.
 fix:
-  summary: '{directory.storage_kind == "emptied" ? "Do not delete the data in the command that starts the container" : directory.storage_kind in ["anonymous", "container", "hidden"] ? "First copy the data out of the container. Then keep it on a disk or in a volume that outlives the container" : "Keep the data on a disk or in a volume that outlives the container"}'
+  summary: Copy the data out of the container, and then keep it at a fixed path on a named volume
   set:
     log.dirs: "{directory.kept_path}"
   service:
     volumes: "{directory.new_mount}"
   effect: restart
   unsafe: true
-  note: |
-    {directory.storage_kind == "memory" ? "Take the path out of `tmpfs` too, since only one thing can be mounted there. The data in memory is lost when the container stops: change one node at a time, and go on when it has copied its data from the others." : ""}
-    {directory.storage_kind in ["memory", "emptied"] ? "" : "The new volume starts empty, and data in the container is deleted with it. Move one node at a time: stop it, copy its data from the stopped container into the new volume (`docker cp`), and start it with the change."}
+  note:
+    - when: kind == "memory"
+      text: >-
+        Also remove the path from `tmpfs`. Data in memory is lost when the container stops, so
+        change one node at a time, and continue when it has replicated its data from the others.
+    - when: kind != "memory"
+      text: >-
+        The new location starts empty, and data in the container is deleted with it. Move one node
+        at a time. Stop it, copy its data from the stopped container into the volume
+        (`docker cp`), and start it with the change.
+    - when: cluster.platform == "swarm"
+      text: A local volume stays on its host, so pin the service to that host with a placement constraint.
+    - when: directory.node.gets_id_from_zookeeper
+      text: &note-4-text >-
+        Also set broker.id to the current ID. Without it, an empty broker gets a new ID and its
+        partitions lose their leader.
+    - when: directory.locked_out_broker != ""
+      text: &note-5-text >-
+        If ZooKeeper loses this data, broker {directory.locked_out_broker} fails to start because
+        its cluster ID no longer matches.
+  platforms:
+    kubernetes:
+      summary: Give each pod its own volume with volumeClaimTemplates in a StatefulSet
+      code: |
+        spec:
+          template:
+            spec:
+              containers:
+                - volumeMounts:
+                    - name: data
+                      mountPath: {directory.usual_path}
+                      subPath: logs  # without lost+found
+          volumeClaimTemplates:
+            - metadata:
+                name: data
+              spec:
+                accessModes: [ReadWriteOnce]
+                resources:
+                  requests:
+                    storage: 100Gi
+      stages:
+        - Copy data that has no other replica out of the pods.
+        - when: "!is_known(directory.path) || directory.is_temporary"
+          text: Set {key} to the mountPath in the new manifest.
+        - >-
+          Claims cannot be added to an existing StatefulSet. Delete it with --cascade=orphan,
+          which keeps its pods, and create it again.
+        - &kubernetes-stages-4 >-
+          Delete one pod at a time, from 0 up, and wait each time until it has replicated its data
+          from the others.
+      note:
+        - when: directory.node.gets_id_from_zookeeper
+          text: *note-4-text
+        - when: directory.locked_out_broker != ""
+          text: *note-5-text
+    helm:
+      summary: Enable persistence in the chart's values
+      code: |
+        {directory.node.software == "zookeeper" ? "zookeeper" : "controller"}:
+          persistence:
+            enabled: true
+      stages:
+        - Copy data that has no other replica out of the pods.
+        - >-
+          Claims cannot be added to an existing StatefulSet. Delete it with --cascade=orphan,
+          which keeps its pods, and run `helm upgrade`.
+        - *kubernetes-stages-4
+      note:
+        - when: directory.node.software == "kafka"
+          text: For dedicated brokers, use broker.persistence. Up to chart 23, persistence is a top-level key.
+    strimzi:
+      summary: Use a KafkaNodePool with persistent-claim storage
+      code: |
+        spec:
+          storage:
+            type: jbod
+            volumes:
+              - id: 0
+                type: persistent-claim
+                size: 100Gi
+      stages:
+        - Create a new pool, because the operator cannot change the type of a volume.
+        - Move the partitions to the new pool, and then remove the old one.
+      note: >-
+        Controllers and ZooKeeper servers cannot be moved this way. For them, create a new cluster
+        and mirror the topics.
+    koperator:
+      summary: Replace emptyDir with pvcSpec under the brokers' storageConfigs
+      note: >-
+        First copy data that has no other replica out of the pods. Then change one pod at a time,
+        and wait each time until it has replicated its data from the others.
+problems:
+  no-volume:
+    title: Data is lost with the container
+    message: "{directory.node.name} has no persistent volume for the data in {path}."
+  ephemeral-volume:
+    title: Data is lost with the pod
+    message: The data of {directory.node.name} in {path} is on ephemeral storage.
+  in-memory:
+    title: Data is only in memory
+    message: The data of {directory.node.name} in {path} is on a tmpfs mount.
+  hostname-in-path:
+    title: Data directory changes with each new container
+    message: >-
+      The data directory {path} of {directory.node.name} is named after the container's random
+      host name.
+  deleted-at-start:
+    title: Start command deletes the data
+    message: The command of {directory.node.name} deletes the data in {path} before every start.
+    fix: Remove the deletion from the container's command.
+  temporary-directory:
+    title: Operating system can delete the data
+    message: The data of {directory.node.name} is in the temporary directory {path}.
+    fix:
+      summary: Move the data to a persistent directory, such as {directory.usual_path}
+      note: >-
+        The new directory starts empty. Move one node at a time. Stop it, copy its data there, and
+        start it with the new path.
+ko:
+  title: 데이터가 영구 스토리지에 있지 않습니다
+  why: >-
+    노드가 빈 상태로 다시 시작됩니다. 브로커는 레코드와 오프셋을, 컨트롤러와 ZooKeeper 서버는 클러스터
+    메타데이터를 잃습니다. 다른 복제본이 없는 데이터는 유실됩니다.
+  fix:
+    summary: 컨테이너에서 데이터를 복사해 둔 뒤, 이름 있는 볼륨의 고정된 경로에 보관합니다
+    note:
+      - >-
+        `tmpfs`에서도 이 경로를 제거합니다. 메모리의 데이터는 컨테이너가 멈추면 사라지므로 노드를 한 대씩
+        바꾸고, 다른 노드에서 복제를 마치면 계속합니다.
+      - >-
+        새 위치는 비어 있고, 컨테이너 안의 데이터는 컨테이너와 함께 삭제됩니다. 노드를 한 대씩 중지하고, 중지된
+        컨테이너의 데이터를 볼륨에 복사한 뒤(`docker cp`) 변경된 설정으로 시작합니다.
+      - 로컬 볼륨은 호스트에 남으므로 배치 제약으로 서비스를 그 호스트에 고정합니다.
+      - &ko-note-4 broker.id도 현재 ID로 설정합니다. 그러지 않으면 데이터를 잃은 브로커가 새 ID를 받아 파티션의 리더가 없어집니다.
+      - &ko-note-5 >-
+        ZooKeeper가 이 데이터를 잃으면 클러스터 ID가 맞지 않아
+        {directory.locked_out_broker} 브로커가 시작되지 않습니다.
+    platforms:
+      kubernetes:
+        summary: StatefulSet의 volumeClaimTemplates로 파드마다 볼륨을 할당합니다
+        stages:
+          - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
+          - 새 매니페스트에서 {key} 값을 mountPath로 설정합니다.
+          - >-
+            기존 StatefulSet에는 클레임을 추가할 수 없습니다. 파드가 유지되도록
+            --cascade=orphan으로 삭제한 뒤 다시 만듭니다.
+          - 파드를 0번부터 하나씩 삭제하고, 매번 다른 파드에서 복제를 마칠 때까지 기다립니다.
+        note:
+          - *ko-note-4
+          - *ko-note-5
+      helm:
+        summary: 차트의 values에서 persistence를 켭니다
+        stages:
+          - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
+          - >-
+            기존 StatefulSet에는 클레임을 추가할 수 없습니다. 파드가 유지되도록
+            --cascade=orphan으로 삭제한 뒤 `helm upgrade`를 실행합니다.
+          - 파드를 0번부터 하나씩 삭제하고, 매번 다른 파드에서 복제를 마칠 때까지 기다립니다.
+        note:
+          - 전용 브로커에는 broker.persistence를 사용합니다. 차트 23까지는 persistence가 최상위 키입니다.
+      strimzi:
+        summary: persistent-claim 스토리지가 있는 KafkaNodePool을 사용합니다
+        stages:
+          - 오퍼레이터는 볼륨 유형을 바꿀 수 없으므로 새 풀을 만듭니다.
+          - 파티션을 새 풀로 옮긴 뒤 기존 풀을 제거합니다.
+        note: 컨트롤러와 ZooKeeper 서버는 이 방법으로 옮길 수 없습니다. 이 경우 새 클러스터를 만들고 토픽을 미러링합니다.
+      koperator:
+        summary: 브로커의 storageConfigs에서 emptyDir을 pvcSpec으로 바꿉니다
+        note: >-
+          먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
+          파드에서 복제를 마칠 때까지 기다립니다.
+  problems:
+    no-volume:
+      title: 컨테이너와 함께 데이터가 사라집니다
+      message: "{directory.node.name}의 데이터({path})에 영구 볼륨이 없습니다."
+    ephemeral-volume:
+      title: 파드와 함께 데이터가 사라집니다
+      message: "{directory.node.name}의 데이터({path})가 임시 스토리지에 있습니다."
+    in-memory:
+      title: 데이터가 메모리에만 있습니다
+      message: "{directory.node.name}의 데이터({path})가 tmpfs 마운트에 있습니다."
+    hostname-in-path:
+      title: 컨테이너를 만들 때마다 데이터 디렉터리가 바뀝니다
+      message: "{directory.node.name}의 데이터 디렉터리({path}) 이름에 컨테이너의 임의 호스트 이름이 들어갑니다."
+    deleted-at-start:
+      title: 시작 명령이 데이터를 삭제합니다
+      message: "{directory.node.name}의 명령이 시작할 때마다 {path}의 데이터를 삭제합니다."
+      fix: 컨테이너의 명령에서 삭제 부분을 제거합니다.
+    temporary-directory:
+      title: 운영체제가 데이터를 삭제할 수 있습니다
+      message: "{directory.node.name}의 데이터가 임시 디렉터리({path})에 있습니다."
+      fix:
+        summary: 데이터를 {directory.usual_path} 같은 영구 디렉터리로 옮깁니다
+        note: 새 디렉터리는 비어 있습니다. 노드를 한 대씩 중지하고 데이터를 복사한 뒤 새 경로로 시작합니다.
 examples:
   - bad: compose
     name: a folder named after the host, which is another one in the next container
@@ -47,7 +235,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_HOST_NAME: kafka.example.com
           volumes:
-            # finding:
+            # finding: hostname-in-path
             - data:/kafka
       volumes: {data: {}}
   - bad: compose
@@ -60,7 +248,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_HOST_NAME: kafka.example.com
           volumes:
-            # finding:
+            # finding: hostname-in-path
             - data:/kafka
           deploy: {placement: {constraints: [node.hostname == kafka-1]}}
       volumes: {data: {}}
@@ -81,7 +269,7 @@ examples:
     name: a folder named after the host, in a volume that only the image declares
     text: |
       services:
-        # finding:
+        # finding: no-volume
         kafka:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
@@ -93,7 +281,7 @@ examples:
     name: ZooKeeper forgets the ID of the cluster, and the broker keeps it
     text: |
       services:
-        # finding:
+        # finding: no-volume
         zookeeper:
           image: zookeeper:3.9
         kafka:
@@ -111,7 +299,7 @@ examples:
       services:
         kafka:
           image: apache/kafka:4.1.0
-          # finding:
+          # finding: deleted-at-start
           command: sh -c "rm -rf /srv/kafka/* && exec /opt/kafka/bin/kafka-server-start.sh /srv/server.properties --override log.dirs=/srv/kafka"
           volumes: ["kafka:/srv/kafka"]
       volumes: {kafka: }
@@ -122,7 +310,7 @@ examples:
         zk:
           image: zookeeper:3.9
           volumes: ["zk-data:/data", "zk-log:/datalog"]
-        # finding:
+        # finding: no-volume
         kafka:
           image: bitnamilegacy/kafka:3.9
           environment:
@@ -132,7 +320,7 @@ examples:
     name: a volume that only the image declares is anonymous
     text: |
       services:
-        # finding:
+        # finding: no-volume
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment:
@@ -150,7 +338,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
           tmpfs:
-            # finding:
+            # finding: in-memory
             - /var/lib/kafka/data
   - good: compose
     text: |
@@ -198,3 +386,25 @@ examples:
             - kafka:/opt/kafka/data
       volumes:
         kafka:
+  - bad: server.properties
+    text: |
+      broker.id=0
+      # finding: temporary-directory
+      log.dirs=/tmp/kafka-logs
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+  - bad: strimzi
+    by-hand: the operator cannot change the type of a volume
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: KafkaNodePool
+      metadata: {name: brokers, labels: {strimzi.io/cluster: orders}}
+      spec:
+        replicas: 3
+        roles: [controller, broker]
+        # finding: ephemeral-volume
+        storage: {type: ephemeral}
+      ---
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec: {kafka: {listeners: [{name: tls, port: 9093, type: internal, tls: true}]}}

@@ -1,22 +1,35 @@
 id: disk-of-one-machine
-title: The data is on a disk that only one machine has
+title: Data is on a disk that is tied to one host
 impact: outage
 severity: {production: low, test: off, development: off}
 for: directory
 when: directory.node.software == "kafka"
 require: is_absent(directory.machine_disk)
-message: "{directory.node.name}: data is on local disks of the Kubernetes nodes (storage class {directory.machine_disk}), so a broker's pod cannot start once its node is replaced"
+message: The data of {directory.node.name} is on local disks of the storage class {directory.machine_disk}.
 references:
   - https://kubernetes.io/docs/concepts/storage/volumes/#local
   - https://strimzi.io/docs/operators/latest/deploying
-why: |
-  A local volume binds its pod to one machine. When the machine is gone, the pod waits for a volume that
-  does not exist any more, until its claim is deleted by hand. The broker then starts with an empty disk
-  and copies all of its replicas again.
+why: >-
+  When the Kubernetes node is replaced, the pod cannot start until its claim is deleted. The
+  broker then has to copy all of its replicas again.
 fix:
-  summary: Use a storage class whose disks outlive the machines, or plan to delete the broker's PersistentVolumeClaim after a machine is lost
-  note: Local disks are faster. They are no risk for the records as long as every topic has three replicas.
-  by-hand: the data has to move
+  summary: >-
+    Use a storage class whose disks outlive the hosts, or plan to delete the broker's
+    PersistentVolumeClaim after a host is lost
+  note: Local disks are faster, and a reasonable choice if every topic has three replicas.
+ko:
+  title: 데이터가 호스트 하나에 묶인 디스크에 있습니다
+  message: >-
+    {directory.node.name}의 데이터가 {directory.machine_disk} 스토리지 클래스의 로컬
+    디스크에 있습니다.
+  why: >-
+    Kubernetes 노드가 교체되면 클레임을 삭제할 때까지 파드가 시작되지 않습니다. 그 뒤 브로커는 모든 복제본을
+    다시 복사해야 합니다.
+  fix:
+    summary: >-
+      호스트와 무관하게 디스크가 유지되는 스토리지 클래스를 쓰거나, 호스트 유실 시 브로커의
+      PersistentVolumeClaim을 삭제하는 절차를 마련합니다
+    note: 로컬 디스크는 더 빠르며, 모든 토픽의 복제본이 3개라면 합리적인 선택입니다.
 examples:
   - bad: strimzi
     text: |

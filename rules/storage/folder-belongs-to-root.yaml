@@ -1,22 +1,69 @@
 id: folder-belongs-to-root
-title: The data folder belongs to another user than Kafka's
+title: Data directory is owned by root
 impact: broken
 severity: {production: medium, test: medium, development: medium}
 for: directory
 when: directory.node.is_containerised && cluster.platform in ["compose", "kubernetes"]
-require: directory.user_without_access == ""
-message: "{directory.node.name} cannot write to {directory.shown_path}{directory.why_root_owns_it}, but the container runs as user {directory.user_without_access}"
+check: storage.ownership.ownership
 references:
   - https://docs.docker.com/engine/storage/bind-mounts/
   - https://github.com/bitnami/containers/tree/main/bitnami/kafka#persisting-your-data
-why: |
-  Docker creates a mounted folder that does not exist yet as root. The image does not run as root, so on
-  Linux it stops with "Permission denied". Docker Desktop gives every container access to such a folder,
-  but not to a new volume at a path that the image does not have: that one belongs to root everywhere.
-  So do the disks that Kubernetes creates in a cloud. It gives them to the group fsGroup of the pod.
-fix: |
-  Use a named volume for the image's own data folder, or create the host folder before the first start
-  and give it to that user: `mkdir -p FOLDER && sudo chown -R {directory.user_without_access} FOLDER`.
+why: The image does not run as root, so it cannot write its data and exits with "Permission denied".
+problems:
+  host-directory:
+    title: Docker creates the host directory as root
+    message: >-
+      User {user} of {directory.node.name} cannot write to {directory.shown_path} if Docker on
+      Linux has to create the host directory.
+    fix:
+      summary: Create the host directory before the first start, and make user {user} its owner
+      code: mkdir -p DIRECTORY && sudo chown -R {user} DIRECTORY
+      note: A named volume at the image's own data directory needs no such step.
+  volume-outside-image:
+    title: Volume at a path outside the image is owned by root
+    message: >-
+      User {user} of {directory.node.name} cannot write to a new volume at {directory.shown_path},
+      which does not exist in the image.
+    fix: >-
+      Use the image's own data directory for both the volume and the data, or make user {user} the
+      volume's owner.
+  fs-group-missing:
+    title: Pod has no fsGroup for its data volume
+    message: >-
+      Without fsGroup, user {user} of {directory.node.name} cannot write to {directory.shown_path}
+      on a new disk.
+    fix:
+      summary: Set fsGroup in the pod's securityContext
+      code: |
+        spec:
+          template:
+            spec:
+              securityContext:
+                fsGroup: {user}
+ko:
+  title: 데이터 디렉터리의 소유자가 root입니다
+  why: 이미지가 root로 실행되지 않으므로 데이터를 쓰지 못하고 "Permission denied" 오류로 종료됩니다.
+  problems:
+    host-directory:
+      title: Docker가 호스트 디렉터리를 root 소유로 만듭니다
+      message: >-
+        Linux의 Docker가 호스트 디렉터리를 새로 만들면 {directory.node.name}의
+        사용자({user})는 {directory.shown_path}에 쓸 수 없습니다.
+      fix:
+        summary: 처음 시작하기 전에 호스트 디렉터리를 만들고 소유자를 컨테이너 사용자({user})로 바꿉니다
+        note: 이미지의 기본 데이터 디렉터리에 이름 있는 볼륨을 마운트하면 이 작업이 필요 없습니다.
+    volume-outside-image:
+      title: 이미지에 없는 경로의 볼륨은 root 소유입니다
+      message: >-
+        {directory.node.name}의 사용자({user})는 이미지에 없는
+        경로({directory.shown_path})의 새 볼륨에 쓸 수 없습니다.
+      fix: 볼륨과 데이터 경로 모두 이미지의 기본 데이터 디렉터리를 사용하거나, 볼륨 소유자를 컨테이너 사용자({user})로 바꿉니다.
+    fs-group-missing:
+      title: 파드에 데이터 볼륨을 위한 fsGroup이 없습니다
+      message: >-
+        fsGroup이 없으면 {directory.node.name}의 사용자({user})는 새 디스크의
+        {directory.shown_path}에 쓸 수 없습니다.
+      fix: 파드의 securityContext에 fsGroup을 설정합니다
 examples:
   - bad: kubernetes
     name: a new disk
@@ -35,7 +82,7 @@ examples:
                 image: confluentinc/cp-kafka:7.9.0
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}]
                 volumeMounts:
-                  # finding:
+                  # finding: fs-group-missing
                   - {name: data, mountPath: /var/lib/kafka}
         volumeClaimTemplates:
           - metadata: {name: data}
@@ -58,7 +105,7 @@ examples:
                 image: confluentinc/cp-kafka:7.9.0
                 env: [{name: KAFKA_ZOOKEEPER_CONNECT, value: "zookeeper:2181"}]
                 volumeMounts:
-                  - {name: data, mountPath: /var/lib/kafka}
+                  - {name: data, mountPath: /var/lib/kafka/data, subPath: logs}
         volumeClaimTemplates:
           - metadata: {name: data}
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 100Gi}}}
@@ -69,7 +116,7 @@ examples:
           image: bitnami/kafka:3.9
           environment: {KAFKA_CFG_ZOOKEEPER_CONNECT: "zk.example.com:2181"}
           volumes:
-            # finding:
+            # finding: host-directory
             - ./data/kafka:/bitnami/kafka
   - bad: compose
     name: a volume where the image has no folder
@@ -85,7 +132,7 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
             KAFKA_LOG_DIRS: /tmp/kraft-combined-logs
           volumes:
-            # finding:
+            # finding: volume-outside-image
             - kafka:/tmp/kraft-combined-logs
       volumes:
         kafka: {}

@@ -1,5 +1,5 @@
 id: future-timestamps-accepted
-title: A record with a timestamp in the future is never deleted
+title: Future timestamps can block retention
 impact: outage
 severity: {production: low, test: off, development: off}
 escalate:
@@ -8,22 +8,36 @@ escalate:
 for: broker
 when: '(!has(cluster.managed) || cluster.platform == "msk") && broker["log.message.timestamp.type"] == "CreateTime" && "delete" in broker["log.cleanup.policy"]'
 require: broker.refuses_future_records
-message: "{broker.name}: timestamps far in the future are accepted, and one such record can block the deletion of old data in its partition"
+message: "{broker.name} accepts records with timestamps more than a year in the future."
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.message.timestamp.after.max.ms
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-937%3A+Improve+Message+Timestamp+Validation
-why: |
-  Kafka deletes a segment when its latest timestamp is older than the retention time. A producer
-  with a wrong clock, or one that sends seconds as milliseconds or the reverse, stops that for
-  centuries, and for all segments after it. Since Kafka 4.0, brokers refuse timestamps that are more
-  than an hour ahead.
+why: >-
+  Kafka deletes a segment when its newest timestamp has expired. One record from a producer with a
+  wrong clock or time unit keeps that segment and all later ones on the disk.
 fix:
-  summary: '{broker.knows_limit_ahead ? "Refuse" : "Upgrade to Kafka 3.6 or later and refuse"} records from more than an hour ahead, as Kafka 4.0 does'
+  summary: On Kafka 3.6 or later, limit log.message.timestamp.after.max.ms to one hour (3600000)
   set:
     log.message.timestamp.after.max.ms: '{broker.knows_limit_ahead ? "3600000" : ""}'
   effect: rolling-restart
   unsafe: true
-  note: Producers with a wrong clock then get an error.
+  note:
+    - when: "!broker.knows_limit_ahead"
+      text: Earlier versions ignore this setting and have to be upgraded first.
+    - This is the default since Kafka 4.0. Producers with a wrong clock then get an error.
+ko:
+  title: 미래의 타임스탬프가 데이터 삭제를 막을 수 있습니다
+  message: "{broker.name}에서 타임스탬프가 1년 넘게 미래인 레코드를 허용합니다."
+  why: >-
+    Kafka는 가장 최근 타임스탬프가 만료된 세그먼트를 삭제합니다. 시계나 시간 단위가 잘못된 프로듀서의 레코드 하나
+    때문에 그 세그먼트와 이후 세그먼트가 모두 디스크에 남습니다.
+  fix:
+    summary: >-
+      Kafka 3.6 이상에서 log.message.timestamp.after.max.ms를
+      1시간(3600000)으로 제한합니다
+    note:
+      - 이전 버전은 이 설정을 무시하므로 먼저 업그레이드해야 합니다.
+      - Kafka 4.0부터는 이 값이 기본값입니다. 시계가 잘못된 프로듀서는 오류를 받게 됩니다.
 examples:
   - bad: compose
     name: the default before Kafka 4.0
@@ -48,7 +62,9 @@ examples:
       services:
         kafka:
           image: apache/kafka:4.1.1
-          environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER}
+          environment: {KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: 1, KAFKA_CONTROLLER_QUORUM_VOTERS: "1@kafka:9093", KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093", KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER, KAFKA_LOG_DIRS: /var/lib/kafka/data}
+          volumes: ["kafka:/var/lib/kafka/data"]
+      volumes: {kafka: {}}
   - good: compose
     name: a limit in both directions
     text: |
@@ -59,3 +75,5 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_LOG_MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS: 604800000
+          volumes: ["kafka:/var/lib/kafka/data"]
+      volumes: {kafka: {}}

@@ -1,23 +1,29 @@
 id: log-cleaner-disabled
-title: Compacted topics grow without limit
+title: Log compaction is disabled
 impact: outage
 severity: {production: high, test: medium, development: low}
 for: broker
 when: is_set(broker["log.cleaner.enable"])
 require: broker["log.cleaner.enable"]
-message: "{broker.name}: compaction is off (log.cleaner.enable=false), so __consumer_offsets and all other compacted topics grow without limit"
+message: "{broker.name} has log.cleaner.enable=false."
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.cleaner.enable
   - https://kafka.apache.org/documentation/#compaction
-why: |
-  Only the log cleaner removes old records from compacted topics. Without it, __consumer_offsets
-  grows with every commit until the disk is full, and a new group coordinator needs minutes or hours
-  to load its partitions.
+why: >-
+  Compacted topics such as __consumer_offsets grow until the disk is full, and a new group
+  coordinator needs minutes or hours to load its offsets.
 fix:
   summary: Enable the log cleaner
   set:
     log.cleaner.enable: true
   effect: rolling-restart
+ko:
+  title: 로그 컴팩션이 꺼져 있습니다
+  message: "{broker.name}에 log.cleaner.enable=false 설정이 있습니다."
+  why: >-
+    __consumer_offsets 같은 컴팩션 토픽이 디스크가 찰 때까지 커지고, 새 그룹 코디네이터가 오프셋을 읽는
+    데 몇 분에서 몇 시간이 걸립니다.
+  fix: 로그 클리너를 켭니다
 examples:
   - bad: server.properties
     text: |

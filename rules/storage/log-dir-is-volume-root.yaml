@@ -1,23 +1,34 @@
 id: log-dir-is-volume-root
-title: A new volume can keep Kafka from starting
+title: Log directory is the root of a volume
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: directory
 require: "!directory.is_volume_root"
-message: "{directory.node.name}: {directory.shown_path} is the root of a volume; on ext4 it contains lost+found, which can keep Kafka from starting"
+message: >-
+  The log directory {directory.shown_path} of {directory.node.name} is the root of a volume, which
+  contains lost+found on ext4.
 references:
   - https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
-why: |
-  A new ext4 file system contains a folder lost+found. Kafka takes every folder in a log directory for a
-  partition, and exits because this one is not called TOPIC-NUMBER.
+why: >-
+  Kafka treats every subdirectory as a partition, and fails to start because lost+found is not
+  named TOPIC-NUMBER.
 fix:
-  summary: Move the records into a folder of the volume, and keep them there
+  summary: Move the data into a subdirectory of the volume, and set log.dirs to it
   set:
     log.dirs: "{directory.paths_below_root}"
   effect: restart
   unsafe: true
-  note: Where a broker already runs, stop it and move its data there first.
+  note: If the node already has data, stop it and move the data there first.
+ko:
+  title: 로그 디렉터리가 볼륨의 루트입니다
+  message: >-
+    {directory.node.name}의 로그 디렉터리({directory.shown_path})가 볼륨의 루트이며,
+    ext4에서는 여기에 lost+found가 있습니다.
+  why: Kafka는 모든 하위 디렉터리를 파티션으로 취급하는데, lost+found는 TOPIC-NUMBER 형식이 아니므로 시작에 실패합니다.
+  fix:
+    summary: 데이터를 볼륨의 하위 디렉터리로 옮기고 log.dirs에 그 경로를 설정합니다
+    note: 노드에 이미 데이터가 있다면 먼저 노드를 중지하고 데이터를 그곳으로 옮기십시오.
 examples:
   - bad: kubernetes
     text: |
@@ -140,6 +151,7 @@ examples:
                     value: PLAINTEXT://$(POD_NAME).kafka:9092
   - good: kubernetes
     name: a network file system has no such folder
+    environment: test
     text: |
       apiVersion: apps/v1
       kind: StatefulSet

@@ -7,24 +7,50 @@ escalate:
     severity: {production: high, test: low, development: off}
 for: directory
 require: "!directory.is_temporary"
-message: '{directory.node.name}: data is in {directory.temporary_path}, {is_known(directory.storage_kind) && directory.storage_kind in ["container", "anonymous"] ? "and is lost when the container is removed" : "where the operating system can delete it"}'
+message: The data of {directory.node.name} is in {directory.temporary_path}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.dirs
-why: |
-  The system deletes files in /tmp at a reboot or after some days without access. A broker that
-  starts with an empty directory has lost its replicas, and in KRaft also its cluster ID and its
-  votes.
+why: >-
+  Temporary files are deleted at a reboot, after some days without access, or with their
+  container. The node then loses its replicas and metadata.
 fix:
-  summary: Copy the data to a disk or volume of its own, and keep it there
+  summary: Copy the data to a persistent disk or volume, and use that as the data directory
   set:
     log.dirs: "{directory.kept_path}"
   service:
     volumes: "{directory.new_mount}"
   effect: restart
   unsafe: true
-  note: |
-    The new directory starts empty. Move one node at a time: stop it, copy its data there, and start it with
-    the change.
+  note: >-
+    The new directory starts empty. Move one node at a time. Stop it, copy its data there, and
+    start it with the new path.
+  platforms:
+    vm, live: Move the data to a persistent directory, such as {directory.usual_path}
+    strimzi:
+      summary: Give the KafkaNodePool a volume of type persistent-claim under spec.storage
+      note: &strimzi-note >-
+        First copy data that has no other replica out of the pods. Then change one pod at a time,
+        and wait each time until it has replicated its data from the others.
+    kubernetes, helm, cfk, koperator:
+      summary: Keep the data in a directory on a persistent volume
+      note: *strimzi-note
+ko:
+  title: 데이터가 임시 디렉터리에 있습니다
+  message: "{directory.node.name}의 데이터가 {directory.temporary_path}에 있습니다."
+  why: 임시 파일은 재부팅할 때, 며칠간 접근이 없을 때, 또는 컨테이너와 함께 삭제됩니다. 그러면 노드가 복제본과 메타데이터를 잃습니다.
+  fix:
+    summary: 데이터를 영구 디스크나 볼륨에 복사하고 그곳을 데이터 디렉터리로 사용합니다
+    note: 새 디렉터리는 비어 있습니다. 노드를 한 대씩 중지하고 데이터를 복사한 뒤 새 경로로 시작합니다.
+    platforms:
+      vm, live: 데이터를 {directory.usual_path} 같은 영구 디렉터리로 옮깁니다
+      strimzi:
+        summary: KafkaNodePool의 spec.storage에 persistent-claim 유형의 볼륨을 지정합니다
+        note: &ko-strimzi-note >-
+          먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
+          파드에서 복제를 마칠 때까지 기다립니다.
+      kubernetes, helm, cfk, koperator:
+        summary: 데이터를 영구 볼륨의 디렉터리에 보관합니다
+        note: *ko-strimzi-note
 examples:
   - bad: compose
     name: a temporary directory of the machine
@@ -75,10 +101,12 @@ examples:
     name: cp-kafka uses /var/lib/kafka/data by default
     text: |
       services:
-        zk: {image: "zookeeper:3.9"}
+        zk: {image: "zookeeper:3.9", volumes: ["./zk/data:/data", "./zk/log:/datalog"]}
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          volumes: ["kafka:/var/lib/kafka/data"]
+      volumes: {kafka: {}}
   - good: server.properties
     name: log.dirs overrides log.dir
     text: |

@@ -1,22 +1,35 @@
 id: network-file-system
-title: Kafka's data is on a network file system
+title: Data is on a network file system
 impact: outage
 severity: {production: critical, test: medium, development: off}
 for: directory
 when: directory.node.software == "kafka"
 require: is_absent(directory.network_share)
-message: "{directory.node.name}: data is on a network file server ({directory.network_share}), where deleting a topic can stop the broker"
+message: The data of {directory.node.name} is on a network file system ({directory.network_share}).
 references:
   - https://docs.confluent.io/platform/current/kafka/deployment.html
   - https://strimzi.io/docs/operators/latest/deploying
-why: |
-  NFS and similar file systems cannot delete files that are still open. When Kafka deletes or moves
-  a partition, it takes the error for a broken disk and stops using the whole log directory. File
-  locks and flushes are unreliable, too.
+why: >-
+  NFS and similar file systems cannot delete open files, so deleting or moving a partition can
+  take the whole log directory offline. Locks and flushes are also unreliable.
 fix:
-  summary: Give each broker a block device of its own, local or in the cloud (EBS, Persistent Disk)
-  note: Move one broker at a time. It fetches its replicas again from the others.
-  by-hand: the disk has to be there first
+  summary: Give each broker its own block device, local or in the cloud
+  note: >-
+    First copy data that has no other replica. Then move one broker at a time, and wait each time
+    until no partition is under-replicated.
+ko:
+  title: 데이터가 네트워크 파일 시스템에 있습니다
+  message: >-
+    {directory.node.name}의 데이터가 네트워크 파일
+    시스템({directory.network_share})에 있습니다.
+  why: >-
+    NFS 같은 파일 시스템은 열린 파일을 삭제하지 못하므로 파티션을 삭제하거나 옮길 때 로그 디렉터리 전체가 오프라인이
+    될 수 있습니다. 잠금과 플러시도 신뢰할 수 없습니다.
+  fix:
+    summary: 브로커마다 로컬 또는 클라우드의 전용 블록 장치를 할당합니다
+    note: >-
+      다른 복제본이 없는 데이터를 먼저 복사합니다. 그런 다음 브로커를 한 대씩 옮기고, 매번 복제 부족 파티션이 없어질
+      때까지 기다립니다.
 examples:
   - bad: server.properties
     name: a path that says so

@@ -5,19 +5,24 @@ severity: {production: medium, test: low, development: off}
 for: topic
 when: topic.kind != "internal" && topic.state_owner == "" && "delete" in topic.cleanup_policy
 require: topic.deletes_in_time || topic.retention_bytes != -1
-message: '{topic.name}: no retention limit by time or size, so {cluster.sizes_itself ? "storage costs keep growing" : "disks fill up"}'
+message: Retention for {topic.name} is not limited by time or size.
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_retention.ms
 peers: [superstream/infinite-retention, tflint-ruleset-kafka-config/msk_topic_config]
-why: |
-  Without a limit by time or size, Kafka keeps every record. A full disk takes the broker's log
-  directory offline, and with it every replica there.
+why: Storage use and costs keep growing. A disk that fills up takes all of its replicas offline.
 fix:
   summary: Delete records after 7 days, and set a longer retention only on topics that need it
   set:
     retention.ms: 604800000
   unsafe: true
   note: This deletes everything that is older. Choose the time that your consumers need.
+ko:
+  title: 레코드가 삭제되지 않습니다
+  message: "{topic.name}의 보존 기간과 크기에 제한이 없습니다."
+  why: 스토리지 사용량과 비용이 계속 늘어납니다. 디스크가 가득 차면 그 디스크의 모든 복제본이 오프라인이 됩니다.
+  fix:
+    summary: 레코드를 7일 뒤에 삭제하고, 필요한 토픽에만 더 긴 보존 기간을 설정합니다
+    note: 그보다 오래된 레코드는 모두 삭제됩니다. 컨슈머에 필요한 기간을 선택하십시오.
 examples:
   - bad: server.properties
     text: |

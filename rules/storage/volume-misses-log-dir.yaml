@@ -1,19 +1,17 @@
 id: volume-misses-log-dir
-title: The volume is not mounted at the data directory
+title: Volume is not mounted at the data directory
 impact: data-loss
 severity: {production: critical, test: high, development: medium}
 for: directory
-require: directory.misplaced_mount == ""
-message: "{directory.node.name}: data in {directory.path} is lost when the container is removed, because {directory.mount_problem}"
+check: storage.directories.mount_target
 guide: "3"
 references:
   - https://docs.docker.com/engine/storage/volumes/
-why: |
-  The broker writes to a directory outside the mounted volume, so its data is deleted with the
-  container. The same happens if the image declares a volume below the mount, because that volume
-  hides the mount.
+why: >-
+  The node writes outside the volume that is meant for its data, so the data is lost when the
+  container is removed.
 fix:
-  summary: First copy the data out of the container with `docker cp`. Then mount the volume where the broker writes its data
+  summary: Copy the data out of the container with `docker cp`, and then mount the volume at the data directory
   set:
     log.dirs: "{directory.kept_path}"
   service:
@@ -21,7 +19,50 @@ fix:
       "{directory.misplaced_mount}": "{directory.mount_target}"
   effect: restart
   unsafe: true
-  note: Without a copy, the data is lost when the container is recreated. Copy it into the volume before the broker starts again.
+  note: >-
+    Without a copy, the data is lost when the container is recreated. Copy it into the volume
+    before the node starts again.
+  platforms:
+    kubernetes, helm:
+      summary: Back up the data, and then use the same path for the volume's mountPath and the data directory
+      code: |
+        volumeMounts:
+          - name: data
+            mountPath: {directory.usual_path}
+            subPath: logs
+      note: >-
+        First copy data that has no other replica out of the pods. Then change one pod at a time,
+        and wait each time until it has replicated its data from the others.
+problems:
+  wrong-target:
+    message: The data of {directory.node.name} is in {directory.path}, but the volume is mounted at {target}.
+  mount-hidden:
+    title: Image's anonymous volume hides the data volume
+    message: >-
+      The data of {directory.node.name} in {directory.path} goes to the image's anonymous volume,
+      not to the mount at {target}.
+ko:
+  title: 볼륨이 데이터 디렉터리에 마운트되어 있지 않습니다
+  why: 노드가 데이터용 볼륨 밖에 기록하므로 컨테이너를 제거하면 데이터가 유실됩니다.
+  fix:
+    summary: "`docker cp`로 컨테이너의 데이터를 복사해 둔 뒤 볼륨을 데이터 디렉터리에 마운트합니다"
+    note: 복사하지 않으면 컨테이너를 다시 만들 때 데이터가 유실됩니다. 노드를 다시 시작하기 전에 볼륨에 복사해 넣으십시오.
+    platforms:
+      kubernetes, helm:
+        summary: 데이터를 백업한 뒤 볼륨의 mountPath와 데이터 디렉터리를 같은 경로로 맞춥니다
+        note: >-
+          먼저 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다. 그런 다음 파드를 하나씩 바꾸고, 매번 다른
+          파드에서 복제를 마칠 때까지 기다립니다.
+  problems:
+    wrong-target:
+      message: >-
+        {directory.node.name}의 데이터는 {directory.path}에 있지만 볼륨은
+        {target}에 마운트되어 있습니다.
+    mount-hidden:
+      title: 이미지의 익명 볼륨이 데이터 볼륨을 가립니다
+      message: >-
+        {directory.node.name}의 데이터({directory.path})가 {target} 마운트가 아닌
+        이미지의 익명 볼륨에 저장됩니다.
 examples:
   - bad: compose
     name: apache/kafka configured by variables writes to /tmp/kafka-logs
@@ -36,7 +77,7 @@ examples:
             KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
           volumes:
-            # finding:
+            # finding: wrong-target
             - kafka:/var/lib/kafka/data
       volumes: {kafka: {}}
   - bad: compose
@@ -47,27 +88,29 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           volumes:
-            # finding:
+            # finding: mount-hidden
             - kafka:/var/lib/kafka
       volumes: {kafka: {}}
   - good: compose
     name: volumes for certificates and scripts
+    environment: test
     text: |
       services:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          environment: {KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           volumes:
             - certs:/etc/kafka/secrets
             - ./jmx:/opt/jmx
       volumes: {certs: {}}
   - good: compose
     name: a folder that containers exchange files by is not for the broker's data
+    environment: test
     text: |
       services:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
-          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          environment: {KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           volumes: ["./data-transfer:/data-transfer"]
         connect:
           image: confluentinc/cp-kafka-connect:7.9.0

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.facts import load
+from kafkalint.facts.quorum.node_ids import gets_id_from_zookeeper
 from kafkalint.facts.storage.data_directories import (
     directories,
     is_temporary,
     misplaced_mount,
     storage_kind,
 )
-from kafkalint.facts.storage.forgotten_cluster import next_start
 from kafkalint.facts.storage.shared_directories import shared_with
 from kafkalint.facts.storage.volume_changes import (
     kept_path,
@@ -183,5 +183,4 @@ def test_a_broker_without_its_data_has_its_old_id_where_an_operator_gives_it(
 ) -> None:
     node = broker()
     replace(cluster(node), platform=platform)
-    (lost,) = directories(node)
-    assert ("gets a new ID" in next_start(lost)) is is_new
+    assert gets_id_from_zookeeper(node) is is_new

@@ -148,7 +148,6 @@ def test_images_that_get_no_updates(repository: str, since: str) -> None:
     found = recognise(repository)
     assert found is not None
     assert (found.maintained, found.since) == (False, since)
-    assert found.note
 
 
 @pytest.mark.parametrize(

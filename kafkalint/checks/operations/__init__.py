@@ -1,1 +1,1 @@
-"""Checks of the rule group operations."""
+"""Checks of resources, memory, shutdown, logs, system limits and upgrades."""

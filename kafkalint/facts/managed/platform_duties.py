@@ -49,10 +49,9 @@ def _is_current(last_day: str) -> bool:
     return not last_day or last_day >= versions.AS_OF.isoformat()
 
 
-def supported(platform: platforms.Platform) -> str:
-    """ "3.8, 3.9, 4.0, 4.1 on MSK as of 2026-08"."""
-    current = [each for each, last in platform.end_of_support.items() if _is_current(last)]
-    return f"{', '.join(current)} on {platform.title} as of {platform.as_of}"
+def supported(platform: platforms.Platform) -> tuple[str, ...]:
+    """Return the Kafka versions that the platform still supports."""
+    return tuple(version for version, last in platform.end_of_support.items() if _is_current(last))
 
 
 @fact

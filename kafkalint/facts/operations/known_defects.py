@@ -13,7 +13,7 @@ from kafkalint.kafka.release_defects import (
     known_vulnerabilities,
 )
 from kafkalint.model import Node
-from kafkalint.values import Value, unknown
+from kafkalint.values import Value, known, unknown
 
 
 @fact
@@ -73,21 +73,15 @@ def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, .
 
 @fact
 def worst_vulnerability(node: Node) -> str:
-    """The worst one and its effect: "CVE-2026-111115: one request … (no login needed)"."""
-    affecting = _affecting(node, known_vulnerabilities()).or_else(())
-    worst = next(
-        (each for each in affecting if each.before_login), affecting[0] if affecting else None
-    )
-    if worst is None:
-        return ""
-    return f"{worst.id}: {worst.effect}{' (no login needed)' if worst.before_login else ''}"
+    """Return the ID of the newest vulnerability, preferring those that need no authentication."""
+    return next(iter(anonymous_vulnerabilities(node).data or vulnerabilities(node).or_else(())), "")
 
 
 @fact
-def newest_fault(node: Node) -> str:
-    """The newest of its faults with its effect: "KAFKA-13773: a broker whose disk was full …"."""
-    affecting = _affecting(node, _faults(node)).or_else(())
-    return f"{affecting[0].id}: {affecting[0].effect}" if affecting else ""
+def anonymous_vulnerabilities(node: Node) -> Value[tuple[str, ...]]:
+    """Return the IDs of its vulnerabilities that can be exploited without authentication."""
+    defects = tuple(defect for defect in known_vulnerabilities() if defect.before_login)
+    return known(_ids(_affecting(node, defects)).or_else(()))
 
 
 @fact

@@ -8,7 +8,7 @@ from kafkalint.facts.operations.node_operation import CONFLUENT_WITH_ZOOKEEPER
 from kafkalint.kafka import versions
 from kafkalint.model import Node
 from kafkalint.regex import regex
-from kafkalint.values import Value, known
+from kafkalint.values import Value, absent, known
 
 _LAST_WITH_ZOOKEEPER = {
     "confluentinc/cp-kafka": f"confluentinc/cp-kafka:{CONFLUENT_WITH_ZOOKEEPER}",
@@ -55,9 +55,10 @@ _MOVED = {
 
 @fact
 def moved_image(node: Node) -> Value[str]:
-    """Where the node's image is now, if it cannot be pulled from where it was; "" if it can."""
+    """Return the new reference of an image that was removed from Docker Hub, or absent."""
     image = node.container.image if node.container else None
     reference = image.reference if image and not image.is_base else known("", node.anchor)
     text = reference.or_else("") or ""
     places = (each.sub(new, text, count=1) for each, new in _MOVED.items() if each.match(text))
-    return known(next(places, ""), *(reference.origins or (node.anchor,)))
+    moved = next(places, None)
+    return known(moved, *(reference.origins or (node.anchor,))) if moved else absent(node.anchor)

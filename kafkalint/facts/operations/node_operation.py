@@ -6,7 +6,6 @@ from kafkalint.containers.orchestrators import ORCHESTRATORS, orchestrator
 from kafkalint.facts import fact
 from kafkalint.facts.managed import platform_duties
 from kafkalint.facts.nodes.node_roles import is_kraft
-from kafkalint.facts.settings.effective_settings import effective, is_set
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import images, versions
 from kafkalint.model import Cluster, Container, Node
@@ -17,26 +16,6 @@ from kafkalint.values import Provenance, Value, absent, all_origins, known, unkn
 DEFAULT_HEAP = 1 << 30
 """-Xmx1G of kafka-server-start.sh, used if KAFKA_HEAP_OPTS is not set."""
 
-SMALLEST_HEAP = 10**9
-"""-Xmx1000m is common for the 1 GB of Kafka's own start script."""
-
-_TOOL = regex(
-    r"(?<![\w-])kafka-(?:topics|broker-api-versions|cluster|configs|metadata-quorum|consumer-groups)\b"
-)
-_HEAP_OF_TOOL = 256 << 20
-"""-Xmx256M of kafka-run-class.sh, if KAFKA_HEAP_OPTS does not give it the broker's own."""
-
-_OF_CLEANER = "log.cleaner.dedupe.buffer.size"
-_BESIDE_CLEANER = 32 << 20
-"""Bytes without which no broker starts."""
-_OF_REQUESTS = "socket.request.max.bytes"
-_REQUESTS = 5
-"""So many requests of the largest size have room in a heap that suits a broker."""
-
-_THREADS, _USUAL_THREADS = "num.io.threads", 8
-
-LARGEST_HEAP = 32 << 30
-"""Above it, Java needs twice the memory for its references."""
 
 CONFLUENT_WITH_ZOOKEEPER = "7.9.11"
 """The newest Confluent Platform with ZooKeeper mode (its 7.9 changelog, November 2026)."""
@@ -45,9 +24,6 @@ _NO_RESTART = frozenset({"no", "none", "false", "Never"})
 _OLDEST_OF_CONFLUENT = "3.6"
 """In Confluent Platform 7.6. All support for 7.5 ended on 2026-08-25 (docs.confluent.io, Supported
 Versions and Interoperability)."""
-_UNRESERVED = (
-    "no memory is requested, so Kubernetes kills the pod first when the host runs out of memory"
-)
 _FIXED_TAG = regex(r"\d\.\d|^(?:git-|sha-)?(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,40}$")
 """A version with at least two numbers, or the hash of a Git commit."""
 _HEAP = regex(r"-Xmx(\d{1,18})([kKmMgGtT]?)")
@@ -75,13 +51,6 @@ def image_is_pinned(node: Node) -> Value[bool]:
     if image.tag.is_absent:
         return known(False, *image.reference.origins)
     return image.tag.map(lambda tag: bool(_FIXED_TAG.search(tag))).at(image.reference.origins)
-
-
-@fact
-def shown_image(node: Node) -> str:
-    """The image as a sentence names it: "the image apache/kafka:4.1.0", or just "the image"."""
-    image = node.container.image if node.container else None
-    return f"the image {image.reference.or_else('') if image else ''}".rstrip()
 
 
 @fact
@@ -116,20 +85,19 @@ def image_is_maintained(node: Node) -> Value[bool]:
 
 
 @fact
-def image_note(node: Node) -> str:
-    """Why the image counts as unmaintained."""
+def image_name(node: Node) -> str:
+    """Return the reference of its image, or only the repository if the rest is unknown."""
     image = node.container.image if node.container else None
-    family = images.recognise(image.repository) if image and image.repository else None
-    return family.note if family else ""
+    return str(image.reference.or_else(image.repository)) if image else ""
 
 
 @fact
-def why_image_is_for_development(node: Node) -> Value[str]:
-    """Why its image is for development only; "" if it isn't."""
+def image_is_for_development(node: Node) -> Value[bool]:
+    """Return whether the publisher of its image advises against production use."""
     image = node.container.image if node.container else None
     family = images.recognise(image.repository) if image and image.repository else None
     if image is None or family is None:
-        return known("", node.anchor)
+        return known(False, node.anchor)
     return known(family.for_development, *image.reference.origins)
 
 
@@ -191,12 +159,19 @@ def has_supported_version(node: Node) -> Value[bool]:
 
 
 @fact
-def supported_versions(cluster: Cluster) -> str:
-    """Releases that receive fixes, and the date of this list: "4.2, 4.3, 4.4; as of 2026-11-22"."""
+def supported_versions(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the minor releases that receive fixes on the cluster's platform."""
     platform = platform_duties.platform_of(cluster)
     if platform.end_of_support:
-        return platform_duties.supported(platform)
-    return f"{', '.join(versions.supported())}; as of {versions.AS_OF.isoformat()}"
+        return known(platform_duties.supported(platform))
+    return known(tuple(versions.supported()))
+
+
+@fact
+def supported_versions_date(cluster: Cluster) -> str:
+    """Return the date on which `supported_versions` was last updated."""
+    platform = platform_duties.platform_of(cluster)
+    return str(platform.as_of if platform.end_of_support else versions.AS_OF)
 
 
 @fact
@@ -242,100 +217,15 @@ def heap_bytes(node: Node) -> Value[int]:
 
 def _share_of_limit(node: Node, percent: int, option: Value[str]) -> Value[int]:
     """The heap that Java takes by itself: a share of the container's memory."""
-    limit = _memory_limit(node)
+    limit = memory_limit(node)
     if not limit.is_known:
         return unknown("Java takes a share of memory that has no known limit", *option.origins)
     return known(limit.data * percent // 100, *all_origins([option, limit]))
 
 
-def _memory_limit(node: Node) -> Value[int]:
+def memory_limit(node: Node) -> Value[int]:
+    """Return the memory limit of its container or systemd unit, in bytes."""
     return node.container.memory_limit if node.container else node.memory_limit
-
-
-@fact
-def memory_problem(node: Node) -> Value[str]:
-    """Why heap or memory limit do not suit a broker; "" if they do."""
-    heap = heap_bytes(node)
-    if node.reserves_memory.or_else(True) is False:
-        return known(_UNRESERVED, *node.reserves_memory.origins)
-    if not heap.is_known:
-        return unknown(heap.reason, *heap.origins)
-    shown = _human(heap.data)
-    limit = _memory_limit(node)
-    if limit.is_known and heap.data > limit.data * 8 // 10:
-        fits = "leaves too little room within" if heap.data < limit.data else "needs more than"
-        text = f"a JVM with a heap of {shown} {fits} the memory limit of {_human(limit.data)}"
-        return known(text, *all_origins([limit, heap]))
-    check = node.container.healthcheck if node.container else absent()
-    is_checked = limit.is_known and _TOOL.search(str(check.or_else("")))
-    if is_checked and heap.data + _HEAP_OF_TOOL > limit.data * 8 // 10:
-        text = f"a heap of {shown} and a memory limit of {_human(limit.data)} leave too little room"
-        text = f"{text} for the second Java process that each health check starts"
-        return known(text, *all_origins([limit, check, heap]))
-    buffer = effective(node, _OF_CLEANER)
-    if heap.data < buffer.or_else(0) + _BESIDE_CLEANER:
-        text = f"a heap of {shown} cannot hold the log cleaner's buffer of {_human(buffer.data)}"
-        return known(f"{text}, so Kafka cannot start", *all_origins([heap, buffer]))
-    if heap.data < SMALLEST_HEAP:
-        return known(f"a heap of {shown} is too small for a broker under load", *heap.origins)
-    threads = _threads_of_load(node)
-    if heap.data <= DEFAULT_HEAP and threads.is_known:
-        load = f"a broker sized for {threads.data} I/O threads"
-        return known(f"a heap of {shown} is too small for {load}", *all_origins([heap, threads]))
-    is_seen = heap.origins != (node.anchor,)  # else these files do not show how Java is started
-    if heap.data <= DEFAULT_HEAP and node.cluster.platform == "vm" and is_seen:
-        which = "the default" if heap.is_default else "a"
-        return known(f"{which} heap of {shown} leaves no room for bursts of load", *heap.origins)
-    if heap.data > LARGEST_HEAP:
-        return known(f"a heap of {shown} causes long garbage collection pauses", *heap.origins)
-    if limit.is_unknown:
-        return unknown(limit.reason, *limit.origins)
-    request = effective(node, _OF_REQUESTS)
-    if request.or_else(0) * _REQUESTS > heap.data:
-        text = f"a few requests of {_human(request.data)} ({_OF_REQUESTS}) fill a heap of"
-        return known(f"{text} {shown}", *all_origins([request, heap]))
-    return known("", *heap.origins)
-
-
-def _threads_of_load(node: Node) -> Value[int]:
-    """num.io.threads of a broker tuned for high load; absent elsewhere."""
-    threads = effective(node, _THREADS)
-    is_raised = is_set(node, _THREADS) and threads.or_else(0) > _USUAL_THREADS
-    return threads if is_raised else absent(node.anchor)
-
-
-@fact
-def suitable_heap(node: Node) -> str:
-    """Java options for a heap that suits a broker; "" if it has one.
-
-    Too small becomes Kafka's own default, which every machine for a broker has to spare.
-    """
-    heap = heap_bytes(node).or_else(DEFAULT_HEAP)
-    if heap <= DEFAULT_HEAP and (_threads_of_load(node).is_known or node.cluster.platform == "vm"):
-        return "-Xms4g -Xmx4g"
-    if SMALLEST_HEAP <= heap <= LARGEST_HEAP:
-        return ""
-    return "-Xms1g -Xmx1g" if heap < SMALLEST_HEAP else "-Xms6g -Xmx6g"
-
-
-@fact
-def suitable_memory_limit(node: Node) -> str:
-    """A container limit of twice the heap; "" if the present one suffices."""
-    heap, problem = heap_bytes(node).or_else(0), memory_problem(node).or_else("")
-    if node.container is None or suitable_heap(node) or not problem or _OF_REQUESTS in problem:
-        return ""
-    mebibytes = -(-2 * heap >> 20)
-    small, large = orchestrator(node.cluster.platform).memory_units
-    return f"{mebibytes}{small}" if mebibytes % 1024 else f"{mebibytes // 1024}{large}"
-
-
-def _human(number: int) -> str:
-    for unit, size in (("GiB", 1 << 30), ("MiB", 1 << 20)):
-        if number >= size:
-            return (
-                f"{number / size:g} {unit}" if number % size == 0 else f"{number / size:.1f} {unit}"
-            )
-    return f"{number} bytes"
 
 
 @fact

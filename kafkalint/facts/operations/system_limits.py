@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.facts import fact, subject
+from kafkalint.facts import subject
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.formats.numbers import whole_number
 from kafkalint.model import Cluster, Entity
@@ -64,15 +64,3 @@ def _limit(text: str) -> int:
     """The hard limit of "1024:524288"; "infinity", "5min" and 0 seconds are never reached."""
     number = whole_number(text.rpartition(":")[2].strip().removesuffix("s"))
     return _UNLIMITED if number is None or number <= 0 else number
-
-
-@fact
-def resource(system_limit: SystemLimit) -> str:
-    """What it limits, and what happens when there are no more."""
-    if system_limit.name == "TimeoutStopSec":
-        return (
-            "seconds for shutdown, so the broker is killed before its partitions have new leaders"
-        )
-    if system_limit.name == "vm.max_map_count":
-        return "memory maps, so the broker crashes when its log segments (two each) use them up"
-    return "open files, so the broker stops when log segments and connections use them up"

@@ -290,15 +290,6 @@ def misplaced_mount(directory: Directory) -> Value[str]:
     return known("", node.anchor)
 
 
-@fact
-def mount_problem(directory: Directory) -> str:
-    """Why a volume for data does not contain its data."""
-    target = misplaced_mount(directory).or_else("")
-    if storage_kind(directory).or_else("") == "hidden":
-        return f"it goes to the image's anonymous volume, not to the mount at {target}"
-    return f"the volume is mounted at {target} instead"
-
-
 @once
 def _shared_folders(cluster: Cluster) -> frozenset[str]:
     """Folders of the host that several containers have: none of them keeps its own data there."""
@@ -344,22 +335,7 @@ def has_one_copy(node: Node) -> Value[bool]:
 
 
 @fact
-def storage_problem(directory: Directory) -> str:
-    """Why its data can be lost, after "data of kafka in /data"."""
-    return {
-        "anonymous": "is lost when the container is removed, because it is on an anonymous volume",
-        "container": "is lost when the container is removed, because no volume is mounted",
-        "memory": "is lost when the container stops, because it is in memory (tmpfs)",
-        "pod": "is lost when a pod is replaced, because the storage is ephemeral",
-        "cleared": "can be lost when the operating system cleans up temporary files",
-        "hidden": "is lost when the container is removed, as an anonymous volume hides the mount",
-        "emptied": "is deleted by the container's command before every start",
-        "renamed": "is not found by a new container, as the folder has the old host's name",
-    }.get(storage_kind(directory).or_else(""), "may be lost")
-
-
-@fact
 def shown_path(directory: Directory) -> str:
     """Its path, or as much of it as is known; "" for nothing."""
-    anywhere = f"a subfolder of {directory.folder}" if directory.folder else ""
+    anywhere = f"{directory.folder}/*" if directory.folder else ""
     return str(directory.path.or_else("") or anywhere)

@@ -7,7 +7,7 @@ import posixpath
 from kafkalint.facts import fact
 from kafkalint.facts.storage.container_paths import is_within, normal
 from kafkalint.facts.storage.data_directories import directories, mount_of
-from kafkalint.model import MOUNT, Directory
+from kafkalint.model import Directory
 from kafkalint.regex import regex
 from kafkalint.values import Value, derive, known
 
@@ -39,10 +39,10 @@ def _mounts(directory: Directory) -> dict[str, Value[str]]:
     """The types of the file systems above a path of a machine, as its other files say."""
     path = str(directory.path.or_else("") or "")
     return {
-        normal(key.removeprefix(MOUNT)): value.at((*value.origins, *directory.path.origins))
+        normal(mount_point): value.at((*value.origins, *directory.path.origins))
         for service in directory.node.cluster.related_services
-        for key, value in service.settings.items()
-        if path and key.startswith(MOUNT) and is_within(path, key.removeprefix(MOUNT))
+        for mount_point, value in service.host_setup.file_systems.items()
+        if path and is_within(path, mount_point)
     }
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from kafkalint.facts import fact, once
 from kafkalint.facts.nodes.node_roles import brokers, copies, zookeepers
-from kafkalint.facts.quorum.node_ids import gets_id_from_zookeeper
 from kafkalint.facts.storage.data_directories import directories, storage_kind
 from kafkalint.kafka import versions
 from kafkalint.model import Cluster, Directory, Node
@@ -20,18 +19,6 @@ def locked_out_broker(directory: Directory) -> str:
     """A broker that refuses to start once ZooKeeper has lost this directory; "" for none."""
     node = directory.node
     return _keeper_of_id(node.cluster) if node.software == "zookeeper" and _forgets(node) else ""
-
-
-@fact
-def next_start(directory: Directory) -> str:
-    """What keeps the cluster from working with the next container, after "data is lost"."""
-    if gets_id_from_zookeeper(directory.node):
-        return (
-            ". As broker.id is not set, the next container gets a new ID: topics lose their leader"
-        )
-    if broker := locked_out_broker(directory):
-        return f'. Broker "{broker}" then refuses to start, as its cluster ID no longer matches'
-    return ""
 
 
 def _forgets(node: Node) -> bool:

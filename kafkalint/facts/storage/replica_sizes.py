@@ -59,11 +59,9 @@ def _copies(cluster: Cluster) -> dict[str, list[int]]:
 
 
 @fact
-def largest_uncompacted(node: Node) -> str:
-    """The largest of these replicas, and how many more there are."""
-    replicas: tuple[str, ...] = uncompacted_replicas(node).or_else(())
-    rest = len(replicas) - _NAMED
-    return ", ".join(replicas[:_NAMED]) + (f" and {rest} more" if rest > 0 else "")
+def largest_uncompacted(node: Node) -> Value[tuple[str, ...]]:
+    """Return the three largest of `uncompacted_replicas`."""
+    return uncompacted_replicas(node).map(lambda replicas: replicas[:_NAMED])
 
 
 @fact

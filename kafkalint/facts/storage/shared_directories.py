@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 
 from kafkalint.facts import fact
-from kafkalint.facts.nodes.node_roles import copies, may_run_together
+from kafkalint.facts.nodes.node_roles import may_run_together
 from kafkalint.facts.storage.container_paths import normal
 from kafkalint.facts.storage.data_directories import (
     KEPT,
@@ -21,8 +21,6 @@ from kafkalint.values import Value, all_origins, known
 def shared_with(directory: Directory) -> Value[str]:
     """Another node with the same data directory; "" if there is none."""
     node = directory.node
-    if directory.claim.is_known and copies(node).or_else(1) > 1:
-        return known(f"the other pods of {node.name}", *directory.claim.origins)
     mine = place(directory)
     if mine is None:
         return known("", directory.node.anchor)
@@ -50,12 +48,6 @@ def _has_own_machine(directory: Directory, other: Node) -> bool:
 def _constraints(node: Node) -> set[str]:
     written = node.container.constraints if node.container else ()
     return {" ".join(str(each.data).split()) for each in written}
-
-
-@fact
-def sharing_nodes(directory: Directory) -> str:
-    """The two nodes with the same data directory, in the same order for both of them."""
-    return " and ".join(sorted((directory.node.name, shared_with(directory).or_else(""))))
 
 
 def place(directory: Directory) -> tuple[str, str, str] | None:

@@ -34,9 +34,8 @@ class Family(NamedTuple):
     title: str = ""  # "the bitnami image", for messages
     repository: str = ""  # as it was recognised: "bitnamilegacy/kafka"
     maintained: bool = True
-    note: str = ""  # why it is not maintained
     since: str = ""  # the day (ISO) from which it is not; "" where we have none
-    for_development: str = ""  # why it is for nothing else; "" if it also is for production
+    for_development: bool = False  # its publisher advises against production use
     volumes: tuple[str, ...] = ()  # VOLUME paths
     data_directories: tuple[str, ...] = ()  # where data goes by default
     config_files: Mapping[str, str] = _NOTHING
@@ -96,7 +95,7 @@ def recognise(repository: str, tag: str = "") -> Family | None:
     unmaintained = _index()["unmaintained"].get(pair)
     if recognised is None or unmaintained is None:
         return recognised
-    return recognised._replace(maintained=False, since=unmaintained[0], note=unmaintained[1])
+    return recognised._replace(maintained=False, since=unmaintained)
 
 
 def _described(pair: str, last: str, tag: str) -> Family | None:

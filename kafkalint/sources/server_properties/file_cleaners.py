@@ -6,9 +6,8 @@ import posixpath
 from collections.abc import Iterator
 
 from kafkalint.formats.text import Lines, Text
-from kafkalint.model import DELETES
+from kafkalint.model.host_setup import CleanupJob
 from kafkalint.regex import regex
-from kafkalint.values import Value
 
 _FIND = regex(r"\bfind\s+[\"']?(?P<folder>/[\w./-]+)(?P<how>[^\n]*)")
 _BY_AGE = regex(r"-(?:[mca]time|[mca]min|size|newer)\b")
@@ -20,8 +19,8 @@ _TEMPORARY = regex(r"(?m)^[dDeqQv][!+=~^$-]*\s+(?P<folder>/[\w./-]+)(?:\s+\S+){3
 """A line of tmpfiles.d with an age."""
 
 
-def deletions(text: Text) -> Iterator[tuple[str, Value[str]]]:
-    """The names of the files that the jobs in a text delete, by DELETES and their folder."""
+def cleanup_jobs(text: Text) -> Iterator[CleanupJob]:
+    """Yield the jobs in a script or configuration file that delete old files."""
     cleanups = []
     for line in _FIND.finditer(text.content):
         if _BY_AGE.search(line["how"]) and _DELETING.search(line["how"]):
@@ -35,4 +34,4 @@ def deletions(text: Text) -> Iterator[tuple[str, Value[str]]]:
         cleanups += [(line, "*") for line in _REMOVED.finditer(text.content)]
     for line, name in cleanups:
         place = Lines(text).origin(*line.span("folder"))
-        yield DELETES + posixpath.normpath(line["folder"]), Value(name, (place,))
+        yield CleanupJob(posixpath.normpath(line["folder"]), name, place)

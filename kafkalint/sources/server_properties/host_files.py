@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from dataclasses import replace
 from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
@@ -20,15 +21,16 @@ from kafkalint.formats.properties import Property
 from kafkalint.formats.text import Lines, Text
 from kafkalint.formats.tree_node import Node, Scalar, Sequence
 from kafkalint.kafka import certificates, login_files
-from kafkalint.model import LOGROTATE, MOUNT, SHIPPED_LOG4J, RelatedService, Topic
+from kafkalint.model import RelatedService, Topic
+from kafkalint.model.host_setup import HostSetup
 from kafkalint.model.hosts import is_loopback
 from kafkalint.property_files.property_file import explicit
 from kafkalint.property_files.property_settings import read_settings
 from kafkalint.regex import regex
 from kafkalint.source_interface import Workspace, readable
-from kafkalint.sources.server_properties.file_cleaners import deletions
+from kafkalint.sources.server_properties.file_cleaners import cleanup_jobs
 from kafkalint.sources.server_properties.unpacked_release import release_of
-from kafkalint.values import Provenance, Value, absent, unknown
+from kafkalint.values import Provenance, Value, absent, all_origins, unknown
 
 ROLE = "host"
 
@@ -94,7 +96,7 @@ _MAPS = "vm.max_map_count"
 
 
 class _HostFile(NamedTuple):
-    """What one such file says: all but `settings` is that of a systemd unit."""
+    """What one such file says: all but `settings` and `setup` is that of a systemd unit."""
 
     settings: Mapping[str, Value[str]]
     jvm_options: tuple[Value[str], ...] = ()
@@ -102,6 +104,7 @@ class _HostFile(NamedTuple):
     restart: Value[str] = absent()
     release: Value[str] = absent()
     is_unit: bool = False
+    setup: HostSetup = HostSetup()
 
 
 class HostFiles:
@@ -114,23 +117,28 @@ class HostFiles:
     def services(self, folders: Iterable[str]) -> tuple[RelatedService, ...]:
         """Those for the nodes that are configured in `folders`."""
         paths = {path: folder for folder in folders for path in self._paths(folder)}
+        files = (
+            (path, self._file(path).settings, self._setup(path, folder))
+            for path, folder in paths.items()
+        )
         return tuple(
             RelatedService(
                 basename(path),
-                next(iter(settings.values())).origins[0],
+                origins[0],
                 role=ROLE,
+                host_setup=setup,
                 settings=dict(settings),
                 certificates=self.certificates(settings, dirname(path)),
             )
-            for path, folder in paths.items()
-            if (settings := self._settings(path, folder))
+            for path, settings, setup in files
+            if (origins := all_origins(settings.values()) or setup.origins)
         )
 
-    def _settings(self, path: str, folder: str) -> Mapping[str, Value[str]]:
-        settings = self._file(path).settings
-        if SHIPPED_LOG4J in settings and self._mention(folder, _MAY_LIMIT_LOGS):
-            return {key: value for key, value in settings.items() if key != SHIPPED_LOG4J}
-        return settings
+    def _setup(self, path: str, folder: str) -> HostSetup:
+        setup = self._file(path).setup
+        if setup.default_log4j and self._mention(folder, _MAY_LIMIT_LOGS):
+            return replace(setup, default_log4j=None)
+        return setup
 
     def topics(self, folders: Iterable[str]) -> tuple[Topic, ...]:
         """The topics that scripts beside the brokers' files create or change."""
@@ -219,27 +227,19 @@ class HostFiles:
                 with suppress(InputError):
                     file = self._parsed(text)
             if text is not None and _CLEANER.search(path):
-                file = file._replace(settings={**file.settings, **dict(deletions(text))})
+                jobs = tuple(cleanup_jobs(text))
+                file = file._replace(setup=replace(file.setup, cleanup_jobs=jobs))
             self._read[path] = file
         return self._read[path]
 
     def _parsed(self, text: Text) -> _HostFile:
-        if LOGROTATE in text.path:
-            return _HostFile({LOGROTATE: Value(text.path, (Lines(text).origin(0, 0),))})
+        if "logrotate" in text.path:
+            return _HostFile({}, setup=HostSetup(logrotate=Lines(text).origin(0, 0)))
         if _LOG4J2.search(text.path):
-            return _HostFile(dict(_appenders(yaml.mappings(text))))
+            appenders = dict(_appenders(yaml.mappings(text)))
+            return _HostFile({}, setup=HostSetup(rolling_files=appenders))
         if text.path.endswith((".yml", ".yaml")):
-            settings = dict(_of_tasks(yaml.nodes(text)))
-            if (at := text.content.find(_MAPS)) >= 0 and _MAPS not in settings:
-                settings[_MAPS] = unknown("a task sets it", Lines(text).origin(at, at))
-            if task := _UNPACKS.search(text.content):
-                origin = Lines(text).origin(task.start(), task.start() + len("unarchive"))
-                settings[SHIPPED_LOG4J] = Value("", (origin,), Provenance.KAFKA)
-            for again in _RESTARTED.finditer(text.content):
-                before = text.content[max(0, again.start() - 200) : again.start()].lower()
-                if "kafka" in before and "throttle:" not in text.content:
-                    settings["restarted"] = Value("", (Lines(text).origin(*again.span()),))
-            return _HostFile(settings)
+            return _ansible_file(text)
         is_unit = _UNIT.search(text.path) is not None
         if is_unit and not _STARTS_KAFKA.search(text.content):
             client = _STARTS_CLIENT.search(text.content)
@@ -251,14 +251,15 @@ class HostFiles:
         if _ENVIRONMENT.search(text.path):
             return _HostFile({}, tuple(map(explicit, filter(_is_option, properties.read(text)))))
         if text.path.endswith("fstab"):
-            return _HostFile(dict(_mounts(text)))
+            return _HostFile({}, setup=HostSetup(dict(_mounts(text))))
         settings = read_settings(text, self._workspace).settings
         if "log4j2" in text.path:
-            return _HostFile(dict(_appenders_of_properties(settings)))
+            appenders = dict(_appenders_of_properties(settings))
+            return _HostFile({}, setup=HostSetup(rolling_files=appenders))
         if _CLIENT.search(text.path):
             return _HostFile(_of_client(settings))
         if where := settings.get("Where"):
-            return _HostFile({MOUNT + (where.data or ""): settings.get("Type", where)})
+            return _HostFile({}, setup=HostSetup({where.data or "": settings.get("Type", where)}))
         options = [
             explicit(entry)
             for entry in (properties.read(text) if is_unit else ())
@@ -294,7 +295,7 @@ def _memory_limit(unit: Text) -> Value[int]:
 def _mounts(fstab: Text) -> Iterator[tuple[str, Value[str]]]:
     for line in _MOUNT.finditer(fstab.content):
         place = Lines(fstab).origin(*line.span("type"))
-        yield MOUNT + line["folder"], Value(line["type"], (place,))
+        yield line["folder"], Value(line["type"], (place,))
 
 
 def _of_client(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
@@ -307,11 +308,33 @@ def _of_client(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
     return own | {f"producer.{key}": settings[key] for key in _LIMITS & settings.keys()}
 
 
+def _ansible_file(text: Text) -> _HostFile:
+    nodes, lines = list(yaml.nodes(text)), Lines(text)
+    settings = dict(_of_tasks(nodes))
+    if (at := text.content.find(_MAPS)) >= 0 and _MAPS not in settings:
+        settings[_MAPS] = unknown("a task sets it", lines.origin(at, at))
+    restarts = (
+        lines.origin(*match.span())
+        for match in _RESTARTED.finditer(text.content)
+        if "kafka" in text.content[max(0, match.start() - 200) : match.start()].lower()
+    )
+    task = _UNPACKS.search(text.content)
+    setup = HostSetup(
+        file_systems={
+            node.word("path") or node.word("name"): literal(kind)
+            for node in nodes
+            if (kind := _written(node, "fstype"))
+        },
+        parallel_hosts=tuple(_parallel_hosts(nodes)),
+        restart_task=None if "throttle:" in text.content else next(restarts, None),
+        default_log4j=lines.origin(task.start(), task.start() + len("unarchive")) if task else None,
+    )
+    return _HostFile(settings, setup=setup)
+
+
 def _of_tasks(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
-    """The arguments of Ansible's modules `sysctl`, `pam_limits` and `mount`."""
+    """The arguments of Ansible's modules `sysctl` and `pam_limits`."""
     for node in nodes:
-        if kind := _written(node, "fstype"):
-            yield MOUNT + (node.word("path") or node.word("name")), literal(kind)
         name, value = node.word("name") or node.word("key"), _written(node, "value")
         if value and _OF_KERNEL.fullmatch(name):
             yield name, literal(value)
@@ -319,9 +342,13 @@ def _of_tasks(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
             yield "LimitNOFILE", literal(value)
         if value := _written(node, _MAPS):
             yield _MAPS, literal(value)
+
+
+def _parallel_hosts(nodes: Iterable[Node]) -> Iterator[Value[str]]:
+    for node in nodes:
         is_play = node.get("serial") is None and (node.get("roles") or node.get("tasks"))
         if is_play and _BROKERS.search(node.word("hosts")) and (hosts := _written(node, "hosts")):
-            yield "hosts", hosts
+            yield hosts
 
 
 def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
@@ -331,7 +358,7 @@ def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
         for appender in written if isinstance(written, Sequence) else filter(None, (written,)):
             pattern = _written(appender, "filePattern")
             if pattern and appender.get("DefaultRolloverStrategy", "Delete") is None:
-                yield f"RollingFile.{appender.word('name')}", pattern
+                yield appender.word("name"), pattern
 
 
 def _appenders_of_properties(
@@ -342,7 +369,7 @@ def _appenders_of_properties(
     deleting = {key.removeprefix("appender.").partition(".")[0] for key in deletes}
     for key, pattern in settings.items():
         if (match := _PATTERN.fullmatch(key)) and match[1] not in deleting:
-            yield f"RollingFile.{match[1]}", pattern
+            yield match[1], pattern
 
 
 def _written(node: Node, key: str) -> Value[str] | None:

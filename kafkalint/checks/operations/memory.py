@@ -1,0 +1,124 @@
+"""Checks of a broker's heap size and memory limit."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.containers.orchestrators import orchestrator
+from kafkalint.facts.operations.node_operation import DEFAULT_HEAP, heap_bytes, memory_limit
+from kafkalint.facts.settings.effective_settings import effective, is_set
+from kafkalint.model import Node
+from kafkalint.regex import regex
+from kafkalint.values import Value, absent, all_origins
+
+SMALLEST_HEAP = 10**9
+"""-Xmx1000m is common for the 1 GB of Kafka's own start script."""
+LARGEST_HEAP = 32 << 30
+"""Above it, Java needs twice the memory for its references."""
+_TOOL = regex(
+    r"(?<![\w-])kafka-(?:topics|broker-api-versions|cluster|configs|metadata-quorum|consumer-groups)\b"
+)
+_HEAP_OF_TOOL = 256 << 20
+"""-Xmx256M of kafka-run-class.sh, if KAFKA_HEAP_OPTS does not give it the broker's own."""
+_MIN_FREE_HEAP_BYTES = 32 << 20
+_MIN_REQUESTS_IN_HEAP = 5
+_DEFAULT_IO_THREADS = 8
+
+
+@check
+def memory(node: Node) -> Problems:
+    """Yield the problems of a broker's memory request, memory limit and heap size."""
+    if node.reserves_memory.or_else(True) is False:
+        yield _problem("memory-not-requested", node, node.reserves_memory)
+    yield from _limit_problems(node, heap_bytes(node))
+    yield from _heap_problems(node, heap_bytes(node))
+
+
+def _limit_problems(node: Node, heap: Value[int]) -> Problems:
+    size, limit = heap.need(), memory_limit(node)
+    if limit.is_unknown:
+        yield limit
+    if not limit.is_known:
+        return
+    probe = node.container.healthcheck if node.container else absent()
+    shown = _size(limit.data)
+    if size >= limit.data:
+        yield _problem("heap-exceeds-limit", node, limit, heap, limit=shown)
+    elif not _fits(size, limit):
+        yield _problem("limit-close-to-heap", node, limit, heap, limit=shown)
+    elif _TOOL.search(str(probe.or_else(""))) and not _fits(size + _HEAP_OF_TOOL, limit):
+        yield _problem("healthcheck-exceeds-limit", node, limit, probe, heap, limit=shown)
+
+
+def _heap_problems(node: Node, heap: Value[int]) -> Problems:
+    buffer = effective(node, "log.cleaner.dedupe.buffer.size")
+    request = effective(node, "socket.request.max.bytes")
+    threads = _raised_io_threads(node)
+    is_launch_known = heap.origins != (node.anchor,)
+    if buffer.is_known and heap.data < buffer.data + _MIN_FREE_HEAP_BYTES:
+        yield _problem("heap-below-cleaner-buffer", node, heap, buffer, buffer=_size(buffer.data))
+    elif heap.data < SMALLEST_HEAP:
+        yield _problem("heap-too-small", node, heap)
+    elif heap.data <= DEFAULT_HEAP and threads.is_known:
+        yield _problem("heap-small-for-threads", node, heap, threads, threads=threads)
+    elif heap.data <= DEFAULT_HEAP and node.cluster.platform == "vm" and is_launch_known:
+        yield _problem("heap-minimal", node, heap)
+    elif heap.data > LARGEST_HEAP:
+        yield _problem("heap-too-large", node, heap)
+    if request.or_else(0) * _MIN_REQUESTS_IN_HEAP > max(heap.data, _suitable_heap(node)):
+        yield _problem("requests-fill-heap", node, request, heap, request=_size(request.data))
+
+
+def _problem(code: str, node: Node, *causes: Value[Any], **values: Any) -> Problem:
+    """Return a problem with the heap and limit to set, which all problems of a broker share."""
+    heap, target = heap_bytes(node).or_else(DEFAULT_HEAP), _suitable_heap(node)
+    keeps_limit = target != heap and _fits(target + _HEAP_OF_TOOL, memory_limit(node))
+    limit = ""
+    if node.container is not None and heap_bytes(node).is_known and not keeps_limit:
+        limit = _quantity(2 * target, *orchestrator(node.cluster.platform).memory_units)
+    xmx = _quantity(target, "m", "g")
+    return Problem(
+        code,
+        all_origins(causes),
+        heap=heap_bytes(node).map(_size) if heap_bytes(node) in causes else None,
+        xmx=xmx,
+        memory=_quantity(max(2 * target, memory_limit(node).or_else(0)), "Mi", "Gi"),
+        new_heap_options="" if target == heap else f"-Xms{xmx} -Xmx{xmx}",
+        new_limit=limit,
+        **values,
+    )
+
+
+def _fits(heap: int, limit: Value[int]) -> bool:
+    return not limit.is_known or heap <= limit.data * 8 // 10
+
+
+def _raised_io_threads(node: Node) -> Value[int]:
+    threads = effective(node, "num.io.threads")
+    is_raised = is_set(node, "num.io.threads") and threads.or_else(0) > _DEFAULT_IO_THREADS
+    return threads if is_raised else absent()
+
+
+def _suitable_heap(node: Node) -> int:
+    heap: int = heap_bytes(node).or_else(DEFAULT_HEAP)
+    expects_load = _raised_io_threads(node).is_known or node.cluster.platform == "vm"
+    if heap <= DEFAULT_HEAP and expects_load:
+        return 4 << 30
+    if heap < SMALLEST_HEAP:
+        return DEFAULT_HEAP
+    return heap if heap <= LARGEST_HEAP else 6 << 30
+
+
+def _quantity(size: int, mebi: str, gibi: str) -> str:
+    mebibytes = -(-size >> 20)
+    return f"{mebibytes}{mebi}" if mebibytes % 1024 else f"{mebibytes // 1024}{gibi}"
+
+
+def _size(number: int) -> str:
+    for unit, size in (("GiB", 1 << 30), ("MiB", 1 << 20)):
+        if number >= size:
+            return (
+                f"{number / size:g} {unit}" if number % size == 0 else f"{number / size:.1f} {unit}"
+            )
+    return f"{number} bytes"

@@ -1,0 +1,83 @@
+"""Checks that a change does not separate a cluster from its data."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.storage.separated_data import DataLocation, data_places
+from kafkalint.kafka import versions
+from kafkalint.model import Cluster
+from kafkalint.values import absent
+
+_CHECKS_CLUSTER_ID = "3.9"
+"""The first Kafka whose kafka-storage.sh refuses a formatted directory of another cluster."""
+
+
+@check
+def separation(head: Cluster) -> Problems:
+    """Yield the differences from the base revision that make the existing data unusable."""
+    base = head.earlier
+    if base is None or ("namespace" in head.metadata) != ("namespace" in base.metadata):
+        return
+    old, new = data_places(base), data_places(head)
+    common = dict(_common(old, new))
+    if old and new and not common:
+        before, after = next(iter(old)), next(iter(new))
+        cause = new[after] if before.namespace == after.namespace else head.metadata["namespace"]
+        code = "cluster-renamed" if after.kind == "msk" else "storage-replaced"
+        yield Problem(code, cause.origins, before=before.label, after=after.label)
+    if head.managed is not None and base.managed is not None:
+        yield from _replacements(base, head)
+    elif common:
+        yield from _changed_ids(base, head, common)
+
+
+def _replacements(base: Cluster, head: Cluster) -> Problems:
+    (stack, _, old), (other, _, new) = base.id.partition("#"), head.id.partition("#")
+    if stack == other and head.anchor.path.endswith(".tf") and "[*]" not in old + new:
+        old, new = old.replace("[0]", ""), new.replace("[0]", "")  # Terraform moves that by itself
+        if old != new and not any(new.startswith(target) for target in head.moved):
+            yield Problem("resource-renamed", before=old, after=new)
+    before, after = (cluster.managed.fixed if cluster.managed else {} for cluster in (base, head))
+    for name in sorted(before.keys() & after.keys()):
+        was, will = before[name], after[name]
+        is_known = "$" not in {text[:1] for text in {*was} ^ {*will}}
+        if will and (len(was) != len(will) or (is_known and {*was} != {*will})):
+            yield Problem("immutable-argument", item=name)
+
+
+def _changed_ids(
+    base: Cluster, head: Cluster, common: dict[DataLocation, DataLocation]
+) -> Problems:
+    for old, new in common.items():
+        owner = data_places(head)[new]
+        before, after = data_places(base)[old].or_else(""), owner.or_else("")
+        if before.isdecimal() and after.isdecimal() and before != after:
+            yield Problem("node-id-changed", owner.origins, before, after=after, location=new.label)
+    before, after = _cluster_id(base), _cluster_id(head)
+    is_checked = versions.at_least(head.nodes[0].version, _CHECKS_CLUSTER_ID).or_else(False)
+    if is_checked and before and after and before != after:
+        origins = head.metadata["cluster.id"].origins
+        yield Problem("cluster-id-changed", origins, before=before, after=after)
+
+
+def _cluster_id(cluster: Cluster) -> str:
+    return cluster.metadata.get("cluster.id", absent()).or_else("") or ""
+
+
+def _common(
+    old: Iterable[DataLocation], new: Collection[DataLocation]
+) -> Iterator[tuple[DataLocation, DataLocation]]:
+    """Yield the pairs that may be the same location: a Compose project's name can be unknown."""
+    by_alias = {alias: location for location in new for alias in _aliases(location)}
+    for location in old:
+        matches = (alias for alias in _aliases(location) if alias in new)
+        if match := next(matches, by_alias.get(location)):
+            yield location, match
+
+
+def _aliases(location: DataLocation) -> list[DataLocation]:
+    """Return the location with and without each possible project prefix."""
+    starts = (index for index, character in enumerate(location.name) if character == "_")
+    return [location, *(location._replace(name=location.name[start:]) for start in starts)]
