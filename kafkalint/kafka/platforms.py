@@ -45,7 +45,7 @@ class Platform(NamedTuple):
         _NOTHING  # instance type to "partitions", "burstable"
     )
     provides: frozenset[str] = frozenset()  # the readiness requirements that it always meets
-    alarms: Mapping[str, str] = _NOTHING  # signal to what an alarm is recommended on
+    alarms: Mapping[str, str] = _NOTHING  # recommended alarms: signal to metric expression
     metrics: Mapping[str, tuple[str, ...]] = _NOTHING  # monitoring level to what it adds
     metrics_namespace: str = ""  # of CloudWatch's, in which they are
     metrics_dimensions: Mapping[str, tuple[frozenset[str], ...]] = _NOTHING  # of some of them

@@ -11,6 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from kafkalint.checklist import Assessment, Checklist, EvidenceValue, Status
+from kafkalint.checks.monitoring.required_alerts import working_alerts
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
 from kafkalint.facts.authorization import authorizer
 from kafkalint.facts.authorization.acl_entries import grants_everything_to_all
@@ -20,7 +21,6 @@ from kafkalint.facts.encryption.listener_tls import unencrypted_controller_liste
 from kafkalint.facts.listeners.published_ports import is_bound_to_loopback
 from kafkalint.facts.listeners.resolved_listeners import all_listeners, listeners
 from kafkalint.facts.managed.platform_duties import platform_of
-from kafkalint.facts.monitoring.alert_problems import working_alerts
 from kafkalint.facts.monitoring.metrics_pipeline import has_metrics_pipeline
 from kafkalint.facts.msk.msk_clusters import authenticates_only_by_iam
 from kafkalint.facts.nodes import node_roles

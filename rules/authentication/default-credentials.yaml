@@ -1,5 +1,5 @@
 id: default-credentials
-title: A default or easily guessed password is in use
+title: Password is a default or easy to guess
 impact: exposure
 severity: {production: critical, test: high, development: medium}
 escalate:
@@ -8,20 +8,80 @@ escalate:
 for: secret
 when: '!lower(secret.name).contains("truststore")'
 require: "!secret.is_well_known"
-message: '{secret.owner.name}: the password{secret.name == "password" ? "" : " in " + secret.name} is a default or easily guessed, and attackers try such passwords first'
+message: A password of {secret.owner.name} is a default or easy to guess ({secret.name}).
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain
   - https://github.com/bitnami/containers/blob/main/bitnami/kafka/README.md
-why: |
-  Attackers first try passwords from documentation, the default passwords of images, and passwords
-  derived from the user name.
+why: >-
+  Attackers first try passwords from documentation, the defaults of images, and passwords derived
+  from the user name.
 fix:
-  summary: Use a long random password, and keep it in a secret instead of the file
-  effect: rolling-restart
-  unsafe: true
-  note: '{lower(secret.name).matches("keystore|truststore|key.password") ? "First change the password of the keystore itself, with keytool -storepasswd. Otherwise the broker does not start." : "Where brokers or clients log in with it, add a second user with the new password, move them to it, and then delete the old user."}'
-  by-hand: a password has to be made up, and given to the clients
+  summary: Generate a password with `openssl rand -hex 24`, and keep it outside the repository
+  note:
+    - when: secret.protects_store
+      text: >-
+        Change the password of the store or key itself first (keytool -storepasswd or -keypasswd),
+        or it cannot be opened. Then restart one node at a time.
+    - when: "!secret.protects_store"
+      text: >-
+        If brokers or clients authenticate with it, add a second user with the new password, move
+        them to that user one at a time, then delete the old user.
+  platforms:
+    compose:
+      summary: Replace it with a random value, supplied by a variable or a file that Git ignores
+      code: |
+        environment:
+          {secret.variable}: {secret.variable_reference}
+    kubernetes:
+      summary: Replace it with a random value, stored in a Secret outside the repository
+      code: |
+        env:
+          - name: {secret.variable}
+            valueFrom:
+              secretKeyRef:
+                name: kafka-credentials
+                key: {secret.variable}
+    helm:
+      summary: >-
+        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        passwords:
+      code: |
+        sasl:  # up to chart 23: auth.sasl.jaas
+          existingSecret: kafka-credentials
+    terraform: >-
+      Replace it with a new value, supplied by a sensitive variable without a default or by a secret
+      manager
+    vm:
+      summary: >-
+        Replace it with a random value in a file outside the repository, which Kafka can read as
+        ${file:PATH:KEY} with these settings:
+      settings: |
+        config.providers=file
+        config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+ko:
+  title: 비밀번호가 기본값이거나 추측하기 쉽습니다
+  message: "{secret.owner.name}의 비밀번호({secret.name})가 기본값이거나 추측하기 쉽습니다."
+  why: 공격자는 문서에 나온 비밀번호, 이미지의 기본값, 사용자 이름에서 따온 비밀번호부터 시도합니다.
+  fix:
+    summary: "`openssl rand -hex 24`로 비밀번호를 생성해 저장소 밖에 보관합니다"
+    note:
+      - >-
+        먼저 스토어나 키 자체의 비밀번호를 바꾸십시오(keytool -storepasswd 또는 -keypasswd). 그렇지
+        않으면 열 수 없습니다. 그다음 노드를 한 대씩 재시작합니다.
+      - 브로커나 클라이언트가 이 값으로 인증한다면 새 비밀번호의 사용자를 추가하고 하나씩 옮긴 뒤 기존 사용자를 삭제합니다.
+    platforms:
+      compose:
+        summary: 무작위 값으로 교체하고 변수나 Git이 무시하는 파일로 전달합니다
+      kubernetes:
+        summary: 무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다
+      helm:
+        summary: "무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다. SASL 비밀번호의 예:"
+      terraform: 새 값으로 교체하고 기본값 없는 sensitive 변수나 시크릿 관리자로 전달합니다
+      vm:
+        summary: >-
+          무작위 값으로 교체해 저장소 밖의 파일에 둡니다. 다음 설정이 있으면 Kafka가 ${file:PATH:KEY}
+          형식으로 읽을 수 있습니다.
 examples:
   - bad: compose
     name: the default user of the bitnami/kafka image

@@ -1,25 +1,72 @@
 id: sasl-plain-static-users
-title: The broker configuration contains users and passwords
+title: Broker configuration contains users and passwords
 impact: exposure
 severity: {production: medium, test: low, development: off}
 for: listener
 when: listener.uses_sasl && "PLAIN" in listener.mechanisms
 require: "!listener.lists_users_in_jaas"
-message: "{listener.node.name}: passwords for listener {listener.name} are in the broker configuration, so changing one needs a rolling restart"
+message: >-
+  The PLAIN users and passwords of listener {listener.name} on {listener.node.name} are in the JAAS
+  configuration.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_sasl_plain_production
   - https://kafka.apache.org/documentation/#security_sasl_scram
 peers: [conduktor/AUTH-009]
-why: |
-  Passwords in user_… entries can be read by anyone with access to the configuration. Every change
-  requires a restart of all brokers, so leaked passwords often stay valid for years.
+why: >-
+  Anyone with access to the configuration can read the passwords, and revoking a leaked one requires
+  a restart of all brokers.
 fix:
-  summary: Keep users in the cluster, with SCRAM
+  summary: Use SCRAM-SHA-512, which stores credentials in the cluster
   stages:
-    - Enable SCRAM-SHA-512 beside PLAIN on listener {listener.name}, with its own JAAS configuration, and restart the brokers one at a time.
-    - Add each user with kafka-configs.sh, and move the clients to SCRAM-SHA-512.
+    - >-
+      Enable SCRAM-SHA-512 in addition to PLAIN on listener {listener.name}, with its own JAAS
+      configuration, and restart the brokers one at a time.
+    - Create each user with kafka-configs.sh, and move the clients to SCRAM-SHA-512.
+    - when: listener.is_inter_broker
+      text: >-
+        Create the brokers' user, set sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512, and
+        restart the brokers one at a time.
     - Remove PLAIN and its users, and restart the brokers one at a time.
+  note:
+    - when: listener.is_controller
+      text: >-
+        Do not use SCRAM on the controller listener, where it can prevent leader election. Keep
+        PLAIN there, or use mutual TLS.
+  platforms:
+    helm:
+      summary: Use SCRAM-SHA-512 for clients, and keep PLAIN for the chart's brokers and controllers
+      code: |
+        sasl:
+          enabledMechanisms: PLAIN,SCRAM-SHA-512
+      stages:
+        - Create each user with kafka-configs.sh, and move the clients to SCRAM-SHA-512.
+        - text: When no client uses PLAIN, disable it on the client listener.
+          settings: listener.name.client.sasl.enabled.mechanisms=SCRAM-SHA-512
+      note: []
+ko:
+  title: 브로커 설정에 사용자와 비밀번호가 들어 있습니다
+  message: "{listener.node.name}의 {listener.name} 리스너의 PLAIN 사용자와 비밀번호가 JAAS 설정에 들어 있습니다."
+  why: 설정에 접근하면 누구나 비밀번호를 읽을 수 있고, 유출된 비밀번호를 폐기하려면 모든 브로커를 재시작해야 합니다.
+  fix:
+    summary: 자격 증명을 클러스터에 저장하는 SCRAM-SHA-512를 사용합니다
+    stages:
+      - >-
+        {listener.name} 리스너에 PLAIN과 함께 SCRAM-SHA-512를 전용 JAAS 설정으로 활성화하고
+        브로커를 한 대씩 재시작합니다.
+      - kafka-configs.sh로 사용자를 만들고 클라이언트를 SCRAM-SHA-512로 옮깁니다.
+      - >-
+        브로커용 사용자를 만들고 sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512로
+        설정한 뒤 브로커를 한 대씩 재시작합니다.
+      - PLAIN과 그 사용자를 제거하고 브로커를 한 대씩 재시작합니다.
+    note:
+      - 컨트롤러 리스너에는 SCRAM을 쓰지 마십시오. 리더 선출이 막힐 수 있습니다. PLAIN을 유지하거나 상호 TLS를 사용합니다.
+    platforms:
+      helm:
+        summary: 클라이언트에는 SCRAM-SHA-512를 사용하고 차트의 브로커와 컨트롤러에는 PLAIN을 유지합니다
+        stages:
+          - kafka-configs.sh로 사용자를 만들고 클라이언트를 SCRAM-SHA-512로 옮깁니다.
+          - PLAIN을 쓰는 클라이언트가 없으면 클라이언트 리스너에서 PLAIN을 끕니다.
 examples:
   - bad: server.properties
     text: |

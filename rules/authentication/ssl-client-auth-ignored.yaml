@@ -5,19 +5,29 @@ severity: {production: medium, test: medium, development: low}
 for: node
 when: node.software == "kafka"
 require: "!node.ignores_client_auth"
-message: "{node.name}: ssl.client.auth is ignored because there are only SASL_SSL listeners, so clients need no certificate"
+message: ssl.client.auth is set on {node.name}, whose TLS listeners all use SASL_SSL.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.client.auth
-why: |
-  Kafka applies ssl.client.auth only to SSL listeners. For SASL_SSL listeners, it logs a warning and
-  ignores the setting unless the key has the listener's prefix. Clients can then log in without a
-  certificate.
+why: >-
+  SASL_SSL listeners ignore this setting unless it has the listener's prefix. Clients can connect
+  without a certificate.
 fix:
-  summary: Remove the setting, as it has no effect
+  summary: Remove ssl.client.auth
   unset: [ssl.client.auth]
   effect: rolling-restart
-  note: To require certificates in addition to SASL, set listener.name.NAME.ssl.client.auth=required.
+  note: >-
+    To require certificates in addition to SASL, issue them to all clients first, then set
+    listener.name.NAME.ssl.client.auth=required.
+ko:
+  title: ssl.client.auth는 SASL_SSL 리스너에 적용되지 않습니다
+  message: "{node.name}에 ssl.client.auth가 설정되어 있지만 TLS 리스너는 모두 SASL_SSL입니다."
+  why: SASL_SSL 리스너는 리스너 접두사가 없는 이 설정을 무시합니다. 클라이언트는 인증서 없이 연결할 수 있습니다.
+  fix:
+    summary: ssl.client.auth를 제거합니다
+    note: >-
+      SASL에 더해 인증서도 요구하려면 먼저 모든 클라이언트에 인증서를 발급한 뒤
+      listener.name.NAME.ssl.client.auth=required를 설정합니다.
 examples:
   - bad: server.properties
     text: |

@@ -1,37 +1,57 @@
 id: acl-consumer-without-group
-title: A consumer lacks permission on its topics or its group
+title: Consumer lacks permission on its topics or its group
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: principal
 when: |
   (principal.reads_topics || principal.only_describes_topics)
   && !principal.is_replicator_or_monitor && cluster.is_authorizing != false
-require: "!principal.only_describes_topics && principal.reads_groups"
-message: '{principal.name} can read {principal.only_describes_topics ? "a consumer group but no topic: fetching fails with TopicAuthorizationException" : "topics but no consumer group: subscribing fails with GroupAuthorizationException"}'
+check: authorization.acls.consumer_permissions
 references:
   - https://kafka.apache.org/documentation/#operations_resources_and_protocols
   - https://kafka.apache.org/documentation/#security_authz_cli
 peers: [conduktor/ACL-004]
-why: |
-  A consumer that subscribes to topics also needs Read permission on its group. Without it, the
-  consumer receives no records. The only exception is a consumer with manually assigned partitions
-  that stores its offsets outside Kafka. Permission to describe or create a topic does not include
-  reading it.
-fix:
-  summary: 'Allow {principal.name} to read {principal.only_describes_topics ? "its topics" : "the consumer group that it uses (group.id)"}'
-  note: 'With kafka-acls.sh --add, the options are --{principal.only_describes_topics ? "topic" : "group"} NAME --operation Read.'
-  by-hand: the name of the consumer group is not in the cluster yet
+why: >-
+  A consumer needs Read on both its topics and its group. Otherwise it fails with
+  TopicAuthorizationException or GroupAuthorizationException.
+problems:
+  topic-read-missing:
+    title: Consumer may not read any topic
+    message: "{principal.name} can read a consumer group but no topic."
+    fix: Add an ACL that allows {principal.name} the operation Read on its topics.
+  group-read-missing:
+    title: Consumer may not join any group
+    message: "{principal.name} can read topics but no consumer group."
+    fix:
+      summary: Add an ACL that allows {principal.name} the operation Read on its group (group.id)
+      note: A consumer that assigns partitions manually and stores its offsets outside Kafka needs no group.
+ko:
+  title: 컨슈머에 토픽이나 그룹 권한이 없습니다
+  why: >-
+    컨슈머에는 토픽과 그룹 모두의 Read 권한이 필요합니다. 없으면 TopicAuthorizationException이나
+    GroupAuthorizationException으로 실패합니다.
+  problems:
+    topic-read-missing:
+      title: 컨슈머가 어떤 토픽도 읽을 수 없습니다
+      message: "{principal.name} 주체는 컨슈머 그룹은 읽을 수 있지만 토픽은 읽을 수 없습니다."
+      fix: "{principal.name}에 해당 토픽의 Read를 허용하는 ACL을 추가합니다."
+    group-read-missing:
+      title: 컨슈머가 어떤 그룹에도 참여할 수 없습니다
+      message: "{principal.name} 주체는 토픽은 읽을 수 있지만 컨슈머 그룹은 읽을 수 없습니다."
+      fix:
+        summary: "{principal.name}에 해당 그룹(group.id)의 Read를 허용하는 ACL을 추가합니다"
+        note: 파티션을 직접 할당하고 오프셋을 Kafka 밖에 저장하는 컨슈머에는 그룹이 필요 없습니다.
 examples:
   - bad: snapshot.yaml
     name: a topic that it sees and may not read
-    finds: ["ACL allow User:billing describe topic orders"]
+    finds: ["ACL allow User:billing describe topic orders [topic-read-missing]"]
     text: |
       authorizer: true
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: DESCRIBE, permission: ALLOW}
         - {resource_type: GROUP, resource_name: billing, pattern_type: LITERAL, principal: "User:billing", host: "*", operation: READ, permission: ALLOW}
   - bad: snapshot.yaml
-    finds: ["ACL allow User:billing read topic orders"]
+    finds: ["ACL allow User:billing read topic orders [group-read-missing]"]
     text: |
       authorizer: true
       acls:
@@ -52,7 +72,7 @@ examples:
       provider "kafka" {
         bootstrap_servers = ["kafka-1:9093"]
       }
-      # finding:
+      # finding: group-read-missing
       resource "kafka_acl" "orders" {
         resource_name       = "orders"
         resource_type       = "Topic"

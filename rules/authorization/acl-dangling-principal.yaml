@@ -1,21 +1,27 @@
 id: acl-dangling-principal
-title: An ACL refers to a user that does not exist
+title: ACL refers to a user that does not exist
 impact: exposure
 severity: {production: low, test: low, development: off}
 for: principal
 when: cluster.is_running
 require: principal.has_credentials
-message: "{principal.name} has ACLs but cannot log in: it has no SCRAM credentials, and clients can log in only with SCRAM"
+message: "{principal.name} has ACLs but no credentials for SCRAM, the only mechanism for clients."
 references:
   - https://kafka.apache.org/documentation/#security_sasl_scram_credentials
   - https://kafka.apache.org/documentation/#security_authz_cli
-why: |
-  Either the user was deleted without its ACLs, or the name is misspelt and the intended service is
-  denied access. If the name is reused, the new user inherits the old permissions.
+why: >-
+  If the name is misspelt, the intended service is denied access. If the user was deleted, a new
+  user with that name inherits its permissions.
 fix:
-  summary: Remove the ACLs of {principal.name}, or create the user if a service is meant to use it
+  summary: Remove the ACLs of {principal.name}, or create the user if a service needs it
   command: '{join(principal.removals, "\n")}'
   effect: now
+ko:
+  title: ACL이 존재하지 않는 사용자를 가리킵니다
+  message: "{principal.name}에 ACL은 있지만 유일한 클라이언트 인증 방식인 SCRAM의 자격 증명이 없습니다."
+  why: 이름이 오타라면 의도한 서비스의 접근이 거부됩니다. 삭제된 사용자라면 같은 이름의 새 사용자가 권한을 물려받습니다.
+  fix:
+    summary: "{principal.name}의 ACL을 제거하거나, 서비스에 필요하면 사용자를 만듭니다"
 examples:
   - bad: snapshot.yaml
     finds: ["ACL allow User:gone read topic orders"]

@@ -1,21 +1,28 @@
 id: acl-ineffective-host
-title: The host of an ACL can never match a client
+title: ACL host never matches a client
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: acl
 require: acl.host_works
-message: "host {acl.host} never matches a client: Kafka compares IP addresses literally, without names or ranges"
+message: The host {acl.host} in an ACL of {acl.principal} is not a single, fully written IP address.
 references:
   - https://kafka.apache.org/documentation/#security_authz_cli
   - https://docs.confluent.io/platform/current/security/authorization/acls/overview.html
-why: |
-  Kafka compares the host of an ACL literally with the client's IP address. For 10.0.0.0/8 or
-  app.example.com, an allow entry grants nothing, and a deny entry blocks nothing.
+why: >-
+  Kafka compares the host literally with the client's IP address. With a name or a range, an allow
+  entry grants nothing and a deny entry blocks nothing.
 fix:
-  summary: Remove the entry, and add one for each IP address of the client
+  summary: Replace the ACL with one for each IP address of the client
   command: "{acl.removal}"
   effect: now
   note: Write all eight groups of an IPv6 address, without "::".
+ko:
+  title: ACL의 호스트가 어떤 클라이언트와도 일치하지 않습니다
+  message: "{acl.principal}의 ACL에 있는 호스트({acl.host})가 완전한 형태의 단일 IP 주소가 아닙니다."
+  why: Kafka는 호스트를 클라이언트 IP 주소와 문자 그대로 비교합니다. 이름이나 범위를 쓰면 허용도 거부도 적용되지 않습니다.
+  fix:
+    summary: 이 ACL을 클라이언트의 IP 주소별 ACL로 바꿉니다
+    note: IPv6 주소는 "::" 없이 여덟 그룹을 모두 적습니다.
 examples:
   - bad: snapshot.yaml
     name: a range, a host name, and a shortened IPv6 address

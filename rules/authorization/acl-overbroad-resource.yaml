@@ -1,5 +1,5 @@
 id: acl-overbroad-resource
-title: An ACL grants more than one service needs
+title: ACL grants more than one service needs
 impact: exposure
 severity: {production: high, test: medium, development: off}
 escalate:
@@ -10,24 +10,58 @@ escalate:
 for: acl
 when: acl.permission == "allow" && acl.principal != "User:*"
 require: "!acl.is_overbroad"
-message: "{acl.principal} is allowed to {acl.permitted_action}"
+message: >-
+  An ACL grants {acl.principal} the permission "{acl.operation}" on {acl.resource_type}
+  {acl.resource_pattern}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-290%3A+Support+for+Prefixed+ACLs
 peers: [conduktor/ACL-003, conduktor/ACL-005]
-why: |
-  With such permissions, a bug or a leaked password of one service affects the whole cluster: topics
-  of other services can be read, overwritten or deleted.
+why: >-
+  A bug or a leaked password in one service can read, overwrite or delete data that the service does
+  not need.
 fix:
-  summary: Replace this ACL by narrower ones
+  summary: Replace this ACL with narrower ones
   stages:
-    - Allow {acl.principal} the operations that it uses, on its own topics and groups or on their common prefix.
-    - |-
-      Remove this ACL{cluster.is_running ? ", with --bootstrap-server added:" : "."}
-
-          {has(acl.removal) ? acl.removal : ""}
-    - Watch kafka.authorizer.logger for clients that are denied.
+    - >-
+      Allow {acl.principal} the operations that it uses, on its own topics and groups or on their
+      common prefix.
+    - when: cluster.is_running
+      text: "Remove this ACL, with --bootstrap-server added:"
+      code: "{acl.removal}"
+    - when: "!cluster.is_running"
+      text: Remove this ACL.
+    - Watch the logs for clients that are denied.
+  platforms:
+    strimzi:
+      summary: "Limit the ACLs of the KafkaUser to the topics and operations that it needs, for example:"
+      code: |
+        spec:
+          authorization:
+            type: simple
+            acls:
+              - resource:
+                  type: topic
+                  name: orders-
+                  patternType: prefix
+                operations: [Read, Describe]  # producers: [Write, Describe]
+ko:
+  title: ACL이 서비스에 필요한 것보다 많은 권한을 줍니다
+  message: >-
+    ACL이 {acl.principal}에 {acl.resource_type} {acl.resource_pattern} 리소스의
+    "{acl.operation}" 권한을 줍니다.
+  why: 서비스 하나의 버그나 비밀번호 유출로 그 서비스에 필요 없는 데이터까지 읽히거나 변경, 삭제될 수 있습니다.
+  fix:
+    summary: 이 ACL을 범위가 더 좁은 ACL로 바꿉니다
+    stages:
+      - "{acl.principal}에 자신의 토픽과 그룹 또는 그 공통 접두사에서 실제로 쓰는 작업만 허용합니다."
+      - --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+      - 이 ACL을 제거합니다.
+      - 거부되는 클라이언트가 있는지 로그를 확인합니다.
+    platforms:
+      strimzi:
+        summary: "KafkaUser의 ACL을 필요한 토픽과 작업으로 제한합니다. 예:"
 examples:
   - bad: snapshot.yaml
     finds: ["ACL allow User:app write topic *", "ACL allow User:web all topic orders", "ACL allow User:app read topic prefix o"]

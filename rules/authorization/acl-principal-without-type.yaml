@@ -1,20 +1,23 @@
 id: acl-principal-without-type
-title: The principal of an ACL has no type
+title: ACL principal has no type
 impact: broken
 severity: {production: high, test: high, development: high}
 for: acl
 require: acl.principal.matches("^[A-Za-z]+:|\\$")
-message: "Kafka refuses the ACL of {acl.principal}: a principal must start with its type, such as User:"
+message: The ACL principal {acl.principal} does not start with a type such as "User:".
 references:
   - https://kafka.apache.org/documentation/#security_authz_cli
   - https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/acl
-why: |
-  Kafka reads a principal as a type and a name with a colon between them. It refuses an ACL for a bare
-  name, also for the distinguished name of a certificate: CN=app has to be User:CN=app.
+why: Kafka rejects an ACL for a bare name, including the distinguished name of a certificate.
 fix:
-  summary: "Write User:{acl.principal}"
+  summary: Change the principal to User:{acl.principal}
   effect: now
-  by-hand: the tool that creates the ACL has to write it
+ko:
+  title: ACL 주체에 유형이 없습니다
+  message: ACL 주체({acl.principal})가 "User:" 같은 유형으로 시작하지 않습니다.
+  why: Kafka는 인증서의 고유 이름을 포함해 유형 없는 이름의 ACL을 거부합니다.
+  fix:
+    summary: 주체를 User:{acl.principal} 형식으로 바꿉니다
 examples:
   - bad: main.tf
     name: a certificate's name

@@ -1,21 +1,58 @@
 id: acl-resource-unmatched
-title: The resource name of an ACL matches nothing
+title: ACL resource name matches nothing
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: acl
-require: acl.resource_problem == ""
-message: "the ACL for {acl.resource_type} {acl.resource_name} matches nothing: {acl.resource_problem}"
+check: authorization.acls.resource_name
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-290%3A+Support+for+Prefixed+ACLs
-why: |
-  Kafka compares the names in ACLs as they are. orders* is not a pattern, and no topic is called so:
-  orders with the pattern type prefixed covers all names that start with it. The cluster has the fixed
-  name kafka-cluster, whatever its id is, and Kafka refuses an ACL for any other.
-fix:
-  summary: "{acl.intended_resource}"
-  effect: now
-  by-hand: the tool that creates the ACL has to write it
+why: >-
+  Kafka treats * as a wildcard only if it is the whole name of a literal ACL. Anywhere else it is an
+  ordinary character, and the ACL has no effect.
+problems:
+  cluster-name:
+    title: Cluster ACL has the wrong resource name
+    message: A cluster ACL has the resource name {acl.resource_name} instead of kafka-cluster.
+    why: The cluster resource is always named kafka-cluster, and Kafka rejects an ACL for any other name.
+    fix: Set the resource name to kafka-cluster.
+  wildcard-prefixed:
+    title: ACL uses * as a prefix
+    message: The ACL for {acl.resource_type} * has a prefix pattern type.
+    fix: Use the pattern type literal.
+  wildcard-in-name:
+    title: ACL uses * inside a resource name
+    message: The ACL for {acl.resource_type} {acl.resource_name} uses * as part of a name.
+    fix:
+      summary: Write one ACL for each name or prefix, without *
+      note:
+        - when: '!prefix.contains("*")'
+          text: >-
+            Use the resource name {prefix} with the pattern type
+            {cluster.platform == "strimzi" ? "prefix" : "prefixed"}.
+ko:
+  title: ACL의 리소스 이름과 일치하는 것이 없습니다
+  why: Kafka는 literal ACL의 이름 전체가 *일 때만 와일드카드로 봅니다. 그 밖에는 일반 문자이므로 ACL이 적용되지 않습니다.
+  problems:
+    cluster-name:
+      title: 클러스터 ACL의 리소스 이름이 잘못되었습니다
+      message: 클러스터 ACL의 리소스 이름이 kafka-cluster가 아니라 {acl.resource_name}입니다.
+      why: 클러스터 리소스의 이름은 항상 kafka-cluster이며 다른 이름의 ACL은 거부됩니다.
+      fix: 리소스 이름을 kafka-cluster로 설정합니다.
+    wildcard-prefixed:
+      title: ACL이 *를 접두사로 사용합니다
+      message: "{acl.resource_type} * ACL의 패턴 유형이 접두사입니다."
+      fix: 패턴 유형을 literal로 바꿉니다.
+    wildcard-in-name:
+      title: ACL의 리소스 이름 안에 *가 있습니다
+      message: "{acl.resource_type} {acl.resource_name} ACL이 *를 이름의 일부로 사용합니다."
+      fix:
+        summary: "* 없이 이름이나 접두사마다 ACL을 작성합니다"
+        note:
+          - >-
+            리소스 이름은 {prefix}, 패턴 유형은
+            {cluster.platform == "strimzi" ? "prefix" : "prefixed"} 값을
+            사용합니다.
 examples:
   - bad: main.tf
     name: the id of the cluster
@@ -24,7 +61,7 @@ examples:
         bootstrap_servers = ["kafka-1:9093"]
       }
       resource "kafka_acl" "orders" {
-        # finding:
+        # finding: cluster-name
         resource_name       = "lkc-12345"
         resource_type       = "Cluster"
         acl_principal       = "User:app"
@@ -36,7 +73,7 @@ examples:
     text: |
       resource "confluent_kafka_acl" "orders" {
         resource_type = "TOPIC"
-        # finding:
+        # finding: wildcard-in-name
         resource_name = "orders*"
         pattern_type  = "LITERAL"
         principal     = "User:sa-12345"
@@ -68,7 +105,7 @@ examples:
         authorization:
           type: simple
           acls:
-            # finding:
+            # finding: wildcard-prefixed
             - resource: {type: topic, name: "*", patternType: prefix}
               operations: [Describe]
   - good: main.tf

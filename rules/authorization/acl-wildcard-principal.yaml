@@ -1,5 +1,5 @@
 id: acl-wildcard-principal
-title: An ACL applies to every client
+title: ACL applies to every client
 impact: exposure
 severity: {production: high, test: medium, development: low}
 escalate:
@@ -8,24 +8,44 @@ escalate:
 for: acl
 when: acl.permission == "allow" && acl.operation != "describe"
 require: acl.principal != "User:*"
-message: "every client is allowed to {acl.permitted_action}, even without credentials ({acl.principal})"
+message: >-
+  An ACL grants every client ({acl.principal}) the permission "{acl.operation}" on
+  {acl.resource_type} {acl.resource_pattern}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://kafka.apache.org/documentation/#security_authz_cli
 peers: [conduktor/ACL-013]
-why: |
-  User:* matches every principal, including User:ANONYMOUS. Every client that reaches a listener
-  gets this access, with or without credentials.
+why: >-
+  User:* matches every principal, including User:ANONYMOUS. Every client that can connect gets this
+  access.
 fix:
-  summary: Replace this ACL by one for each service
+  summary: Replace this ACL with one for each service
   stages:
-    - Give each service an ACL of its own, for only what it needs.
-    - |-
-      Remove this ACL{cluster.is_running ? ", with --bootstrap-server added:" : "."}
-
-          {has(acl.removal) ? acl.removal : ""}
-    - Watch kafka.authorizer.logger for clients that are denied.
+    - Give each service its own ACLs, limited to what it needs.
+    - when: cluster.is_running
+      text: "Remove this ACL, with --bootstrap-server added:"
+      code: "{acl.removal}"
+    - when: "!cluster.is_running"
+      text: Remove this ACL.
+    - Watch the logs for clients that are denied.
+  platforms:
+    strimzi: Give each client its own KafkaUser with the ACLs that it needs
+ko:
+  title: ACL이 모든 클라이언트에 적용됩니다
+  message: >-
+    ACL이 모든 클라이언트({acl.principal})에 {acl.resource_type}
+    {acl.resource_pattern} 리소스의 "{acl.operation}" 권한을 줍니다.
+  why: User:*는 User:ANONYMOUS를 포함한 모든 주체와 일치합니다. 연결할 수 있는 모든 클라이언트가 이 권한을 얻습니다.
+  fix:
+    summary: 이 ACL을 서비스별 ACL로 바꿉니다
+    stages:
+      - 서비스마다 필요한 범위의 ACL을 따로 부여합니다.
+      - --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+      - 이 ACL을 제거합니다.
+      - 거부되는 클라이언트가 있는지 로그를 확인합니다.
+    platforms:
+      strimzi: 클라이언트마다 필요한 ACL을 가진 KafkaUser를 만듭니다
 examples:
   - bad: snapshot.yaml
     finds: ["ACL allow User:* read topic orders"]

@@ -1,25 +1,60 @@
 id: authorizer-misplaced
-title: A node has no authorizer, or one that cannot work
+title: Node has no authorizer, or one that cannot work
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.shows_authorizer
-require: node.authorizer_problem == ""
-message: "{node.name}: {node.authorizer_problem}"
+check: authorization.authorizer_class.authorizer_class
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-801%3A+Implement+an+Authorizer+that+stores+metadata+in+__cluster_metadata
-why: |
-  AclAuthorizer stores its ACLs in ZooKeeper, StandardAuthorizer in the KRaft metadata log. With the
-  wrong one, a node does not start. A node without an authorizer gives every client full access,
-  even if all other nodes have one.
+why: >-
+  A node fails to start if its authorizer does not exist in its Kafka version or does not support
+  its metadata mode.
 fix:
-  summary: '{node.has_authorizer ? "Use the authorizer for the mode in which the node runs" : "Give the node the authorizer, the super users and the ACL default of the other nodes"}'
+  summary: Use the authorizer for the node's version and mode
   set:
-    authorizer.class.name: '{node.has_authorizer ? node.suitable_authorizer : ""}'
+    authorizer.class.name: "{node.suitable_authorizer}"
   effect: restart
-  note: The brokers' own principal has to be a super user, or the node rejects them.
+  note: &brokers The brokers' principal must be in super.users, or the node rejects them.
+problems:
+  class-removed:
+    title: Authorizer class was removed from Kafka
+    message: The authorizer {authorizer} of {node.name} was removed in Kafka {version}.
+  wrong-mode:
+    title: Authorizer does not support the metadata mode
+    message: The authorizer {authorizer} of {node.name} does not work in {mode} mode.
+  missing-on-node:
+    title: Only some nodes have an authorizer
+    message: "{node.name} has no authorizer, although {other.name} has one."
+    why: A node without an authorizer gives every client full access, whatever the ACLs allow.
+    fix:
+      summary: Copy authorizer.class.name, super.users and allow.everyone.if.no.acl.found from {other.name}
+      effect: restart
+      note: *brokers
+ko:
+  title: 노드에 인가자가 없거나 동작할 수 없습니다
+  why: 인가자가 해당 Kafka 버전에 없거나 메타데이터 모드를 지원하지 않으면 노드가 시작되지 않습니다.
+  fix:
+    summary: 노드의 버전과 모드에 맞는 인가자를 사용합니다
+    note: &ko-brokers 브로커의 주체가 super.users에 없으면 노드가 브로커를 거부합니다.
+  problems:
+    class-removed:
+      title: Kafka에서 제거된 인가자 클래스입니다
+      message: "{node.name}의 인가자({authorizer})는 Kafka {version}에서 제거되었습니다."
+    wrong-mode:
+      title: 인가자가 메타데이터 모드를 지원하지 않습니다
+      message: "{node.name}의 인가자({authorizer})는 {mode} 모드에서 동작하지 않습니다."
+    missing-on-node:
+      title: 일부 노드에만 인가자가 있습니다
+      message: "{other.name}에는 인가자가 있지만 {node.name}에는 없습니다."
+      why: 인가자가 없는 노드는 ACL과 관계없이 모든 클라이언트에 전체 권한을 줍니다.
+      fix:
+        summary: >-
+          {other.name}의 authorizer.class.name, super.users,
+          allow.everyone.if.no.acl.found를 복사합니다
+        note: *ko-brokers
 examples:
   - bad: compose
     name: AclAuthorizer in KRaft mode
@@ -35,7 +70,7 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
-            # finding: authorizer-misplaced
+            # finding: wrong-mode
             KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
   - bad: server.properties
     name: StandardAuthorizer in ZooKeeper mode
@@ -43,7 +78,7 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding: authorizer-misplaced
+      # finding: wrong-mode
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
   - bad: server.properties
     name: a class that no longer exists
@@ -52,14 +87,14 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding: authorizer-misplaced
+      # finding: class-removed
       authorizer.class.name=kafka.security.auth.SimpleAclAuthorizer
   - bad: compose
     name: a controller without an authorizer
     by-hand: a first authorizer here would reject the broker, which is no super user
     text: |
       services:
-        # finding: authorizer-misplaced
+        # finding: missing-on-node
         controller:
           image: apache/kafka:4.1.0
           environment:

@@ -1,5 +1,5 @@
 id: inter-broker-principal-unauthorized
-title: The authorizer rejects the brokers themselves
+title: Authorizer rejects the brokers themselves
 impact: broken
 severity: {production: critical, test: critical, development: high}
 escalate:
@@ -7,21 +7,71 @@ escalate:
     severity: {production: high, test: high, development: medium}
 for: broker
 when: broker.shows_authorizer && broker.enforces_acls
-require: broker.may_replicate
-message: "super.users on {broker.name} does not include {broker.shown_principal}: other nodes reject this broker unless an ACL allows access"
+check: authorization.super_users.broker_access
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://kafka.apache.org/documentation/#security_authz_primitives
-why: |
-  Brokers need the ClusterAction permission to replicate and, in KRaft mode, to register. If the
-  broker's principal is neither a super user nor has this permission, replicas fall out of sync, and
-  a KRaft broker never finishes starting. The log shows only CLUSTER_AUTHORIZATION_FAILED.
-fix:
-  summary: '{cluster.brokers_are_anonymous ? "Let the brokers log in, and add their new principal to super.users, never User:ANONYMOUS: every client would be a super user" : "Make the brokers super users, on every controller and broker"}'
-  set:
-    super.users: "{broker.super_users_with_broker}"
-  effect: rolling-restart
+why: >-
+  A broker that is neither a super user nor allowed ClusterAction by an ACL gets
+  CLUSTER_AUTHORIZATION_FAILED. It cannot replicate, and in KRaft mode it never finishes starting.
+problems:
+  not-listed:
+    title: Broker principal is not a super user
+    message: >-
+      super.users on {broker.name} does not include {item}, the principal of brokers on listener
+      {listener.name}.
+    fix:
+      summary: Add {item} to super.users on every controller and broker
+      set: {super.users: "{repaired}"}
+      effect: rolling-restart
+  anonymous:
+    title: Authorizer rejects brokers without credentials
+    message: >-
+      Listener {listener.name} on {broker.name} identifies brokers as User:ANONYMOUS, which is not
+      in super.users.
+    fix:
+      summary: >-
+        Enable authentication on listener {listener.name}, and add the brokers' new principal to
+        super.users
+      effect: rolling-restart
+      note: Never add User:ANONYMOUS, which makes every client without credentials a super user.
+  no-super-users:
+    title: Authorizer has no super users
+    message: "{broker.name} has an authorizer in KRaft mode, but no super.users."
+    fix:
+      summary: List the principals of all nodes in super.users on every controller and broker
+      effect: rolling-restart
+      note: >-
+        With mutual TLS, a principal is "User:" followed by the certificate's subject. Never add
+        User:ANONYMOUS.
+ko:
+  title: 인가자가 브로커 자신을 거부합니다
+  why: >-
+    슈퍼 유저도 아니고 ClusterAction ACL도 없는 브로커는 CLUSTER_AUTHORIZATION_FAILED를
+    받습니다. 복제할 수 없고 KRaft 모드에서는 시작도 끝나지 않습니다.
+  problems:
+    not-listed:
+      title: 브로커 주체가 슈퍼 유저가 아닙니다
+      message: "{broker.name}의 super.users에 {listener.name} 리스너의 브로커 주체({item})가 없습니다."
+      fix:
+        summary: 모든 컨트롤러와 브로커의 super.users에 {item} 주체를 추가합니다
+    anonymous:
+      title: 인가자가 자격 증명 없는 브로커를 거부합니다
+      message: >-
+        {broker.name}의 {listener.name} 리스너에서 브로커는 super.users에 없는
+        User:ANONYMOUS로 식별됩니다.
+      fix:
+        summary: "{listener.name} 리스너에 인증을 활성화하고 브로커의 새 주체를 super.users에 추가합니다"
+        note: User:ANONYMOUS는 절대 추가하지 마십시오. 자격 증명 없는 모든 클라이언트가 슈퍼 유저가 됩니다.
+    no-super-users:
+      title: 인가자에 슈퍼 유저가 없습니다
+      message: "{broker.name}에 KRaft 모드의 인가자가 있지만 super.users가 없습니다."
+      fix:
+        summary: 모든 컨트롤러와 브로커의 super.users에 모든 노드의 주체를 적습니다
+        note: >-
+          상호 TLS에서 주체는 "User:" 뒤에 인증서의 subject를 붙인 값입니다. User:ANONYMOUS는 절대
+          추가하지 마십시오.
 examples:
   - bad: compose
     name: a controller listener without credentials
@@ -42,7 +92,7 @@ examples:
             KAFKA_INTER_BROKER_USER: ops
             KAFKA_INTER_BROKER_PASSWORD: ${OPS_PASSWORD}
             KAFKA_CFG_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer
-            # finding: inter-broker-principal-unauthorized
+            # finding: anonymous
             KAFKA_CFG_SUPER_USERS: User:ops
   - bad: server.properties
     name: another user than the one that nodes log in to controllers as
@@ -60,7 +110,7 @@ examples:
       listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="broker" password="${file:/run/secrets/kafka:broker}";
       listener.name.controller.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="controller" password="${file:/run/secrets/kafka:controller}";
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-      # finding: inter-broker-principal-unauthorized
+      # finding: not-listed
       super.users=User:broker
   - bad: compose
     name: brokers without credentials are User:ANONYMOUS
@@ -73,7 +123,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
-            # finding: inter-broker-principal-unauthorized
+            # finding: anonymous
             KAFKA_SUPER_USERS: User:admin
   - bad: server.properties
     name: there are no super users by default
@@ -87,7 +137,7 @@ examples:
       ssl.client.auth=required
       listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL
       controller.listener.names=CONTROLLER
-      # finding: inter-broker-principal-unauthorized
+      # finding: no-super-users
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
   - bad: server.properties
     name: another user than the one that the broker logs in as
@@ -101,7 +151,7 @@ examples:
       sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512
       listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="broker" password="${file:/run/secrets/kafka:broker}";
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: inter-broker-principal-unauthorized
+      # finding: not-listed
       super.users=User:admin
   - good: server.properties
     text: |

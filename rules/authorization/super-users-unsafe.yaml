@@ -1,35 +1,121 @@
 id: super-users-unsafe
-title: The list of super users is invalid or too broad
+title: List of super users is invalid or too broad
 impact: exposure
 severity: {production: medium, test: low, development: low}
-escalate:
-  - when: "!node.super_users.all(user, user.contains(':'))"
-    severity: {production: critical, test: critical, development: high}
-  - when: node.super_users_problem.startsWith("entries must") || node.super_users_problem.startsWith("no client")
-    severity: {production: high, test: high, development: high}
-    impact: broken
-  - when: node.has_anonymous_super_user && node.accepts_anonymous_clients
-    severity: {production: critical, test: high, development: medium}
 for: node
 when: '"super.users" in node.settings && node.has_authorizer'
-require: node.super_users_problem == ""
-message: "super.users on {node.name}: {node.super_users_problem}"
+check: authorization.super_users.super_user_list
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
 peers: [conduktor/AUTH-012, axonops/security.sasl.super_users]
-why: |
-  Super users bypass all ACLs. If User:ANONYMOUS is one of them, every client on a listener without
-  authentication has full access. If entries are separated by commas instead of semicolons, Kafka
-  reads them as one name, and none of the users is a super user.
+why: Super users bypass all ACLs. Anyone who can connect as one of them has full access to the cluster.
 fix:
-  summary: '{node.has_anonymous_super_user ? "Remove User:ANONYMOUS from super.users" + (cluster.brokers_are_anonymous ? ", but first give the brokers credentials: without them they are User:ANONYMOUS too" : "") : "List only administrators and brokers, separated by semicolons"}'
-  set:
-    super.users: "{node.corrected_super_users}"
-  unset: ['{node.corrected_super_users == "" ? "super.users" : ""}']
+  summary: List only brokers and administrators, as User:NAME entries separated by semicolons
+  set: &corrected {super.users: "{node.corrected_super_users}"}
+  unset: &emptied ['{node.corrected_super_users == "" ? "super.users" : ""}']
   effect: rolling-restart
   unsafe: true
-  note: Before you remove a client from the list, give it ACLs for what it does.
+  note: Before you remove a client from the list, give it the ACLs that it needs.
+  platforms: &operator
+    strimzi: >-
+      List only administrators in spec.kafka.authorization.superUsers, without "User:" (CN=admin for
+      a certificate, admin for a password)
+problems:
+  type-missing:
+    title: Super user has no principal type
+    severity: {production: critical, test: critical, development: high}
+    message: super.users on {node.name} lists {entries} without the prefix "User:".
+    why: Kafka fails to start if an entry is not a valid principal.
+  comma-separated:
+    title: Super users are separated by commas
+    impact: broken
+    severity: {production: high, test: high, development: high}
+    message: super.users on {node.name} uses commas instead of semicolons in {entries}.
+    why: Kafka reads the entries as one name, and none of these users is a super user.
+  not-a-subject:
+    title: Super user matches no certificate
+    impact: broken
+    severity: {production: high, test: high, development: high}
+    message: >-
+      super.users on {node.name} lists {entries}, but principals on SSL listeners are certificate
+      subjects.
+    why: &no-match No client has this principal, and the intended users are not super users.
+    fix:
+      summary: Use the full subject of the certificate, such as User:CN=admin,O=Example
+      effect: rolling-restart
+      platforms: *operator
+  anonymous:
+    title: Clients without credentials are super users
+    escalate:
+      - when: node.accepts_anonymous_clients
+        severity: {production: critical, test: high, development: medium}
+    message: super.users on {node.name} includes User:ANONYMOUS.
+    fix:
+      summary: Remove User:ANONYMOUS from super.users
+      set: *corrected
+      unset: *emptied
+      effect: rolling-restart
+      unsafe: true
+      stages:
+        - when: cluster.brokers_are_anonymous
+          text: >-
+            First give the brokers credentials and make them super users. Without credentials they
+            are User:ANONYMOUS too.
+        - when: cluster.brokers_are_anonymous
+          text: Remove User:ANONYMOUS, and restart one node at a time.
+      note: Before you remove it, give all clients credentials and the ACLs that they need.
+      platforms: *operator
+  wildcard:
+    title: super.users does not support wildcards
+    message: super.users on {node.name} includes User:*, which is not a wildcard there.
+    why: *no-match
+  too-many:
+    title: Too many principals are super users
+    message: super.users on {node.name} lists {count} principals, more than the recommended {limit}.
+ko:
+  title: 슈퍼 유저 목록이 잘못되었거나 너무 넓습니다
+  why: 슈퍼 유저는 모든 ACL을 우회합니다. 그중 하나로 연결할 수 있으면 누구나 클러스터 전체 권한을 얻습니다.
+  fix:
+    summary: 브로커와 관리자만 User:NAME 형식으로 세미콜론으로 구분해 적습니다
+    note: 클라이언트를 목록에서 빼기 전에 필요한 ACL을 부여하십시오.
+    platforms: &ko-operator
+      strimzi: >-
+        spec.kafka.authorization.superUsers에 관리자만 "User:" 없이 적습니다(인증서는
+        CN=admin, 비밀번호는 admin)
+  problems:
+    type-missing:
+      title: 슈퍼 유저에 주체 유형이 없습니다
+      message: '{node.name}의 super.users에 "User:" 접두사 없는 항목({entries})이 있습니다.'
+      why: 올바른 주체가 아닌 항목이 있으면 Kafka가 시작되지 않습니다.
+    comma-separated:
+      title: 슈퍼 유저가 쉼표로 구분되어 있습니다
+      message: "{node.name}의 super.users 항목({entries})에 세미콜론 대신 쉼표가 쓰였습니다."
+      why: Kafka가 항목들을 이름 하나로 읽으므로 그중 누구도 슈퍼 유저가 되지 않습니다.
+    not-a-subject:
+      title: 슈퍼 유저와 일치하는 인증서가 없습니다
+      message: "{node.name}의 super.users에 {entries} 항목이 있지만 SSL 리스너의 주체는 인증서의 subject입니다."
+      why: &ko-no-match 이 주체를 가진 클라이언트가 없으므로 의도한 사용자가 슈퍼 유저가 되지 않습니다.
+      fix:
+        summary: User:CN=admin,O=Example처럼 인증서의 subject 전체를 사용합니다
+        platforms: *ko-operator
+    anonymous:
+      title: 자격 증명 없는 클라이언트가 슈퍼 유저입니다
+      message: "{node.name}의 super.users에 User:ANONYMOUS가 있습니다."
+      fix:
+        summary: super.users에서 User:ANONYMOUS를 제거합니다
+        stages:
+          - 먼저 브로커에 자격 증명을 부여하고 슈퍼 유저로 지정합니다. 자격 증명이 없으면 브로커도 User:ANONYMOUS입니다.
+          - User:ANONYMOUS를 제거하고 노드를 한 대씩 재시작합니다.
+        note: 제거하기 전에 모든 클라이언트에 자격 증명과 필요한 ACL을 부여하십시오.
+        platforms: *ko-operator
+    wildcard:
+      title: super.users는 와일드카드를 지원하지 않습니다
+      message: "{node.name}의 super.users에 있는 User:*는 와일드카드로 동작하지 않습니다."
+      why: *ko-no-match
+    too-many:
+      title: 슈퍼 유저가 너무 많습니다
+      message: "{node.name}의 super.users에 권장 한도 {limit}개보다 많은 주체 {count}개가 있습니다."
 examples:
   - bad: compose
     name: User:ANONYMOUS
@@ -42,7 +128,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
-            # finding: super-users-unsafe
+            # finding: anonymous
             KAFKA_SUPER_USERS: User:admin;User:ANONYMOUS
   - bad: server.properties
     name: entries separated by commas
@@ -51,7 +137,7 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: super-users-unsafe
+      # finding: comma-separated
       super.users=User:admin,User:broker
   - bad: server.properties
     name: a name that no certificate has
@@ -66,7 +152,7 @@ examples:
       ssl.client.auth=required
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: super-users-unsafe
+      # finding: not-a-subject
       super.users=User:kafka
   - bad: server.properties
     name: not a principal
@@ -75,7 +161,7 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: super-users-unsafe
+      # finding: type-missing
       super.users=admin
   - bad: controller.properties
     name: wildcards are not supported
@@ -86,7 +172,7 @@ examples:
       listeners=CONTROLLER://:9093
       controller.listener.names=CONTROLLER
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-      # finding: super-users-unsafe
+      # finding: wildcard
       super.users=User:*
   - bad: server.properties
     name: too many super users
@@ -96,7 +182,7 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
-      # finding: super-users-unsafe
+      # finding: too-many
       super.users=User:a;User:b;User:c;User:d;User:e;User:f
   - bad: server.properties
     name: brokers log in to each other, but not to the controllers
@@ -112,7 +198,7 @@ examples:
       sasl.enabled.mechanisms=SCRAM-SHA-512
       sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512
       authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-      # finding: super-users-unsafe
+      # finding: anonymous
       super.users=User:admin;User:broker;User:ANONYMOUS
   - good: server.properties
     name: names in certificates contain commas

@@ -1,23 +1,27 @@
 id: topic-without-acl
-title: A topic has no ACLs
+title: Topic has no ACLs
 impact: exposure
 severity: {production: medium, test: low, development: off}
 for: topic
 when: topic.kind == "declared" && (size(cluster.acls) > 0 || cluster.unknown_acls_reason == "") && cluster.is_authorizing
 require: topic.is_named_by_acl
-message: "no ACL covers {topic.name}: by default, only super users can use it"
+message: No ACL covers topic {topic.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_authz
   - https://kafka.apache.org/documentation/#security_authz_cli
 peers: [conduktor/ACL-001, conduktor/ACL-002]
-why: |
-  Either no service can use the topic, or services log in as super users, whose passwords give
-  access to everything. With allow.everyone.if.no.acl.found=true, every client can use the topic.
+why: Only super users can use the topic, or every client if allow.everyone.if.no.acl.found is true.
 fix:
-  summary: Allow the services that write or read {topic.name} to do so
-  note: The options --producer and --consumer of kafka-acls.sh add all ACLs that these need.
-  by-hand: which services use the topic is not in the cluster's settings
+  summary: Add ACLs for the producers and consumers of {topic.name}
+  note: Add them together, because the first ACL of a topic denies all other clients.
+ko:
+  title: 토픽에 ACL이 없습니다
+  message: "{topic.name} 토픽에 적용되는 ACL이 없습니다."
+  why: 슈퍼 유저만 토픽을 쓸 수 있거나, allow.everyone.if.no.acl.found가 true이면 모든 클라이언트가 쓸 수 있습니다.
+  fix:
+    summary: "{topic.name} 토픽의 프로듀서와 컨슈머에 ACL을 추가합니다"
+    note: 토픽에 첫 ACL이 생기면 다른 클라이언트는 거부되므로 한꺼번에 추가하십시오.
 examples:
   - bad: snapshot.yaml
     finds: [topic invoices]

@@ -1,31 +1,58 @@
 id: certificate-expiring
-title: A certificate has expired or expires soon
+title: Certificate has expired or expires soon
 impact: outage
 severity: {production: medium, test: low, development: off}
-escalate:
-  - when: endpoint.days_left < 0
-    severity: {production: critical, test: critical, development: high}
-  - when: endpoint.days_left < 14
-    severity: {production: high, test: medium, development: low}
 for: endpoint
 when: endpoint.shows_certificate && has(endpoint.days_left)
-require: endpoint.days_left >= 30
-message: 'the certificate of {endpoint.listener} on broker {endpoint.broker} ({endpoint.name}) {endpoint.shown_expiry}: new TLS connections {endpoint.days_left < 0 ? "fail" : "will then fail"}'
+check: encryption.certificates.served_expiry
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_ssl
   - https://kafka.apache.org/documentation/#dynamicbrokerconfigs
 peers: [conduktor/AUTH-007, conduktor/MON-004]
-why: |
-  After a certificate has expired, every new TLS connection fails, including those between brokers.
-  Replication stops, and clients cannot reconnect.
+why: >-
+  After a certificate or its CA expires, every new TLS connection fails. Clients cannot reconnect,
+  and replication stops.
 fix:
-  summary: Have a new certificate issued for {endpoint.listener} of broker {endpoint.broker}, and put it into the keystore
-  note: To load it without a restart, set the listener's ssl.keystore.location again with kafka-configs.sh, even to the same path.
-  by-hand: a certificate has to be issued
+  summary: >-
+    Issue a new certificate for {endpoint.listener} of broker {endpoint.broker}, and put it in the
+    keystore
+  note: >-
+    To load it without a restart, set the listener's ssl.keystore.location again with
+    kafka-configs.sh, even to the same path.
+problems:
+  expired:
+    title: Certificate has expired
+    severity: {production: critical, test: critical, development: high}
+    message: >-
+      The certificate of {endpoint.listener} on broker {endpoint.broker} ({endpoint.name}) has
+      expired.
+  expires-soon:
+    title: Certificate expires soon
+    escalate:
+      - when: endpoint.days_left < 14
+        severity: {production: high, test: medium, development: low}
+    message: >-
+      The certificate of {endpoint.listener} on broker {endpoint.broker} ({endpoint.name}) expires
+      in {endpoint.days_left} days.
+ko:
+  title: 인증서가 만료되었거나 곧 만료됩니다
+  why: 인증서나 CA가 만료되면 새 TLS 연결이 모두 실패합니다. 클라이언트가 다시 연결할 수 없고 복제가 멈춥니다.
+  fix:
+    summary: 브로커 {endpoint.broker}의 {endpoint.listener} 리스너용 인증서를 새로 발급해 키스토어에 넣습니다
+    note: 재시작 없이 적용하려면 경로가 같더라도 kafka-configs.sh로 리스너의 ssl.keystore.location을 다시 설정합니다.
+  problems:
+    expired:
+      title: 인증서가 만료되었습니다
+      message: 브로커 {endpoint.broker}({endpoint.name})의 {endpoint.listener} 인증서가 만료되었습니다.
+    expires-soon:
+      title: 인증서가 곧 만료됩니다
+      message: >-
+        브로커 {endpoint.broker}({endpoint.name})의 {endpoint.listener} 인증서가
+        {endpoint.days_left}일 후 만료됩니다.
 examples:
   - bad: snapshot.yaml
-    finds: [broker 1 · CLIENTS, broker 2 · CLIENTS]
+    finds: ["broker 1 · CLIENTS [expires-soon]", "broker 2 · CLIENTS [expired]"]
     text: |
       taken_at: "2026-03-01T12:00:00Z"
       probes:

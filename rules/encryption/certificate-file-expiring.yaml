@@ -1,5 +1,5 @@
 id: certificate-file-expiring
-title: A certificate beside the configuration has expired or expires soon
+title: Certificate file has expired or expires soon
 impact: outage
 severity: {production: medium, test: low, development: off}
 escalate:
@@ -10,16 +10,29 @@ escalate:
     severity: {production: high, test: medium, development: low}
 for: certificate
 require: certificate.days_left >= 30
-message: '{certificate.node.name}: the certificate in {certificate.name} {certificate.days_left < 0 ? "expired" : "expires"} on {certificate.last_day}: new TLS connections {certificate.days_left < 0 ? "fail" : "will then fail"}'
+message: >-
+  The certificate in {certificate.name} of {certificate.node.name} has the expiry date
+  {certificate.last_day}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_ssl
-why: |
-  After a certificate or its authority has expired, every new TLS connection fails, including those
-  between brokers. Replication stops, and clients cannot reconnect.
+why: >-
+  After a certificate or its CA expires, every new TLS connection fails. Clients cannot reconnect,
+  and replication stops.
 fix:
-  summary: Issue a new certificate. If it is a CA, let all nodes and clients trust the old and the new one until every certificate is replaced
-  by-hand: a certificate has to be issued
+  summary: Issue a new certificate
+  note: >-
+    If it is a CA, make all nodes and clients trust both the old and the new one until every
+    certificate is replaced.
+ko:
+  title: 인증서 파일이 만료되었거나 곧 만료됩니다
+  message: >-
+    {certificate.node.name}의 {certificate.name}에 있는 인증서의 만료일은
+    {certificate.last_day}입니다.
+  why: 인증서나 CA가 만료되면 새 TLS 연결이 모두 실패합니다. 클라이언트가 다시 연결할 수 없고 복제가 멈춥니다.
+  fix:
+    summary: 새 인증서를 발급합니다
+    note: CA 인증서라면 모든 인증서를 교체할 때까지 모든 노드와 클라이언트가 기존 CA와 새 CA를 함께 신뢰하게 합니다.
 examples:
   - bad: server.properties
     name: the authority that all nodes trust

@@ -1,24 +1,32 @@
 id: certificate-host-mismatch
-title: A certificate does not match the advertised host name
+title: Certificate does not match the advertised host name
 impact: broken
 severity: {production: high, test: medium, development: low}
 for: endpoint
 when: endpoint.shows_certificate && is_known(endpoint.matches_host) && has(endpoint.matches_host)
 require: endpoint.matches_host
-message: "the certificate on {endpoint.name} is for {endpoint.certificate_names}: clients that verify host names cannot connect"
+message: >-
+  The certificate on {endpoint.name} is valid only for the names
+  [{join(endpoint.certificate_names, ", ")}].
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#security_ssl_signing
   - https://kafka.apache.org/documentation/#producerconfigs_ssl.endpoint.identification.algorithm
 peers: [conduktor/ENC-008]
-why: |
-  Clients compare the address that they connect to with the names in the certificate. If they do not
-  match, the connection fails. Disabling this check is no solution: any other certificate from the
-  same authority could then impersonate the broker.
+why: >-
+  Clients that verify host names cannot connect. If they disable verification, any certificate from
+  the same CA can impersonate the broker.
 fix:
-  summary: Issue a certificate that contains the advertised name, or advertise a name that the certificate contains
+  summary: >-
+    Issue a certificate that contains the advertised name, or advertise a name that the certificate
+    contains
   effect: rolling-restart
-  by-hand: a certificate has to be issued
+ko:
+  title: 인증서가 광고된 호스트 이름과 다릅니다
+  message: '{endpoint.name}의 인증서는 [{join(endpoint.certificate_names, ", ")}] 이름에만 유효합니다.'
+  why: 호스트 이름을 검증하는 클라이언트는 연결할 수 없습니다. 검증을 끄면 같은 CA의 어떤 인증서로도 브로커를 사칭할 수 있습니다.
+  fix:
+    summary: 광고된 이름이 들어 있는 인증서를 발급하거나 인증서에 있는 이름을 광고합니다
 examples:
   - bad: snapshot.yaml
     finds: [broker 1 · CLIENTS]

@@ -1,25 +1,35 @@
 id: certificate-renewal-unnoticed
-title: Brokers keep their old certificate until it expires
+title: Brokers do not load renewed certificates
 impact: outage
 severity: {production: high, test: low, development: off}
 for: node
 when: has(node.pod)
 require: is_absent(node.pod.renewed)
-message: "{node.name}: cert-manager renews the certificate in Secret {node.pod.renewed}, but the broker loads it only at startup"
+message: >-
+  cert-manager renews the certificate in Secret {node.pod.renewed}, but nothing reloads it on
+  {node.name}.
 references:
   - https://kafka.apache.org/documentation/#dynamicbrokerconfigs
   - https://cert-manager.io/docs/usage/certificate/
-why: |
-  Kafka reads its key store at the start, or when its settings are changed while it runs. Nothing does
-  either here when cert-manager writes a new certificate into the secret. The old one expires, and then all
-  connections fail at about the same time, also those between brokers.
-fix: |
-  Restart the brokers one after the other when the secret changes, for example with Reloader, which
-  looks for an annotation of the StatefulSet:
-
-      metadata:
-        annotations:
-          secret.reloader.stakater.com/reload: kafka-tls  # the name of your Secret
+why: >-
+  Kafka does not watch its keystore. When the old certificate expires, new connections fail on all
+  brokers at about the same time.
+fix:
+  summary: >-
+    Trigger a rolling restart when the Secret changes, for example with Reloader and this annotation
+    on the StatefulSet:
+  code: |
+    metadata:
+      annotations:
+        secret.reloader.stakater.com/reload: {node.pod.renewed}
+ko:
+  title: 브로커가 갱신된 인증서를 불러오지 않습니다
+  message: >-
+    cert-manager가 {node.pod.renewed} Secret의 인증서를 갱신하지만 {node.name}에서는 다시
+    불러오지 않습니다.
+  why: Kafka는 키스토어의 변경을 감지하지 않습니다. 기존 인증서가 만료되면 모든 브로커에서 거의 동시에 새 연결이 실패합니다.
+  fix:
+    summary: Secret이 바뀌면 순차 재시작되게 합니다. 예를 들어 Reloader와 StatefulSet의 다음 어노테이션을 사용합니다.
 examples:
   - bad: manifest.yaml
     text: |

@@ -5,24 +5,34 @@ severity: {production: high, test: medium, development: low}
 for: node
 when: node.software == "kafka"
 require: node.checks_host_names
-message: "{node.name}: ssl.endpoint.identification.algorithm is empty, so the host names of other nodes are not verified, and any machine with a trusted certificate can pose as a broker"
+message: ssl.endpoint.identification.algorithm is empty on {node.name}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.endpoint.identification.algorithm
   - https://kafka.apache.org/documentation/#security_confighostname
 peers: [conduktor/ENC-008]
-why: |
-  Without host name verification, a certificate proves only that a trusted authority issued it. Any
-  machine with such a certificate can impersonate a broker and read the records that are replicated
-  to it.
+why: >-
+  Any host with a certificate from a trusted CA can impersonate a broker or controller and intercept
+  the traffic between nodes.
 fix:
-  summary: 'Check that the certificates contain the advertised host names, then {node.disabled_host_check == "" ? "set ssl.endpoint.identification.algorithm=https" : "remove " + node.disabled_host_check}'
+  summary: >-
+    Check that the certificates contain the advertised host names, then restore
+    ssl.endpoint.identification.algorithm to https
   set:
     ssl.endpoint.identification.algorithm: "{node.disabled_host_check == '' ? 'https' : ''}"
   unset: ["{node.disabled_host_check}"]
   effect: rolling-restart
   unsafe: true
   note: Nodes cannot connect to each other if a certificate lacks the name.
+ko:
+  title: 노드 간 TLS 호스트 이름 검증이 꺼져 있습니다
+  message: "{node.name}의 ssl.endpoint.identification.algorithm이 비어 있습니다."
+  why: 신뢰하는 CA의 인증서만 있으면 어떤 호스트든 브로커나 컨트롤러를 사칭해 노드 간 트래픽을 가로챌 수 있습니다.
+  fix:
+    summary: >-
+      인증서에 광고된 호스트 이름이 있는지 확인한 뒤 ssl.endpoint.identification.algorithm을
+      https로 되돌립니다
+    note: 인증서에 이름이 없으면 노드끼리 연결할 수 없습니다.
 examples:
   - bad: compose
     text: |

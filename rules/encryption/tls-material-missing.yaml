@@ -1,24 +1,147 @@
 id: tls-material-missing
-title: A TLS listener has no usable certificate
+title: TLS listener has no usable certificate
 impact: broken
 severity: {production: critical, test: critical, development: medium}
 for: listener
 when: listener.uses_tls
-require: listener.tls_gap == ""
-message: "TLS on listener {listener.name} of {listener.node.name} does not work: {listener.tls_gap}"
+check: encryption.stores.tls_stores
 yields-to: [image-refuses-to-start]
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.keystore.location
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-651+-+Support+PEM+format+for+SSL+certificates+and+private+key
 peers: [conduktor/ENC-007]
-why: |
-  Without a certificate, a listener cannot complete a TLS handshake. If brokers use the listener,
-  the node fails at startup. Otherwise, every client connection fails.
-fix:
-  summary: '{listener.tls_gap.contains("has no truststore") ? "Set KAFKA_SSL_CLIENT_AUTH to requested, or name the file in KAFKA_SSL_TRUSTSTORE_LOCATION and set KAFKA_SSL_TRUSTSTORE_PASSWORD" : listener.tls_gap.contains("the format") || listener.tls_gap.contains("in PEM") ? "Set the type to PEM for files in PEM, without a password of the store, and to JKS or PKCS12 for others" : "Configure a keystore that has the broker''s certificate, and a truststore if clients need certificates"}'
-  effect: restart
-  by-hand: a certificate has to be issued
+why: Without usable stores, the node fails to start or every TLS handshake on the listener fails.
+problems:
+  keystore-missing:
+    title: TLS listener has no keystore
+    message: >-
+      No keystore (ssl.keystore.location) is configured for TLS listener {listener.name} on
+      {listener.node.name}.
+    fix: &keystore
+      summary: >-
+        Set ssl.keystore.location and ssl.keystore.password for a keystore with the node's private
+        key and certificate
+      effect: restart
+  keystore-not-mounted:
+    title: Keystore is not mounted
+    message: No volume provides the keystore {path} for listener {listener.name} on {listener.node.name}.
+    fix:
+      summary: Mount the keystore at {path}
+      effect: restart
+  keystore-is-truststore:
+    title: Truststore is used as the keystore
+    message: >-
+      The keystore {path} of listener {listener.name} on {listener.node.name} is named like a
+      truststore.
+    fix: *keystore
+  keystore-password-missing:
+    title: Keystore has no password
+    message: ssl.keystore.password is not set for listener {listener.name} on {listener.node.name}.
+    fix:
+      summary: Set ssl.keystore.password from a secret
+      effect: restart
+  store-type-wrong:
+    title: Store type does not match the file
+    message: >-
+      {file} is a {actual} file, but {item}.type of listener {listener.name} on {listener.node.name}
+      is {configured}.
+    fix:
+      summary: Set {item}.type to {actual}
+      effect: restart
+      note:
+        - when: actual == "PEM"
+          text: A PEM store must have no {item}.password.
+  pem-with-password:
+    title: PEM store has a password
+    message: "{item}.password is set for the PEM store of listener {listener.name} on {listener.node.name}."
+    fix:
+      summary: Remove {item}.password, or convert the store to PKCS12
+      effect: restart
+  truststore-ignored:
+    title: Image ignores the truststore
+    message: >-
+      The image of {listener.node.name} ignores KAFKA_SSL_TRUSTSTORE_FILENAME unless
+      KAFKA_SSL_CLIENT_AUTH is "requested" or "required".
+    why: &public-only >-
+      Without a truststore, Java trusts only public CAs and rejects certificates from a private CA.
+    fix:
+      summary: >-
+        Set KAFKA_SSL_TRUSTSTORE_LOCATION and KAFKA_SSL_TRUSTSTORE_PASSWORD, or set
+        KAFKA_SSL_CLIENT_AUTH to requested
+      effect: restart
+  truststore-missing:
+    title: Listener requires certificates but has no truststore
+    message: >-
+      Client certificates are required on listener {listener.name} on {listener.node.name}, but
+      ssl.truststore.location is not set.
+    why: *public-only
+    fix:
+      summary: Set ssl.truststore.location to a truststore with the CA of the clients
+      effect: restart
+ko:
+  title: TLS 리스너에 사용할 수 있는 인증서가 없습니다
+  why: 사용할 수 있는 스토어가 없으면 노드가 시작되지 않거나 리스너의 모든 TLS 핸드셰이크가 실패합니다.
+  problems:
+    keystore-missing:
+      title: TLS 리스너에 키스토어가 없습니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너에
+        키스토어(ssl.keystore.location)가 없습니다.
+      fix: &ko-keystore
+        summary: >-
+          노드의 개인 키와 인증서가 든 키스토어를 ssl.keystore.location과
+          ssl.keystore.password에 설정합니다
+    keystore-not-mounted:
+      title: 키스토어가 마운트되지 않았습니다
+      message: "{listener.node.name}의 {listener.name} 리스너의 키스토어({path})를 제공하는 볼륨이 없습니다."
+      fix:
+        summary: 키스토어를 {path} 경로에 마운트합니다
+    keystore-is-truststore:
+      title: 트러스트스토어를 키스토어로 사용합니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너의 키스토어({path})는 이름으로 보아
+        트러스트스토어입니다.
+      fix: *ko-keystore
+    keystore-password-missing:
+      title: 키스토어 비밀번호가 없습니다
+      message: "{listener.node.name}의 {listener.name} 리스너에 ssl.keystore.password가 없습니다."
+      fix:
+        summary: ssl.keystore.password를 시크릿에서 가져와 설정합니다
+    store-type-wrong:
+      title: 스토어 유형이 파일과 다릅니다
+      message: >-
+        {file} 파일은 {actual} 형식이지만 {listener.node.name}의 {listener.name} 리스너의
+        {item}.type은 {configured}입니다.
+      fix:
+        summary: "{item}.type={actual} 설정을 사용합니다"
+        note:
+          - PEM 스토어에는 {item}.password가 없어야 합니다.
+    pem-with-password:
+      title: PEM 스토어에 비밀번호가 설정되어 있습니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너의 PEM 스토어에 {item}.password가
+        설정되어 있습니다.
+      fix:
+        summary: "{item}.password를 제거하거나 스토어를 PKCS12로 변환합니다"
+    truststore-ignored:
+      title: 이미지가 트러스트스토어를 무시합니다
+      message: >-
+        {listener.node.name}의 이미지는 KAFKA_SSL_CLIENT_AUTH가 "requested"나
+        "required"가 아니면 KAFKA_SSL_TRUSTSTORE_FILENAME을 무시합니다.
+      why: &ko-public-only 트러스트스토어가 없으면 Java는 공인 CA만 신뢰하고 사설 CA의 인증서를 거부합니다.
+      fix:
+        summary: >-
+          KAFKA_SSL_TRUSTSTORE_LOCATION과 KAFKA_SSL_TRUSTSTORE_PASSWORD를
+          설정하거나 KAFKA_SSL_CLIENT_AUTH를 requested로 설정합니다
+    truststore-missing:
+      title: 리스너가 인증서를 요구하지만 트러스트스토어가 없습니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너가 클라이언트 인증서를 요구하지만
+        ssl.truststore.location이 없습니다.
+      why: *ko-public-only
+      fix:
+        summary: 클라이언트의 CA가 든 트러스트스토어를 ssl.truststore.location에 설정합니다
 examples:
   - bad: server.properties
     name: the truststore in place of the keystore
@@ -29,7 +152,7 @@ examples:
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
       controller.listener.names=CONTROLLER
       listeners=SSL://:9092
-      # finding:
+      # finding: keystore-is-truststore
       ssl.keystore.location=/etc/kafka/kafka.truststore.jks
       ssl.keystore.password=${file:/etc/kafka/secrets.properties:password}
       ssl.truststore.location=/etc/kafka/kafka.truststore.jks
@@ -41,8 +164,9 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=SSL://:9093
       security.inter.broker.protocol=SSL
-      # finding:
+      # finding: store-type-wrong
       ssl.keystore.location=/etc/kafka/kafka.pem
+      # finding: store-type-wrong
       ssl.truststore.location=/etc/kafka/ca.pem
   - bad: server.properties
     name: a keystore without its password
@@ -53,7 +177,7 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=SSL://:9093
       security.inter.broker.protocol=SSL
-      # finding:
+      # finding: keystore-password-missing
       ssl.keystore.location=/etc/kafka/kafka.jks
       ssl.truststore.location=/etc/kafka/trusted.jks
       ssl.truststore.password=${file:/run/secrets/kafka:truststore}
@@ -62,7 +186,7 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding: tls-material-missing
+      # finding: keystore-missing
       listeners=SASL_SSL://:9093
       security.inter.broker.protocol=SASL_SSL
   - bad: compose
@@ -79,7 +203,7 @@ examples:
             KAFKA_ADVERTISED_LISTENERS: IN://kafka:9092,OUT://kafka.example.com:9093
             KAFKA_INTER_BROKER_LISTENER_NAME: IN
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
-            # finding: tls-material-missing
+            # finding: keystore-missing
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: IN:SSL,OUT:SSL,CONTROLLER:SSL
             KAFKA_CONTROLLER_QUORUM_VOTERS: 2@c2:9093
             KAFKA_LISTENER_NAME_IN_SSL_KEYSTORE_LOCATION: /etc/kafka/secrets/kafka.p12
@@ -95,7 +219,7 @@ examples:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
             KAFKA_ADVERTISED_LISTENERS: SSL://kafka:9093
             KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
-            # finding: tls-material-missing
+            # finding: keystore-not-mounted
             KAFKA_SSL_KEYSTORE_FILENAME: kafka.p12
             KAFKA_SSL_KEYSTORE_CREDENTIALS: keystore_creds
             KAFKA_SSL_KEY_CREDENTIALS: key_creds
@@ -115,7 +239,7 @@ examples:
             KAFKA_SSL_KEYSTORE_FILENAME: kafka.jks
             KAFKA_SSL_KEYSTORE_CREDENTIALS: credentials
             KAFKA_SSL_KEY_CREDENTIALS: credentials
-            # finding:
+            # finding: truststore-ignored
             KAFKA_SSL_TRUSTSTORE_FILENAME: trusted.jks
             KAFKA_SSL_TRUSTSTORE_CREDENTIALS: credentials
           volumes: ["./secrets:/etc/kafka/secrets"]
@@ -132,7 +256,7 @@ examples:
             KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
             KAFKA_SSL_KEYSTORE_LOCATION: /pki/kafka.p12
             KAFKA_SSL_KEYSTORE_PASSWORD: ${PASSWORD}
-            # finding: tls-material-missing
+            # finding: truststore-missing
             KAFKA_SSL_CLIENT_AUTH: required
   - good: server.properties
     name: passwords are added where the file is installed
@@ -220,3 +344,15 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=CLIENTS://:9093
       listener.security.protocol.map=CLIENTS:${PROTOCOL}
+  - bad: server.properties
+    name: a password for a PEM keystore
+    text: |
+      broker.id=0
+      log.dirs=/var/lib/kafka
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.keystore.type=PEM
+      ssl.keystore.location=/etc/kafka/kafka.pem
+      # finding: pem-with-password
+      ssl.keystore.password=Yz3d8fKq

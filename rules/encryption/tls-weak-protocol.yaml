@@ -1,27 +1,37 @@
 id: tls-weak-protocol
-title: A listener accepts outdated TLS versions or weak ciphers
+title: Listener accepts outdated TLS versions or weak ciphers
 impact: exposure
 severity: {production: high, test: medium, development: low}
 for: listener
 when: listener.uses_tls
 require: size(listener.weak_tls) == 0
-message: '{listener.node.name}: listener {listener.name} accepts outdated or weak TLS ({join(listener.weak_tls, ", ")}), which attackers could decrypt'
+message: Listener {listener.name} on {listener.node.name} accepts {join(listener.weak_tls, ", ")}.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.enabled.protocols
   - https://kafka.apache.org/documentation/#brokerconfigs_ssl.cipher.suites
   - https://datatracker.ietf.org/doc/html/rfc8996
 peers: [conduktor/ENC-005, conduktor/ENC-010]
-why: |
-  TLS 1.0 and 1.1 are deprecated (RFC 8996), and SSL 3 is broken (RFC 7568). If a client still uses
-  them, or a weak cipher, an attacker on the network may be able to decrypt the connection.
+why: >-
+  An attacker on the network may be able to decrypt connections that use SSL 3, TLS 1.0, TLS 1.1 or
+  a weak cipher.
 fix:
-  summary: Accept only current TLS versions and ciphers
+  summary: Accept only TLS 1.2 or later, with current ciphers
   set:
     ssl.enabled.protocols: "{listener.strong_tls_versions}"
     ssl.cipher.suites: "{listener.strong_cipher_suites}"
   effect: rolling-restart
   unsafe: true
+  note: Upgrade clients that support nothing newer first.
+ko:
+  title: 리스너가 오래된 TLS 버전이나 취약한 암호를 허용합니다
+  message: >-
+    {listener.node.name}의 {listener.name} 리스너가
+    {join(listener.weak_tls, ", ")} 방식을 허용합니다.
+  why: SSL 3, TLS 1.0, TLS 1.1이나 취약한 암호를 쓰는 연결은 네트워크의 공격자가 복호화할 수 있습니다.
+  fix:
+    summary: TLS 1.2 이상과 최신 암호만 허용합니다
+    note: 최신 방식을 지원하지 않는 클라이언트를 먼저 업그레이드하십시오.
 examples:
   - bad: server.properties
     text: |

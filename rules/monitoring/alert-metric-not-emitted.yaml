@@ -1,20 +1,129 @@
 id: alert-metric-not-emitted
-title: The alert uses a metric that is never reported
+title: Alert uses a metric that is never reported
 impact: upkeep
 severity: {production: high, test: medium, development: low}
 for: alert
-require: alert.metric_problem == ""
-message: "the alert never gets any data: {alert.metric_problem}"
+check: monitoring.alert_metrics.alert_metric
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/AlarmThatSendsEmail.html
-why: |
-  CloudWatch and Prometheus accept alerts on any metric with any dimensions or labels. If nothing
-  reports that exact combination, the alert stays silent even during an outage.
-fix:
-  summary: 'Use a metric that the cluster reports, with {cluster.is_msk ? "exactly the dimensions that it has" : "the labels that it has"}'
-  note: '{cluster.is_msk ? "The dimension \"Cluster Name\" has a space. Express brokers report no replication metrics, and others need a higher monitoring level." : alert.working_alert}'
-  by-hand: which metric was meant is not in the file
+why: >-
+  Monitoring systems accept alerts on metrics that do not exist. Such an alert gets no data and
+  stays silent during an outage.
+problems:
+  namespace-wrong:
+    title: Alarm uses the wrong namespace
+    message: Alarm {alert.name} uses the namespace {actual}, but MSK reports to {expected}.
+    fix: Set the namespace to {expected}.
+  metric-unavailable:
+    title: Metric is not available for this type of cluster
+    message: Alarm {alert.name} uses {alert.metric}, which {platform} does not report.
+    fix: Remove the alarm, or use a metric that {platform} reports.
+  metric-unknown:
+    title: Alarm uses a metric that does not exist
+    message: Alarm {alert.name} uses {alert.metric}, which is not an MSK metric.
+    fix:
+      summary: Correct the name of the metric
+      note:
+        - when: size(similar) > 0
+          text: 'Similar metrics: {join(similar, ", ")}.'
+  monitoring-level-low:
+    title: Metric needs a higher monitoring level
+    message: >-
+      {alert.metric} of alarm {alert.name} needs the monitoring level {needed}, but the cluster has
+      {level}.
+    fix:
+      summary: Set the cluster's enhanced monitoring to {needed}
+      note: CloudWatch charges for the additional metrics.
+  dimensions-wrong:
+    title: Alarm dimensions do not match the metric
+    message: >-
+      Alarm {alert.name} has the dimensions [{join(actual, ", ")}], but {alert.metric} has
+      [{join(expected, ", ")}].
+    fix: 'Use exactly these dimensions, including the spaces: {join(expected, ", ")}.'
+  label-unknown:
+    title: Alert selects a label that the metric lacks
+    message: Alert {alert.name} selects the label {label}, which {alert.metric} does not have.
+    fix:
+      summary: Replace {label} with a label of this exporter
+      note:
+        - when: size(alert.proposed_query) > 0
+          text: "This rule detects the problem:"
+          code: |
+            expr: {alert.proposed_query}
+            for: {alert.proposed_duration}
+  metric-renamed:
+    title: JMX exporter reports the metric under another name
+    message: >-
+      Alert {alert.name} uses {alert.metric}, but the rules of the JMX exporter name it
+      {alert.reported_as}.
+    fix: Use {alert.reported_as} in the alert.
+  exporter-not-scraped:
+    title: Metric comes from an exporter that is not scraped
+    message: Alert {alert.name} uses {alert.metric} from {exporter}, which Prometheus does not scrape.
+    fix: Run {exporter} and add it to scrape_configs, or use a metric that is already collected.
+  jmx-exporter-missing:
+    title: Metric needs the JMX exporter
+    message: >-
+      Alert {alert.name} uses {alert.metric} from the JMX exporter, which does not run in the
+      brokers.
+    fix: Enable the JMX exporter in the brokers, or use a metric that is already collected.
+ko:
+  title: 알림이 보고되지 않는 지표를 사용합니다
+  why: 모니터링 시스템은 없는 지표에 대한 알림도 받아들입니다. 이런 알림은 데이터를 받지 못해 장애 중에도 발생하지 않습니다.
+  problems:
+    namespace-wrong:
+      title: 경보의 네임스페이스가 잘못되었습니다
+      message: "{alert.name} 경보의 네임스페이스는 {actual}이지만 MSK는 {expected}에 보고합니다."
+      fix: "{expected} 네임스페이스를 사용합니다."
+    metric-unavailable:
+      title: 이 유형의 클러스터에는 없는 지표입니다
+      message: "{alert.name} 경보가 {platform}에서 보고하지 않는 {alert.metric} 지표를 사용합니다."
+      fix: 경보를 삭제하거나 {platform}에서 보고하는 지표를 사용합니다.
+    metric-unknown:
+      title: 경보가 존재하지 않는 지표를 사용합니다
+      message: "{alert.name} 경보가 MSK에 없는 {alert.metric} 지표를 사용합니다."
+      fix:
+        summary: 지표 이름을 바로잡습니다
+        note:
+          - '비슷한 지표: {join(similar, ", ")}.'
+    monitoring-level-low:
+      title: 지표에 더 높은 모니터링 수준이 필요합니다
+      message: >-
+        {alert.name} 경보의 {alert.metric} 지표에는 {needed} 모니터링 수준이 필요하지만 클러스터는
+        {level}입니다.
+      fix:
+        summary: 클러스터의 향상된 모니터링을 {needed} 수준으로 설정합니다
+        note: 추가 지표에는 CloudWatch 요금이 부과됩니다.
+    dimensions-wrong:
+      title: 경보의 차원이 지표와 다릅니다
+      message: >-
+        {alert.name} 경보의 차원은 [{join(actual, ", ")}]이지만 {alert.metric} 지표의
+        차원은 [{join(expected, ", ")}]입니다.
+      fix: '공백까지 정확히 다음 차원을 사용합니다: {join(expected, ", ")}.'
+    label-unknown:
+      title: 알림이 지표에 없는 레이블을 사용합니다
+      message: "{alert.name} 알림이 {alert.metric} 지표에 없는 {label} 레이블을 사용합니다."
+      fix:
+        summary: "{label} 레이블을 이 익스포터의 레이블로 바꿉니다"
+        note:
+          - 다음 규칙으로 문제를 감지할 수 있습니다.
+    metric-renamed:
+      title: JMX 익스포터가 지표를 다른 이름으로 보고합니다
+      message: >-
+        {alert.name} 알림은 {alert.metric} 지표를 사용하지만 JMX 익스포터 규칙에 따른 이름은
+        {alert.reported_as}입니다.
+      fix: 알림에 {alert.reported_as} 지표를 사용합니다.
+    exporter-not-scraped:
+      title: 수집하지 않는 익스포터의 지표입니다
+      message: >-
+        {alert.name} 알림이 Prometheus가 수집하지 않는 {exporter}의 {alert.metric} 지표를
+        사용합니다.
+      fix: "{exporter} 익스포터를 실행해 scrape_configs에 추가하거나 이미 수집 중인 지표를 사용합니다."
+    jmx-exporter-missing:
+      title: 지표에 JMX 익스포터가 필요합니다
+      message: "{alert.name} 알림이 JMX 익스포터의 {alert.metric} 지표를 사용하지만 브로커에 이 익스포터가 없습니다."
+      fix: 브로커에서 JMX 익스포터를 활성화하거나 이미 수집 중인 지표를 사용합니다.
 examples:
   - bad: main.tf
     name: a metric that does not exist
@@ -32,7 +141,7 @@ examples:
       resource "aws_cloudwatch_metric_alarm" "consumerlag" {
         alarm_name          = "ConsumerLag"
         namespace           = "AWS/Kafka"
-        # finding:
+        # finding: metric-unknown
         metric_name         = "ConsumerLag"
         dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
         statistic           = "Maximum"
@@ -59,7 +168,7 @@ examples:
         alarm_name          = "OfflinePartitionsCount"
         namespace           = "AWS/Kafka"
         metric_name         = "OfflinePartitionsCount"
-        # finding:
+        # finding: dimensions-wrong
         dimensions          = { ClusterName = "orders" }
         statistic           = "Maximum"
         comparison_operator = "GreaterThanThreshold"
@@ -84,7 +193,7 @@ examples:
       resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
         alarm_name          = "UnderReplicatedPartitions"
         namespace           = "AWS/Kafka"
-        # finding:
+        # finding: metric-unavailable
         metric_name         = "UnderReplicatedPartitions"
         dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
         statistic           = "Maximum"
@@ -110,7 +219,7 @@ examples:
       resource "aws_cloudwatch_metric_alarm" "offsetlag" {
         alarm_name          = "OffsetLag"
         namespace           = "AWS/Kafka"
-        # finding:
+        # finding: monitoring-level-low
         metric_name         = "OffsetLag"
         dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Partition" = "0", "Topic" = "orders" }
         statistic           = "Maximum"
@@ -193,6 +302,42 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "offlinepartitionscount" {
+        alarm_name          = "OfflinePartitionsCount"
+        namespace           = "AWS/Kafka"
+        metric_name         = "OfflinePartitionsCount"
+        dimensions          = { "Cluster Name" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        alarm_name          = "UnderReplicatedPartitions"
+        namespace           = "AWS/Kafka"
+        metric_name         = "UnderReplicatedPartitions"
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "maxoffsetlag" {
+        alarm_name          = "MaxOffsetLag"
+        namespace           = "AWS/Kafka"
+        metric_name         = "MaxOffsetLag"
+        dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 10000
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
   - bad: alerts.yml
     name: a label that only other exporters have
     text: |
@@ -200,7 +345,7 @@ examples:
         - name: kafka
           rules:
             - alert: BillingIsLate
-              # finding:
+              # finding: label-unknown
               expr: sum(kafka_consumergroup_lag{group="billing"}) > 1000
   - name: metrics of the JMX exporter without the JMX exporter
     bad: compose
@@ -218,5 +363,69 @@ examples:
           - name: kafka
             rules:
               - alert: PartitionsOffline
-                # finding:
+                # finding: jmx-exporter-missing
                 expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+  - bad: main.tf
+    name: the wrong namespace
+    text: |
+      resource "aws_msk_cluster" "orders" {
+        cluster_name           = "orders"
+        kafka_version          = "3.8.x"
+        number_of_broker_nodes = 3
+        broker_node_group_info {
+          instance_type   = "kafka.m7g.large"
+          client_subnets  = ["subnet-a", "subnet-b", "subnet-c"]
+          security_groups = ["sg-1"]
+        }
+      }
+      resource "aws_cloudwatch_metric_alarm" "offlinepartitionscount" {
+        alarm_name          = "OfflinePartitionsCount"
+        # finding: namespace-wrong
+        namespace           = "AWS/MSK"
+        metric_name         = "OfflinePartitionsCount"
+        dimensions          = { "Cluster Name" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+        }
+  - bad: alerts.yml
+    name: the JMX exporter keeps upper case
+    files:
+      alerts.yml: |
+        groups:
+          - name: kafka
+            rules:
+              - alert: PartitionsOffline
+                # finding: metric-renamed
+                expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+      jmx-exporter.yml: |
+        lowercaseOutputName: false
+        rules:
+          - pattern: kafka.(\w+)<type=(.+), name=(.+)><>Value
+            name: kafka_$1_$2_$3
+  - bad: compose.yml
+    name: metrics of kafka-exporter without kafka-exporter
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.9.0
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+              KAFKA_OPTS: -javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml
+      prometheus.yml: |
+        scrape_configs:
+          - job_name: kafka
+            static_configs:
+              - targets: ["kafka:7071"]
+      alerts.yml: |
+        groups:
+          - name: kafka
+            rules:
+              - alert: ConsumerLag
+                # finding: exporter-not-scraped
+                expr: kafka_consumergroup_lag > 10000

@@ -4,20 +4,31 @@ impact: upkeep
 severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.has_alerts
-require: cluster.watched_signals["consumer lag"]
-message: "no alert watches consumer lag: a consumer can fall behind unnoticed until retention deletes unread records"
+require: cluster.watches_consumer_lag
+message: Cluster {cluster.name} has no alert on consumer lag.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://kafka.apache.org/documentation/#monitoring
-why: |
+why: >-
   A consumer that has stopped raises no error. Its lag grows until retention deletes records that it
   has not read.
 fix:
-  summary: 'Add an alert on {cluster.is_msk ? "MaxOffsetLag, by cluster name, consumer group and topic" : "the lag of each consumer group, which kafka-exporter reports as kafka_consumergroup_lag"}'
+  summary: Add an alert on the lag of each consumer group (kafka_consumergroup_lag of kafka-exporter)
   alert: consumer lag
-  note: The threshold depends on how late each consumer may be.
+  note: Choose the threshold by the delay that each consumer can tolerate.
+  platforms:
+    msk: Add an alarm on MaxOffsetLag with the dimensions Cluster Name, Consumer Group and Topic
+ko:
+  title: 컨슈머 랙 알림이 없습니다
+  message: "{cluster.name} 클러스터에 컨슈머 랙 알림이 없습니다."
+  why: 멈춘 컨슈머는 오류를 내지 않습니다. 랙이 계속 늘어나면 읽지 않은 레코드가 보존 정책에 따라 삭제됩니다.
+  fix:
+    summary: 컨슈머 그룹별 랙(kafka-exporter의 kafka_consumergroup_lag)에 알림을 추가합니다
+    note: 임계값은 각 컨슈머가 허용할 수 있는 지연에 맞춰 정합니다.
+    platforms:
+      msk: Cluster Name, Consumer Group, Topic 차원으로 MaxOffsetLag 경보를 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify
@@ -81,6 +92,30 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "offlinepartitionscount" {
+        alarm_name          = "OfflinePartitionsCount"
+        namespace           = "AWS/Kafka"
+        metric_name         = "OfflinePartitionsCount"
+        dimensions          = { "Cluster Name" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        alarm_name          = "UnderReplicatedPartitions"
+        namespace           = "AWS/Kafka"
+        metric_name         = "UnderReplicatedPartitions"
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
   - bad: alerts.yml
     text: |
       groups:
@@ -96,3 +131,7 @@ examples:
           rules:
             - alert: Kafka
               expr: sum by (consumergroup) (kafka_consumergroup_lag) > 10000
+            - alert: PartitionsOffline
+              expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+            - alert: PartitionsUnderReplicated
+              expr: kafka_server_replicamanager_underreplicatedpartitions > 0

@@ -4,20 +4,33 @@ impact: upkeep
 severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.has_alerts && (!has(cluster.managed) || cluster.managed.service == "msk")
-require: cluster.watched_signals["offline partitions"]
-message: "no alert watches offline partitions: an outage of some topics can go unnoticed"
+require: cluster.watches_offline_partitions
+message: Cluster {cluster.name} has no alert on offline partitions.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://kafka.apache.org/documentation/#monitoring
-why: |
-  Clients can neither read nor write an offline partition. They may retry for minutes before they
-  report an error, so an alert is the fastest signal.
+why: >-
+  Clients can neither read nor write an offline partition, and may retry for minutes before they
+  report an error.
 fix:
-  summary: 'Add an alert that fires when {cluster.is_msk ? "the maximum of OfflinePartitionsCount, with the dimension Cluster Name alone," : "the number of offline partitions (OfflinePartitionsCount of the controller)"} exceeds 0'
+  summary: Add an alert that fires when the controller's OfflinePartitionsCount exceeds 0
   alert: offline partitions
-  note: Let it fire without a delay, as an offline partition is an outage.
+  note: Keep the delay short, because an offline partition is an outage.
+  platforms:
+    msk: >-
+      Add an alarm that fires when the maximum of OfflinePartitionsCount exceeds 0, with Cluster
+      Name as its only dimension
+ko:
+  title: 오프라인 파티션 알림이 없습니다
+  message: "{cluster.name} 클러스터에 오프라인 파티션 알림이 없습니다."
+  why: 오프라인 파티션은 읽을 수도 쓸 수도 없으며, 클라이언트는 몇 분 동안 재시도한 뒤에야 오류를 보고할 수 있습니다.
+  fix:
+    summary: 컨트롤러의 OfflinePartitionsCount가 0을 넘으면 발생하는 알림을 추가합니다
+    note: 오프라인 파티션은 곧 장애이므로 대기 시간을 짧게 둡니다.
+    platforms:
+      msk: Cluster Name 차원만 사용해 OfflinePartitionsCount의 최댓값이 0을 넘으면 발생하는 경보를 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify
@@ -81,6 +94,30 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        alarm_name          = "UnderReplicatedPartitions"
+        namespace           = "AWS/Kafka"
+        metric_name         = "UnderReplicatedPartitions"
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "maxoffsetlag" {
+        alarm_name          = "MaxOffsetLag"
+        namespace           = "AWS/Kafka"
+        metric_name         = "MaxOffsetLag"
+        dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 10000
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
   - bad: alerts.yml
     text: |
       groups:
@@ -96,3 +133,7 @@ examples:
           rules:
             - alert: Kafka
               expr: kafka_topic_partition_replicas unless kafka_topic_partition_leader
+            - alert: PartitionsUnderReplicated
+              expr: kafka_server_replicamanager_underreplicatedpartitions > 0
+            - alert: ConsumerLag
+              expr: sum by (consumergroup) (kafka_consumergroup_lag) > 10000

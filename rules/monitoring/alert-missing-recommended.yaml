@@ -1,5 +1,5 @@
 id: alert-missing-recommended
-title: Alerts do not cover common early signs of failure
+title: Alerts do not cover early signs of failure
 impact: upkeep
 severity: {production: low, test: off, development: off}
 escalate:
@@ -8,18 +8,30 @@ escalate:
 for: cluster
 when: cluster.has_alerts
 require: size(cluster.unwatched_signals) == 0
-message: "no alert watches these health metrics: {join(cluster.unwatched_signals, ', ')}"
+message: Cluster {cluster.name} has no alert on {join(cluster.unwatched_signals, ", ")}.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://kafka.apache.org/documentation/#monitoring
-why: |
-  Full disks, a missing controller and overloaded CPUs show well before partitions go offline.
-  Alerts on them leave time to act.
+why: >-
+  Filling disks, a missing controller and overloaded CPUs are visible well before partitions go
+  offline. Alerts on them leave time to act.
 fix:
-  summary: "Add an alert for each of these: {cluster.missing_alerts}"
+  summary: Add alerts on {join(cluster.unwatched_signals, ", ")}
   alert: "{cluster.unwatched_signals}"
+  platforms:
+    msk: Add alarms for {join(cluster.missing_alarms, ", ")}
+ko:
+  title: 장애의 초기 징후에 대한 알림이 없습니다
+  message: >-
+    {cluster.name} 클러스터에 다음 항목의 알림이 없습니다:
+    {join(cluster.unwatched_signals, ", ")}.
+  why: 디스크 부족, 컨트롤러 부재, CPU 과부하는 파티션이 오프라인이 되기 전에 드러납니다. 알림이 있으면 대응할 시간이 생깁니다.
+  fix:
+    summary: '다음 항목에 알림을 추가합니다: {join(cluster.unwatched_signals, ", ")}'
+    platforms:
+      msk: '다음 조건의 경보를 추가합니다: {join(cluster.missing_alarms, ", ")}'
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify
@@ -119,3 +131,39 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "offlinepartitionscount" {
+        alarm_name          = "OfflinePartitionsCount"
+        namespace           = "AWS/Kafka"
+        metric_name         = "OfflinePartitionsCount"
+        dimensions          = { "Cluster Name" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        alarm_name          = "UnderReplicatedPartitions"
+        namespace           = "AWS/Kafka"
+        metric_name         = "UnderReplicatedPartitions"
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "maxoffsetlag" {
+        alarm_name          = "MaxOffsetLag"
+        namespace           = "AWS/Kafka"
+        metric_name         = "MaxOffsetLag"
+        dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 10000
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }

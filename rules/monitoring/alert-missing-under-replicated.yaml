@@ -3,24 +3,39 @@ title: No alert on under-replicated partitions
 impact: upkeep
 severity: {production: high, test: low, development: off}
 escalate:
-  - when: cluster.watched_signals["partitions below min.insync.replicas"]
+  - when: cluster.watches_under_min_isr
     severity: {production: low, test: off}
 for: cluster
 when: cluster.has_alerts && (!has(cluster.managed) || cluster.managed.service == "msk") && cluster.may_have_replicas
-require: cluster.watched_signals["under-replicated partitions"]
-message: "no alert watches under-replicated partitions: a lost replica goes unnoticed until the next failure"
+require: cluster.watches_under_replicated
+message: Cluster {cluster.name} has no alert on under-replicated partitions.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://kafka.apache.org/documentation/#monitoring
-why: |
+why: >-
   A partition that lost a replica keeps working, but the next failure can take it offline or lose
-  records. Under-replicated partitions are the first sign of most broker problems.
+  records.
 fix:
-  summary: 'Add an alert that fires when {cluster.is_msk ? "the maximum of UnderReplicatedPartitions, by cluster name and broker ID," : "the number of under-replicated partitions (UnderReplicatedPartitions of the brokers)"} exceeds 0'
+  summary: Add an alert that fires when UnderReplicatedPartitions of any broker exceeds 0
   alert: under-replicated partitions
-  note: Let it wait longer than a restart of a broker takes.
+  note: Set a delay that is longer than a broker restart.
+  platforms:
+    msk: >-
+      Add an alarm that fires when the maximum of UnderReplicatedPartitions exceeds 0, with the
+      dimensions Cluster Name and Broker ID
+ko:
+  title: 복제 부족 파티션 알림이 없습니다
+  message: "{cluster.name} 클러스터에 복제 부족 파티션 알림이 없습니다."
+  why: 복제본을 잃은 파티션은 계속 동작하지만 다음 장애 때 오프라인이 되거나 레코드를 잃을 수 있습니다.
+  fix:
+    summary: 어느 브로커든 UnderReplicatedPartitions가 0을 넘으면 발생하는 알림을 추가합니다
+    note: 대기 시간은 브로커 재시작 시간보다 길게 둡니다.
+    platforms:
+      msk: >-
+        Cluster Name과 Broker ID 차원으로 UnderReplicatedPartitions의 최댓값이 0을 넘으면
+        발생하는 경보를 추가합니다
 examples:
   - bad: main.tf
     by-hand: an alarm of CloudWatch needs people to notify
@@ -96,6 +111,18 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "maxoffsetlag" {
+        alarm_name          = "MaxOffsetLag"
+        namespace           = "AWS/Kafka"
+        metric_name         = "MaxOffsetLag"
+        dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 10000
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
   - undecided: main.tf
     name: no alerts here, they may be defined elsewhere
     text: |
@@ -210,3 +237,7 @@ examples:
           rules:
             - alert: Kafka
               expr: kafka_server_replicamanager_underreplicatedpartitions > 0
+            - alert: PartitionsOffline
+              expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+            - alert: ConsumerLag
+              expr: sum by (consumergroup) (kafka_consumergroup_lag) > 10000

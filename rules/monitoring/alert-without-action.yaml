@@ -1,19 +1,32 @@
 id: alert-without-action
-title: The alert does not notify anyone
+title: Alert notifies nobody
 impact: upkeep
 severity: {production: high, test: low, development: off}
 for: alert
 require: alert.notifies
-message: 'the {alert.system == "cloudwatch" ? "alarm" : "alert"} for {alert.watched} sends no notification: {alert.system == "cloudwatch" ? "it has no action" : "its receiver sends no message"}'
+message: Alert {alert.name} sends no notification.
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/AlarmThatSendsEmail.html
-why: |
-  An alarm without actions, or with actions_enabled = false, is visible only in the CloudWatch
-  console. Alertmanager and Grafana drop what they route to a receiver that has only a name.
+why: The alert is visible only in a console, and an outage lasts until somebody looks there.
 fix:
-  summary: '{alert.system == "cloudwatch" ? "Send the alarm to an SNS topic that people on call receive, and enable its actions" : "Route the alert to a receiver with a way to reach people on call, such as pagerduty_configs or email_configs"}'
-  by-hand: the people to notify have to be chosen
+  summary: Send the alert to the people on call
+  note:
+    - when: alert.system == "cloudwatch"
+      text: Add an SNS topic to the alarm's actions, and enable the actions.
+    - when: alert.system != "cloudwatch"
+      text: >-
+        Route it to a receiver with an integration such as PagerDuty or email. A receiver that has
+        only a name drops alerts.
+ko:
+  title: 알림이 아무에게도 전달되지 않습니다
+  message: "{alert.name} 알림이 아무 통지도 보내지 않습니다."
+  why: 알림이 콘솔에만 표시되므로 누군가 확인할 때까지 장애가 계속됩니다.
+  fix:
+    summary: 알림을 당직자에게 보냅니다
+    note:
+      - 경보 작업에 SNS 주제를 추가하고 작업을 활성화합니다.
+      - PagerDuty나 이메일 등이 연동된 수신자로 라우팅합니다. 이름만 있는 수신자는 알림을 버립니다.
 examples:
   - bad: main.tf
     name: no actions are set
@@ -91,6 +104,30 @@ examples:
         evaluation_periods  = 5
         alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
         }
+      resource "aws_cloudwatch_metric_alarm" "underreplicatedpartitions" {
+        alarm_name          = "UnderReplicatedPartitions"
+        namespace           = "AWS/Kafka"
+        metric_name         = "UnderReplicatedPartitions"
+        dimensions          = { "Cluster Name" = "orders", "Broker ID" = "1" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 0
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
+      resource "aws_cloudwatch_metric_alarm" "maxoffsetlag" {
+        alarm_name          = "MaxOffsetLag"
+        namespace           = "AWS/Kafka"
+        metric_name         = "MaxOffsetLag"
+        dimensions          = { "Cluster Name" = "orders", "Consumer Group" = "billing", "Topic" = "orders" }
+        statistic           = "Maximum"
+        comparison_operator = "GreaterThanThreshold"
+        threshold           = 10000
+        period              = 60
+        evaluation_periods  = 5
+        alarm_actions       = ["arn:aws:sns:eu-central-1:111122223333:on-call"]
+      }
   - undecided: main.tf
     text: |
       variable "actions" {}
@@ -138,6 +175,10 @@ examples:
             rules:
               - alert: PartitionsOffline
                 expr: kafka_controller_kafkacontroller_offlinepartitionscount > 0
+              - alert: PartitionsUnderReplicated
+                expr: kafka_server_replicamanager_underreplicatedpartitions > 0
+              - alert: ConsumerLag
+                expr: sum by (consumergroup) (kafka_consumergroup_lag) > 10000
       alertmanager.yml: |
         route: {receiver: on-call}
         receivers:

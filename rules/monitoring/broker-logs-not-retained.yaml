@@ -4,8 +4,7 @@ impact: upkeep
 severity: {production: medium, test: low, development: off}
 for: node
 when: node.has_logging_settings
-require: node.log_rotation
-message: "{node.name}: {node.log_problem}"
+check: monitoring.broker_logs.log_retention
 guide: "5"
 references:
   - https://docs.docker.com/engine/logging/drivers/json-file/
@@ -15,18 +14,66 @@ peers:
   - trivy/AWS-0074
   - kics/2f56b7ab-7fba-4e93-82f0-247e5ddeb239
   - kics/fc7c2c15-f5d0-4b80-adb2-c89019f8f62b
-why: |
-  Broker logs are needed to investigate incidents. Docker's json-file driver has no size limit by
-  default, its none driver discards the logs, and MSK keeps them only if a destination is
-  configured.
-fix:
-  summary: '{has(cluster.managed) ? "Deliver the broker logs to CloudWatch, Firehose or S3, in the logging settings of the cluster" : "Keep the log and limit its size: use the driver json-file with the option max-size"}'
-  by-hand: where the logs should go is a decision
+why: Without application logs, the cause of an incident cannot be investigated afterwards.
+problems:
+  delivery-disabled:
+    title: Broker logs are not delivered
+    message: Log delivery is disabled for {node.name}.
+    fix:
+      summary: Enable the delivery of broker logs to CloudWatch Logs, Firehose or S3
+      platforms:
+        terraform: Enable cloudwatch_logs, firehose or s3 in logging_info.broker_logs of the cluster
+        cloudformation: Enable CloudWatchLogs, Firehose or S3 in LoggingInfo.BrokerLogs of the cluster
+  discarded:
+    title: Container logs are discarded
+    message: The log driver of {node.name} is "none".
+    fix: &rotate
+      summary: Use the json-file log driver with the options max-size and max-file
+      effect: rolling-restart
+      platforms:
+        compose:
+          code: |
+            logging:
+              driver: json-file
+              options:
+                max-size: 100m
+                max-file: "5"
+  size-unlimited:
+    title: Container log has no size limit
+    message: The container log of {node.name} has no max-size.
+    why: The json-file driver does not rotate logs by default, and they can fill the host's disk.
+    fix: *rotate
+ko:
+  title: 브로커 로그가 버려지거나 디스크를 채울 수 있습니다
+  why: 애플리케이션 로그가 없으면 장애 원인을 나중에 조사할 수 없습니다.
+  problems:
+    delivery-disabled:
+      title: 브로커 로그가 전송되지 않습니다
+      message: "{node.name}의 로그 전송이 꺼져 있습니다."
+      fix:
+        summary: 브로커 로그를 CloudWatch Logs, Firehose 또는 S3로 전송합니다
+        platforms:
+          terraform: >-
+            클러스터의 logging_info.broker_logs에서 cloudwatch_logs, firehose 또는
+            s3를 활성화합니다
+          cloudformation: >-
+            클러스터의 LoggingInfo.BrokerLogs에서 CloudWatchLogs, Firehose 또는 S3를
+            활성화합니다
+    discarded:
+      title: 컨테이너 로그가 버려집니다
+      message: '{node.name}의 로그 드라이버가 "none"입니다.'
+      fix: &ko-rotate
+        summary: json-file 로그 드라이버를 max-size, max-file 옵션과 함께 사용합니다
+    size-unlimited:
+      title: 컨테이너 로그에 크기 제한이 없습니다
+      message: "{node.name}의 컨테이너 로그에 max-size가 없습니다."
+      why: json-file 드라이버는 기본적으로 로그를 순환하지 않으므로 호스트 디스크가 가득 찰 수 있습니다.
+      fix: *ko-rotate
 examples:
   - bad: main.tf
     name: MSK without a log destination
     text: |
-      # finding:
+      # finding: delivery-disabled
       resource "aws_msk_cluster" "this" {
         cluster_name           = "orders"
         number_of_broker_nodes = 3
@@ -73,7 +120,7 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           logging:
-            # finding:
+            # finding: size-unlimited
             driver: json-file
   - good: compose
     text: |
@@ -82,6 +129,9 @@ examples:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
           logging: {driver: json-file, options: {max-size: 100m}}
+        kafka-exporter:
+          image: danielqsj/kafka-exporter:v1.9.0
+          command: --kafka.server=kafka:9092
   - good: compose
     name: the settings of the Docker daemon apply
     text: |
@@ -89,6 +139,9 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+        kafka-exporter:
+          image: danielqsj/kafka-exporter:v1.9.0
+          command: --kafka.server=kafka:9092
   - undecided: compose
     text: |
       services:
@@ -99,7 +152,7 @@ examples:
   - bad: template.yaml
     text: |
       Resources:
-        # finding:
+        # finding: delivery-disabled
         Cluster:
           Type: AWS::MSK::Cluster
           Properties:
@@ -126,3 +179,13 @@ examples:
                 CloudWatchLogs:
                   Enabled: true
                   LogGroup: msk
+  - bad: compose
+    name: logs are discarded
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.9.0
+          environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          logging:
+            # finding: discarded
+            driver: none

@@ -1,5 +1,5 @@
 id: debug-port-open
-title: Java waits for debuggers from other machines
+title: Java debug port accepts remote connections
 impact: exposure
 severity: {production: medium, test: low, development: off}
 escalate:
@@ -8,17 +8,21 @@ escalate:
 for: node
 when: node.is_containerised
 require: node.debug_port == 0
-message: "{node.name}: any debugger that can reach port {node.debug_port} can run code in the broker"
+message: Debug port {node.debug_port} of {node.name} listens on all interfaces.
 references:
   - https://docs.oracle.com/en/java/javase/21/docs/specs/jpda/conninv.html
-why: |
-  Java's debugging protocol has neither a password nor encryption. Any client that reaches the port
-  can read the broker's memory, with its credentials, and run programs in its container.
+why: >-
+  The Java debug protocol has no authentication. Anyone who reaches the port can read credentials
+  from memory and run code in the container.
 fix:
-  summary: Remove the debugging options
+  summary: Remove the debug options, or bind the debugger to localhost:{node.debug_port}
   effect: restart
-  note: To debug a broker, let Java wait on localhost:5005 and reach it with kubectl port-forward or docker exec.
-  by-hand: who debugs the broker, and from where, is not in the file
+ko:
+  title: Java 디버그 포트가 원격 연결을 받습니다
+  message: "{node.name}의 디버그 포트({node.debug_port})가 모든 인터페이스에 열려 있습니다."
+  why: Java 디버그 프로토콜에는 인증이 없습니다. 포트에 접근하면 누구나 메모리의 자격 증명을 읽고 컨테이너에서 코드를 실행할 수 있습니다.
+  fix:
+    summary: 디버그 옵션을 제거하거나 디버거를 localhost:{node.debug_port}에 바인딩합니다
 examples:
   - bad: compose
     text: |
@@ -50,3 +54,6 @@ examples:
           environment:
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             KAFKA_DEBUG: "y"
+        kafka-exporter:
+          image: danielqsj/kafka-exporter:v1.9.0
+          command: --kafka.server=kafka:9092

@@ -8,17 +8,32 @@ escalate:
 for: node
 when: node.is_containerised
 require: node.open_jmx_port == 0
-message: "{node.name}: JMX port {node.open_jmx_port} has no authentication, so any client that reaches it can run code in the broker"
+message: JMX port {node.open_jmx_port} of {node.name} has no authentication.
 references:
   - https://kafka.apache.org/documentation/#remote_jmx
 peers: [conduktor/JMX-001]
-why: |
-  If a JMX port is set, Kafka's scripts disable authentication and TLS for it. Any client that
-  reaches the port can load code into the broker's Java process.
+why: >-
+  Anyone who reaches the port can load code into the Java process. Kafka's scripts disable
+  authentication and TLS for JMX by default.
 fix:
-  summary: '{node.publishes_open_jmx ? "Stop publishing the JMX port, so that only containers of the same network reach it" : "Keep the JMX port within the container network, or require a password and TLS for it"}'
-  note: The metrics collector has to run in the same network. A password needs a JMX password file in the container, and com.sun.management.jmxremote.authenticate=true in KAFKA_JMX_OPTS.
-  by-hand: who reads the metrics, and from where, is not in the file
+  summary: Keep the JMX port inside the container network, or require a password and TLS for it
+  note:
+    - when: node.publishes_open_jmx
+      text: Run the metrics collector in the same network, then stop publishing port {node.open_jmx_port}.
+    - >-
+      To require a password, mount a JMX password file and set
+      com.sun.management.jmxremote.authenticate=true in KAFKA_JMX_OPTS.
+ko:
+  title: 원격 JMX에 인증이 없습니다
+  message: "{node.name}의 JMX 포트({node.open_jmx_port})에 인증이 없습니다."
+  why: 포트에 접근하면 누구나 Java 프로세스에 코드를 올릴 수 있습니다. Kafka 스크립트는 기본적으로 JMX의 인증과 TLS를 끕니다.
+  fix:
+    summary: JMX 포트를 컨테이너 네트워크 안에만 두거나 비밀번호와 TLS를 요구합니다
+    note:
+      - 지표 수집기를 같은 네트워크에서 실행한 뒤 {node.open_jmx_port} 포트의 게시를 중단합니다.
+      - >-
+        비밀번호를 요구하려면 JMX 비밀번호 파일을 마운트하고 KAFKA_JMX_OPTS에
+        com.sun.management.jmxremote.authenticate=true를 설정합니다.
 examples:
   - bad: compose
     text: |
@@ -38,6 +53,9 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.9.0
           environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+        kafka-exporter:
+          image: danielqsj/kafka-exporter:v1.9.0
+          command: --kafka.server=kafka:9092
   - undecided: compose
     text: |
       services:

@@ -5,16 +5,17 @@ severity: {production: medium, test: low, development: off}
 for: cluster
 when: size(cluster.scrape_targets) > 0
 require: size(cluster.unscraped_exporters) == 0
-message: "{join(cluster.unscraped_exporters, ', ')}: no Prometheus job collects these metrics, so alerts on them cannot fire"
+message: No Prometheus job scrapes {join(cluster.unscraped_exporters, ", ")}.
 guide: "6"
 references:
   - https://prometheus.io/docs/prometheus/latest/configuration/configuration/#scrape_config
-why: |
-  An exporter only answers requests. Unless Prometheus has a job for it, its metrics are stored
-  nowhere, and alerts on them stay silent during an outage.
-fix:
-  summary: Add {join(cluster.unscraped_exporters, ", ")} to the targets of a job in Prometheus' scrape_configs
-  by-hand: the configuration of Prometheus is not part of the cluster
+why: Metrics that are not scraped are not stored, and alerts on them stay silent during an outage.
+fix: Add {join(cluster.unscraped_exporters, ", ")} to the targets of a job in scrape_configs.
+ko:
+  title: Prometheus가 익스포터를 수집하지 않습니다
+  message: '{join(cluster.unscraped_exporters, ", ")}의 지표를 수집하는 Prometheus 작업이 없습니다.'
+  why: 수집하지 않는 지표는 저장되지 않으며 관련 알림은 장애 중에도 발생하지 않습니다.
+  fix: scrape_configs의 작업에 {join(cluster.unscraped_exporters, ", ")} 대상을 추가합니다.
 examples:
   - bad: compose.yml
     files:

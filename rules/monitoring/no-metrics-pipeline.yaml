@@ -1,27 +1,91 @@
 id: no-metrics-pipeline
-title: The cluster has no metrics
+title: Cluster exports no metrics
 impact: upkeep
 severity: {production: high, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.has_metrics_pipeline
-message: "no metrics exporter, agent or reporter is configured: offline partitions and consumer lag go unnoticed"
+message: Cluster {cluster.name} has no metrics exporter, agent or reporter.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#monitoring
 peers: [superstream/metrics, conduktor/MON-006]
-why: |
-  A partition that lost a replica keeps working until it loses the next one. Without metrics, the
-  first sign of trouble is the outage.
+why: >-
+  Lost replicas and growing consumer lag cause no errors at first. Without metrics, the first sign
+  of trouble is the outage.
 fix:
-  summary: Run an exporter such as danielqsj/kafka-exporter in a container of its own
-  note: |
-    It connects to the brokers like any client, and reports under-replicated partitions and consumer
-    lag. The brokers stay as they are.
-
-    The JMX exporter shows more, as a Java agent in the broker. Mount its jar first, or the broker does
-    not start, and run Kafka's tools in that container with KAFKA_OPTS empty.
-  by-hand: a service that collects metrics has to be chosen
+  summary: Run an exporter such as danielqsj/kafka-exporter, and scrape its port 9308 with Prometheus
+  note:
+    - >-
+      The exporter reports under-replicated partitions and consumer lag without a broker restart. It
+      connects as a client, and needs TLS settings and credentials if the listener requires them.
+    - >-
+      For broker internals, add the JMX exporter as a Java agent. Install its jar first, or the
+      broker fails to start, and run Kafka's tools with KAFKA_OPTS empty.
+  platforms:
+    compose:
+      summary: >-
+        Add a kafka-exporter service to the brokers' network, and scrape its port 9308 with
+        Prometheus
+      code: |
+        kafka-exporter:
+          image: danielqsj/kafka-exporter:v1.9.0
+          command: ["--kafka.server={cluster.exporter_bootstrap}"]
+    kubernetes:
+      summary: Run kafka-exporter in a Deployment, and scrape its port 9308 with Prometheus
+      code: |
+        containers:
+          - name: kafka-exporter
+            image: danielqsj/kafka-exporter:v1.9.0
+            args: ["--kafka.server={cluster.exporter_bootstrap}"]
+    strimzi:
+      summary: >-
+        Enable broker metrics and Kafka Exporter in the Kafka resource, and scrape them with a
+        PodMonitor
+      code: |
+        spec:
+          kafka:
+            metricsConfig:
+              type: strimziMetricsReporter
+          kafkaExporter: {}
+      note: >-
+        Strimzi restarts the brokers one at a time. Before 0.47, use the type jmxPrometheusExporter
+        with a ConfigMap.
+    helm:
+      summary: Enable the chart's JMX exporter and its ServiceMonitor
+      code: |
+        metrics:
+          jmx:
+            enabled: true
+          serviceMonitor:
+            enabled: true
+      note: The ServiceMonitor needs the Prometheus Operator. The upgrade restarts the brokers.
+ko:
+  title: 클러스터가 지표를 내보내지 않습니다
+  message: "{cluster.name} 클러스터에 지표 익스포터, 에이전트, 리포터가 없습니다."
+  why: 복제본 손실과 컨슈머 랙 증가는 처음에는 오류를 내지 않습니다. 지표가 없으면 장애가 나서야 문제를 알게 됩니다.
+  fix:
+    summary: danielqsj/kafka-exporter 같은 익스포터를 실행하고 Prometheus로 9308 포트를 수집합니다
+    note:
+      - >-
+        이 익스포터는 브로커 재시작 없이 복제 부족 파티션과 컨슈머 랙을 보고합니다. 클라이언트로 연결하므로 리스너가 요구하면
+        TLS 설정과 자격 증명이 필요합니다.
+      - >-
+        브로커 내부 지표에는 JMX 익스포터를 Java 에이전트로 추가합니다. jar를 먼저 설치하지 않으면 브로커가 시작되지
+        않으며, Kafka 도구는 KAFKA_OPTS를 비우고 실행해야 합니다.
+    platforms:
+      compose:
+        summary: 브로커의 네트워크에 kafka-exporter 서비스를 추가하고 Prometheus로 9308 포트를 수집합니다
+      kubernetes:
+        summary: kafka-exporter를 Deployment로 실행하고 Prometheus로 9308 포트를 수집합니다
+      strimzi:
+        summary: Kafka 리소스에서 브로커 지표와 Kafka Exporter를 활성화하고 PodMonitor로 수집합니다
+        note: >-
+          Strimzi가 브로커를 한 대씩 재시작합니다. 0.47 이전에는 ConfigMap과 함께
+          jmxPrometheusExporter 유형을 사용합니다.
+      helm:
+        summary: 차트의 JMX 익스포터와 ServiceMonitor를 활성화합니다
+        note: ServiceMonitor에는 Prometheus Operator가 필요합니다. 업그레이드하면 브로커가 재시작됩니다.
 examples:
   - bad: compose
     name: no metrics are set up

@@ -3,18 +3,67 @@ title: Prometheus scrapes a port that has no metrics
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: scrape-target
-require: scrape_target.answer_problem == ""
-message: "Prometheus gets no metrics from {scrape_target.name}: {scrape_target.answer_problem}"
+check: monitoring.scrape_targets.scraped_port
 guide: "6"
 references:
   - https://prometheus.io/docs/prometheus/latest/configuration/configuration/#static_config
   - https://kafka.apache.org/documentation/#monitoring
-why: |
-  Kafka offers its metrics over JMX, which Prometheus cannot read. Only an exporter answers its
-  requests: without one on this port the target stays down, and alerts on its metrics never fire.
-fix:
-  summary: Scrape the port on which an exporter answers, such as the JMX exporter that runs as a Java agent in the broker
-  by-hand: the configuration of Prometheus is not part of the cluster
+why: >-
+  Prometheus can scrape only an exporter's HTTP port. It gets no metrics from this target, and
+  alerts on them never fire.
+fix: Scrape the port of an exporter, such as kafka-exporter or the JMX exporter's Java agent.
+problems:
+  kafka-listener:
+    title: Prometheus scrapes a Kafka listener
+    message: Prometheus scrapes {scrape_target.name}, which is Kafka listener {listener.name}.
+  jmx-port:
+    title: Prometheus scrapes a JMX port
+    message: Prometheus scrapes {scrape_target.name}, which is a remote JMX port.
+  exporter-port-differs:
+    title: Prometheus scrapes the wrong port
+    message: Prometheus scrapes {scrape_target.name}, but the JMX exporter listens on port {ports}.
+    fix: Change the port of the target to {ports}.
+  exporter-missing:
+    title: Prometheus scrapes a node without an exporter
+    message: Prometheus scrapes {scrape_target.name}, where no exporter listens.
+  service-monitor:
+    title: ServiceMonitor cannot scrape Strimzi's brokers
+    message: "{scrape_target.name} selects Strimzi's services, which have no metrics port."
+    fix: Replace it with a PodMonitor for the port tcp-prometheus.
+  pod-port-unknown:
+    title: PodMonitor uses the wrong port
+    message: >-
+      {scrape_target.name} scrapes port {scrape_target.ports}, but Strimzi's pods serve metrics on
+      tcp-prometheus.
+    fix: Set the port in podMetricsEndpoints to tcp-prometheus.
+ko:
+  title: Prometheus가 지표가 없는 포트를 수집합니다
+  why: Prometheus는 익스포터의 HTTP 포트만 수집할 수 있습니다. 이 대상에서는 지표를 받지 못하므로 관련 알림이 발생하지 않습니다.
+  fix: kafka-exporter나 JMX 익스포터 Java 에이전트 같은 익스포터의 포트를 수집합니다.
+  problems:
+    kafka-listener:
+      title: Prometheus가 Kafka 리스너를 수집합니다
+      message: Prometheus의 수집 대상({scrape_target.name})은 Kafka의 {listener.name} 리스너입니다.
+    jmx-port:
+      title: Prometheus가 JMX 포트를 수집합니다
+      message: Prometheus의 수집 대상({scrape_target.name})은 원격 JMX 포트입니다.
+    exporter-port-differs:
+      title: Prometheus가 잘못된 포트를 수집합니다
+      message: Prometheus의 수집 대상은 {scrape_target.name}이지만 JMX 익스포터의 포트는 {ports}입니다.
+      fix: 대상을 {ports} 포트로 바꿉니다.
+    exporter-missing:
+      title: Prometheus가 익스포터 없는 노드를 수집합니다
+      message: Prometheus의 수집 대상({scrape_target.name})에 익스포터가 없습니다.
+    service-monitor:
+      title: ServiceMonitor로는 Strimzi 브로커를 수집할 수 없습니다
+      message: "{scrape_target.name}에서 선택한 Strimzi 서비스에는 지표 포트가 없습니다."
+      fix: tcp-prometheus 포트를 수집하는 PodMonitor로 바꿉니다.
+    pod-port-unknown:
+      title: PodMonitor의 포트가 잘못되었습니다
+      message: >-
+        {scrape_target.name}의 포트는 {scrape_target.ports}이지만 Strimzi 파드의 지표
+        포트는 tcp-prometheus입니다.
+      fix: podMetricsEndpoints의 포트를 tcp-prometheus로 설정합니다.
 examples:
   - bad: compose.yml
     name: a listener and a JMX port speak no HTTP
@@ -29,9 +78,9 @@ examples:
           - job_name: kafka
             static_configs:
               - targets:
-                  # finding:
+                  # finding: kafka-listener
                   - kafka:9092
-                  # finding:
+                  # finding: jmx-port
                   - kafka:9101
   - bad: compose.yml
     name: the agent has another port
@@ -51,7 +100,7 @@ examples:
         scrape_configs:
           - job_name: kafka
             static_configs:
-              # finding:
+              # finding: exporter-port-differs
               - targets: ["kafka:7072"]
   - good: compose.yml
     files:
@@ -76,6 +125,9 @@ examples:
           kafka:
             image: confluentinc/cp-kafka:7.9.0
             environment: {KAFKA_ZOOKEEPER_CONNECT: "zk.example.com:2181", KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}
+          kafka-exporter:
+            image: danielqsj/kafka-exporter:v1.9.0
+            command: --kafka.server=kafka:9092
       prometheus.yml: |
         scrape_configs:
           - job_name: reachable
@@ -104,7 +156,7 @@ examples:
       spec:
         selector: {matchLabels: {strimzi.io/kind: Kafka}}
         endpoints:
-          # finding:
+          # finding: service-monitor
           - port: tcp-prometheus
   - good: kafka.yaml
     text: |
@@ -135,3 +187,41 @@ examples:
           - job_name: kafka
             static_configs:
               - targets: ["kafka:7071"]
+  - bad: compose.yml
+    name: the broker has no exporter
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.9.0
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+          prometheus:
+            image: prom/prometheus:v3.8.0
+            volumes: ["./prometheus.yml:/etc/prometheus/prometheus.yml"]
+      prometheus.yml: |
+        scrape_configs:
+          - job_name: kafka
+            static_configs:
+              # finding: exporter-missing
+              - targets: ["kafka:7072"]
+  - bad: kafka.yaml
+    name: a PodMonitor for a port that the pods lack
+    text: |
+      apiVersion: kafka.strimzi.io/v1
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          metricsConfig: {type: strimziMetricsReporter}
+      ---
+      apiVersion: monitoring.coreos.com/v1
+      kind: PodMonitor
+      metadata: {name: kafka}
+      spec:
+        selector: {matchLabels: {strimzi.io/kind: Kafka}}
+        podMetricsEndpoints:
+          # finding: pod-port-unknown
+          - port: metrics

@@ -1,5 +1,5 @@
 id: secret-in-plaintext
-title: The configuration contains a secret in plain text
+title: Secret is stored in plain text
 impact: exposure
 severity: {production: high, test: high, development: medium}
 escalate:
@@ -8,7 +8,7 @@ escalate:
 for: secret
 when: secret.is_written
 require: "!secret.is_written"
-message: '{secret.name == "password" ? "the password of " : ""}{secret.owner.name}{secret.name == "password" ? "" : ": " + secret.name} is stored in plain text, readable by anyone with this file'
+message: A secret of {secret.owner.name} is stored in plain text ({secret.name}).
 yields-to: [default-credentials]
 guide: "6"
 references:
@@ -16,17 +16,75 @@ references:
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-297%3A+Externalizing+Secrets+for+Connect+Configurations
   - https://docs.docker.com/compose/how-tos/use-secrets/
 peers: [conduktor/OPS-006, compose-lint/CL-0020, compose-lint/CL-0021]
-why: |
+why: >-
   Anyone with access to the repository, its backups or its CI can read the secret. Deleting the line
   is not enough, because the Git history keeps it.
 fix:
-  summary: Change the secret, and keep the new one outside the repository
-  effect: rolling-restart
-  note: >-
-    Docker Compose fills in `${NAME}` from its environment or from a file that Git ignores. Kafka's
-    own files can refer to another file only if config.providers names FileConfigProvider;
-    otherwise Kafka takes the reference for the secret itself.
-  by-hand: the secret has to be changed and kept elsewhere
+  summary: Rotate the secret, and keep the new one outside the repository
+  note:
+    - when: secret.protects_store
+      text: >-
+        Change the password of the store or key itself first (keytool -storepasswd or -keypasswd),
+        or it cannot be opened. Then restart one node at a time.
+    - when: "!secret.protects_store"
+      text: >-
+        If brokers or clients authenticate with it, add a second user with the new password, move
+        them to that user one at a time, then delete the old user.
+  platforms:
+    compose:
+      summary: Replace it with a random value, supplied by a variable or a file that Git ignores
+      code: |
+        environment:
+          {secret.variable}: {secret.variable_reference}
+    kubernetes:
+      summary: Replace it with a random value, stored in a Secret outside the repository
+      code: |
+        env:
+          - name: {secret.variable}
+            valueFrom:
+              secretKeyRef:
+                name: kafka-credentials
+                key: {secret.variable}
+    helm:
+      summary: >-
+        Replace it with a random value, stored in a Secret outside the repository, as here for SASL
+        passwords:
+      code: |
+        sasl:  # up to chart 23: auth.sasl.jaas
+          existingSecret: kafka-credentials
+    terraform: >-
+      Replace it with a new value, supplied by a sensitive variable without a default or by a secret
+      manager
+    vm:
+      summary: >-
+        Replace it with a random value in a file outside the repository, which Kafka can read as
+        ${file:PATH:KEY} with these settings:
+      settings: |
+        config.providers=file
+        config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+ko:
+  title: 비밀 값이 평문으로 저장되어 있습니다
+  message: "{secret.owner.name}의 비밀 값({secret.name})이 평문으로 저장되어 있습니다."
+  why: 저장소, 백업, CI에 접근할 수 있으면 누구나 비밀 값을 읽을 수 있습니다. Git 기록에 남으므로 줄을 지우는 것만으로는 부족합니다.
+  fix:
+    summary: 비밀 값을 교체하고 새 값은 저장소 밖에 보관합니다
+    note:
+      - >-
+        먼저 스토어나 키 자체의 비밀번호를 바꾸십시오(keytool -storepasswd 또는 -keypasswd). 그렇지
+        않으면 열 수 없습니다. 그다음 노드를 한 대씩 재시작합니다.
+      - 브로커나 클라이언트가 이 값으로 인증한다면 새 비밀번호의 사용자를 추가하고 하나씩 옮긴 뒤 기존 사용자를 삭제합니다.
+    platforms:
+      compose:
+        summary: 무작위 값으로 교체하고 변수나 Git이 무시하는 파일로 전달합니다
+      kubernetes:
+        summary: 무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다
+      helm:
+        summary: "무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다. SASL 비밀번호의 예:"
+      terraform: 새 값으로 교체하고 기본값 없는 sensitive 변수나 시크릿 관리자로 전달합니다
+      vm:
+        summary: >-
+          무작위 값으로 교체해 저장소 밖의 파일에 둡니다. 다음 설정이 있으면 Kafka가 ${file:PATH:KEY}
+          형식으로 읽을 수 있습니다.
 examples:
   - bad: compose
     text: |

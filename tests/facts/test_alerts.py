@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.facts.monitoring.alert_coverage import (
-    missing_alerts,
+    missing_alarms,
     notifies,
     signals,
 )
@@ -102,9 +102,9 @@ def test_what_to_add_is_said_in_the_words_of_the_platform() -> None:
     express = Cluster(
         "c", HERE, alerts=told, unknown_alerts_reason="", managed=Managed("msk-express")
     )
-    assert missing_alerts(msk).data == (
-        "the sum of ActiveControllerCount is not 1",
-        "CpuUser plus CpuSystem is above 60%",
+    assert missing_alarms(msk).data == (
+        "SUM(ActiveControllerCount) != 1",
+        "CpuUser + CpuSystem > 60",
     )
-    assert missing_alerts(express).data == ("CpuUser plus CpuSystem is above 60%",)
-    assert missing_alerts(Cluster("c", HERE, managed=Managed("confluent-cloud"))).data == ()
+    assert missing_alarms(express).data == ("CpuUser + CpuSystem > 60",)
+    assert missing_alarms(Cluster("c", HERE, managed=Managed("confluent-cloud"))).data == ()

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.authorization.authorizer_class import authorizer_class
+from kafkalint.checks.authorization.super_users import broker_access, super_user_list
 from kafkalint.facts import load
 from kafkalint.facts.authentication.listener_authentication import (
     accepts_anonymous_clients,
@@ -16,13 +19,10 @@ from kafkalint.facts.authorization.authorizer import (
     SIMPLE,
     STANDARD,
     allows_everyone,
-    authorizer_problem,
     broker_principal,
     denies_anonymous,
     is_authorizing,
-    may_replicate,
     super_users,
-    super_users_problem,
 )
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.model import Node
@@ -105,22 +105,17 @@ def test_super_users_are_split_as_kafka_splits_them() -> None:
     ("users", "problem"),
     [
         ("User:CN=admin,OU=Ops,O=Example;User:broker", ""),
-        ("admin;User:broker", "admin is not a principal (User:admin), so Kafka does not start"),
-        (
-            "User:a, User:b",
-            "entries must be separated by semicolons, so User:a, User:b is read as one name",
-        ),
-        ("User:a;User:ANONYMOUS", "clients without credentials (User:ANONYMOUS) have full access"),
-        ("User:*", "User:* is not a wildcard here and matches no client"),
-        (
-            "User:a;User:b;User:c;User:d;User:e;User:f",
-            "6 principals have full access (recommended: up to 5)",
-        ),
+        ("admin;User:broker", "type-missing"),
+        ("User:a, User:b", "comma-separated"),
+        ("User:a;User:ANONYMOUS", "anonymous"),
+        ("admin;User:ANONYMOUS", "type-missing anonymous"),
+        ("User:*", "wildcard"),
+        ("User:a;User:b;User:c;User:d;User:e;User:f", "too-many"),
         ("User:a;User:b;User:c;User:d;User:e", ""),
     ],
 )
 def test_what_is_wrong_with_super_users(users: str, problem: str) -> None:
-    assert super_users_problem(guarded(super__users=users)).data == problem
+    assert super_user_list(guarded(super__users=users)).codes == problem.split()
 
 
 @pytest.mark.parametrize(
@@ -140,12 +135,12 @@ def test_whether_those_that_nobody_knows_are_denied(settings: dict[str, str], de
     ("version", "name", "kraft", "problem"),
     [
         ("3.9", ACL, False, ""),
-        ("3.9", ACL, True, "AclAuthorizer stores its ACLs in ZooKeeper"),
-        ("4.0", ACL, True, "AclAuthorizer was removed in Kafka 4.0"),
+        ("3.9", ACL, True, "wrong-mode"),
+        ("4.0", ACL, True, "class-removed"),
         ("2.8", SIMPLE, False, ""),
-        ("3.0", SIMPLE, False, "SimpleAclAuthorizer was removed in Kafka 3.0"),
+        ("3.0", SIMPLE, False, "class-removed"),
         ("3.9", STANDARD, True, ""),
-        ("3.9", STANDARD, False, "StandardAuthorizer needs KRaft's metadata log"),
+        ("3.9", STANDARD, False, "wrong-mode"),
         ("4.1", "org.openpolicyagent.kafka.OpaAuthorizer", True, ""),
     ],
 )
@@ -155,16 +150,15 @@ def test_an_authorizer_has_to_fit_the_mode(
     mode = {"process.roles": "broker"} if kraft else {"zookeeper.connect": "zk:2181"}
     node = kafka(version=version, authorizer__class__name=name, **mode)
     cluster(node)
-    found = authorizer_problem(node).data
-    assert found.startswith(problem) if problem else found == ""
+    assert authorizer_class(node).codes == problem.split()
 
 
 def test_a_node_without_an_authorizer_is_the_open_door_of_its_cluster() -> None:
     door, guard, keeper = broker(), guarded(), zookeeper()
     cluster(door, guard, keeper)
-    assert "no authorizer is configured, although kafka has one" in authorizer_problem(door).data
-    assert authorizer_problem(guard).data == ""
-    assert authorizer_problem(keeper).data == ""
+    assert authorizer_class(door).codes == ["missing-on-node"]
+    assert authorizer_class(guard) == CheckResult()
+    assert authorizer_class(keeper) == CheckResult()
 
 
 SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required"
@@ -203,11 +197,11 @@ def test_who_a_broker_is_may_stand_elsewhere(settings: dict[str, str]) -> None:
 
 
 def test_a_broker_may_replicate_as_a_super_user() -> None:
-    assert may_replicate(guarded(**SASL, super__users="User:admin;User:broker")).data is True
-    assert may_replicate(guarded(**SASL, super__users="User:admin")).data is False
+    assert broker_access(guarded(**SASL, super__users="User:admin;User:broker")) == CheckResult()
+    assert broker_access(guarded(**SASL, super__users="User:admin")).codes == ["not-listed"]
     asking = {**MTLS, "ssl.client.auth": "required"}
-    assert may_replicate(guarded(**asking, super__users="User:CN=a")).is_unknown
-    assert may_replicate(guarded(**asking)).is_unknown
+    assert broker_access(guarded(**asking, super__users="User:CN=a")).unknown
+    assert broker_access(guarded(**asking)).unknown
 
 
 def test_in_kraft_nobody_can_add_the_acl_that_a_broker_lacks() -> None:
@@ -218,4 +212,4 @@ def test_in_kraft_nobody_can_add_the_acl_that_a_broker_lacks() -> None:
         **MTLS,
     )
     cluster(node)
-    assert may_replicate(node).data is False
+    assert broker_access(node).codes == ["no-super-users"]

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.encryption.stores import tls_stores
 from kafkalint.facts import load
 from kafkalint.facts.encryption.listener_tls import (
     checks_host_names,
     client_auth,
-    tls_gap,
     uses_tls,
     weak_tls,
 )
@@ -111,19 +112,19 @@ def test_whether_clients_have_to_show_a_certificate(
 
 
 def test_a_server_needs_a_keystore() -> None:
-    assert tls_gap(tls()).data == "no keystore is configured (ssl.keystore.location)"
+    assert tls_stores(tls()).codes == ["keystore-missing"]
     store = {"ssl.keystore.location": "/k.p12"}
-    assert tls_gap(tls(**store, ssl__keystore__password="secret")).data == ""
-    missing = "ssl.keystore.password is not set, and Kafka needs it to open the keystore"
-    assert tls_gap(tls(**store, ssl__key__password="secret")).data == missing
-    assert tls_gap(tls(**store)).data == ""  # its installation gives it all passwords
-    other = "k.p12 is in the format PKCS12, but ssl.keystore.type is PEM"
-    assert tls_gap(tls(**store, ssl__keystore__type="PEM")).data == other
+    assert tls_stores(tls(**store, ssl__keystore__password="secret")) == CheckResult()
+    missing = ["keystore-password-missing"]
+    assert tls_stores(tls(**store, ssl__key__password="secret")).codes == missing
+    assert tls_stores(tls(**store)) == CheckResult()  # its installation gives it all passwords
+    other = ["store-type-wrong"]
+    assert tls_stores(tls(**store, ssl__keystore__type="PEM")).codes == other
     pem = {"ssl.keystore.location": "/k.pem", "ssl.keystore.type": "PEM"}
-    assert tls_gap(tls(**pem)).data == ""
-    assert tls_gap(tls(ssl__keystore__location="${STORE}")).is_unknown
-    assert tls_gap(tls(ssl__keystore__key="${file:/k:key}")).data == ""
-    assert tls_gap(tls(ssl__engine__factory__class="com.example.Own")).data == ""
+    assert tls_stores(tls(**pem)) == CheckResult()
+    assert tls_stores(tls(ssl__keystore__location="${STORE}")).unknown
+    assert tls_stores(tls(ssl__keystore__key="${file:/k:key}")) == CheckResult()
+    assert tls_stores(tls(ssl__engine__factory__class="com.example.Own")) == CheckResult()
 
 
 def test_required_certificates_need_a_truststore() -> None:
@@ -132,8 +133,8 @@ def test_required_certificates_need_a_truststore() -> None:
         "ssl.keystore.password": "secret",
         "ssl.client.auth": "required",
     }
-    assert tls_gap(tls(**asking, ssl__truststore__location="/t.p12")).data == ""
-    assert tls_gap(tls(**asking)).reason == "Java's options may name a truststore"
+    assert tls_stores(tls(**asking, ssl__truststore__location="/t.p12")) == CheckResult()
+    assert tls_stores(tls(**asking)).unknown.reason == "Java's options may name a truststore"
 
 
 def contained(*mounts: Mount, built: bool = False, command: str = "", **variables: str) -> Node:
@@ -160,8 +161,8 @@ LOCATION = {"KAFKA_SSL_KEYSTORE_LOCATION": "/pki/k.p12"}
 
 
 def test_a_published_image_has_no_keystore_of_yours() -> None:
-    gap = tls_gap(only(contained(**LOCATION)))
-    assert gap.data == "no volume provides the keystore /pki/k.p12"
+    gap = tls_stores(only(contained(**LOCATION)))
+    assert gap.codes == ["keystore-not-mounted"]
 
 
 @pytest.mark.parametrize(
@@ -176,7 +177,7 @@ def test_a_published_image_has_no_keystore_of_yours() -> None:
     ],
 )
 def test_a_keystore_may_come_with_a_mount_a_build_or_a_command(node: Node) -> None:
-    assert tls_gap(only(node)).data == ""
+    assert tls_stores(only(node)) == CheckResult()
 
 
 @pytest.mark.parametrize(

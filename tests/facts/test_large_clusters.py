@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from kafkalint.checks.authorization import authorizer_class as authorization
 from kafkalint.facts import load
-from kafkalint.facts.authorization import authorizer as authorization
 from kafkalint.facts.listeners import resolved_listeners
 from kafkalint.facts.quorum import node_ids
 
@@ -38,7 +38,7 @@ def test_authorizers_are_looked_for_once(monkeypatch):
     monkeypatch.setattr(authorization, "authorizer", recorded)
     nodes = [kafka(node__id=str(number), process__roles="broker") for number in range(200)]
     cluster(*nodes)
-    assert {authorization.authorizer_problem(node).data for node in nodes} == {""}
+    assert not any(authorization.authorizer_class(node).problems for node in nodes)
     assert len(asked) <= 3 * len(nodes)
 
 

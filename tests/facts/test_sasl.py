@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.authentication.oauth import token_verification
+from kafkalint.checks.authentication.sasl import sasl_config
 from kafkalint.facts import load
 from kafkalint.facts.authentication.sasl import (
-    accepts_unsigned_tokens,
     lists_users_in_jaas,
-    oauth_problem,
-    sasl_problem,
 )
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.model import Container, Image, Listener, Node
@@ -95,8 +94,8 @@ def test_a_jaas_file_configures_all_mechanisms(section: str) -> None:
 def test_a_jaas_file_with_options_after_the_semicolon_cannot_be_read() -> None:
     file = f'KafkaServer {{ {PLAIN} username="a" password="b"; user_a="b"; }};'
     node = broker(sasl__mechanism__inter__broker__protocol="PLAIN")
-    problem = sasl_problem(only(contained(node, jaas=file)))
-    assert problem.data.startswith("KafkaServer in the JAAS file cannot be read")
+    problem = sasl_config(only(contained(node, jaas=file)))
+    assert problem.codes == ["jaas-invalid"]
 
 
 def test_nothing_of_a_secret_is_in_what_follows_from_it() -> None:
@@ -111,24 +110,20 @@ def test_nothing_of_a_secret_is_in_what_follows_from_it() -> None:
     [
         ("PLAIN", "PLAIN", ""),
         ("PLAIN,SCRAM-SHA-256", "SCRAM-SHA-256", ""),
-        ("SCRAM-SHA256", "SCRAM-SHA256", "Kafka has no SASL mechanism SCRAM-SHA256"),
-        ("plain", "plain", "Kafka has no SASL mechanism plain"),
-        (
-            "PLAIN",
-            "SCRAM-SHA-256",
-            "nodes cannot log in with SCRAM-SHA-256 (sasl.mechanism.inter.broker.protocol):"
-            " the listener offers only PLAIN",
-        ),
+        ("SCRAM-SHA256", "SCRAM-SHA256", "mechanism-unknown"),
+        ("plain", "plain", "mechanism-unknown"),
+        ("PLAIN", "SCRAM-SHA-256", "mechanism-not-enabled"),
     ],
 )
 def test_mechanisms_have_to_fit_together(mechanisms: str, between: str, problem: str) -> None:
     node = broker(mechanisms, sasl__mechanism__inter__broker__protocol=between)
     section = f'KafkaServer {{ {PLAIN} user_a="b"; }};'
-    assert sasl_problem(only(contained(node, jaas=section))).data == problem
+    assert sasl_config(only(contained(node, jaas=section))).codes == problem.split()
 
 
 def test_without_a_word_brokers_log_in_by_kerberos() -> None:
-    assert "nodes cannot log in with GSSAPI" in sasl_problem(only(broker())).data
+    (problem,) = sasl_config(only(broker())).problems
+    assert (problem.code, problem.values["mechanism"].data) == ("mechanism-not-enabled", "GSSAPI")
 
 
 def test_controllers_log_in_by_a_mechanism_of_their_own() -> None:
@@ -139,20 +134,21 @@ def test_controllers_log_in_by_a_mechanism_of_their_own() -> None:
         listener__security__protocol__map="C:SASL_SSL",
         sasl__enabled__mechanisms="PLAIN",
     )
-    assert "sasl.mechanism.controller.protocol" in sasl_problem(only(node)).data
+    assert [problem.item for problem in sasl_config(only(node)).problems] == [
+        "sasl.mechanism.controller.protocol"
+    ]
 
 
 def test_every_mechanism_needs_a_login() -> None:
     node = broker(sasl__mechanism__inter__broker__protocol="PLAIN", sasl__jaas__config=f"{PLAIN};")
-    assert sasl_problem(only(contained(node))).data == (
-        "Kafka does not start without a JAAS configuration for PLAIN,"
-        " such as listener.name.sasl_ssl.plain.sasl.jaas.config"
-    )
+    (problem,) = sasl_config(only(contained(node))).problems
+    assert problem.code == "jaas-missing"
+    assert problem.values["key"] == "listener.name.sasl_ssl.plain.sasl.jaas.config"
 
 
 def test_outside_a_container_a_jaas_file_may_be_named_where_nobody_sees_it() -> None:
-    problem = sasl_problem(only(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
-    assert problem.reason == "Java's options are not known and may name a JAAS file"
+    problem = sasl_config(only(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
+    assert problem.unknown.reason == "Java's options are not known and may name a JAAS file"
 
 
 @pytest.mark.parametrize(
@@ -166,7 +162,8 @@ def test_outside_a_container_a_jaas_file_may_be_named_where_nobody_sees_it() -> 
     ],
 )
 def test_tokens_are_verified_by_a_handler(settings: dict[str, str], trusting: bool) -> None:
-    assert accepts_unsigned_tokens(only(broker("OAUTHBEARER", **settings))).data is trusting
+    codes = token_verification(only(broker("OAUTHBEARER", **settings))).codes
+    assert codes == (["unsigned-tokens"] if trusting else [])
 
 
 @pytest.mark.parametrize(
@@ -182,5 +179,5 @@ def test_kafka_4_asks_no_url_that_is_not_allowed(
 ) -> None:
     settings = {HANDLER: VALIDATOR, "sasl.oauthbearer.jwks.endpoint.url": "https://idp/jwks"}
     node = contained(broker("OAUTHBEARER", version, **settings), *options)
-    assert bool(oauth_problem(only(node)).data) is refused
-    assert oauth_problem(only(broker("OAUTHBEARER", "4.0", **settings))).is_unknown
+    assert token_verification(only(node)).codes == (["jwks-url-not-allowed"] if refused else [])
+    assert token_verification(only(broker("OAUTHBEARER", "4.0", **settings))).unknown

@@ -15,7 +15,7 @@ from kafkalint.kafka import jaas
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Cluster, Node, RelatedService, Secret
 from kafkalint.regex import regex
-from kafkalint.values import Origin, Provenance, Value, known
+from kafkalint.values import Origin, Provenance, Value, absent, known
 
 _WELL_KNOWN = frozenset(
     """
@@ -32,8 +32,8 @@ _IN_OPTIONS = regex(r"-D[\w.]*(?i:password|secret)=(\"[^\"]*\"|'[^']*'|\S+)")
 _IN_COMMAND = regex(r"\bpassword\s?=\s?\\?[\"']?([^\s\"'\\;,\])}$`<]+)")
 _FOR_KAFKA = regex(r"(?:^|_)KAFKA_")
 _BY_NAME = ("init", "client", "rest-proxy")  # whose variables only their names explain
-_VARIABLE = regex(r"[A-Z][A-Z0-9_]*")
 _JAAS_FILE = "the JAAS file"
+_STORE = regex(r"(?i)keystore|truststore|(?:key|certificate).password")
 _LIST = regex(r"[,;\s]+")
 
 
@@ -173,16 +173,21 @@ def is_well_known(secret: Secret) -> Value[bool]:
 
 
 @fact
-def reference(secret: Secret) -> str:
-    """A reference to an external secret, to write in its place."""
-    if secret.value.is_default:
-        return "KAFKA_CLIENT_PASSWORDS: ${CLIENT_PASSWORDS}"
-    if _VARIABLE.fullmatch(secret.name):
-        return f"{secret.name}: ${{{secret.name}}}"
-    if secret.name == _JAAS_FILE:
-        return "KAFKA_OPTS: -Djava.security.auth.login.config=/run/secrets/kafka_jaas.conf"
-    if secret.name.startswith("the "):
-        return 'password="$$PASSWORD"'
-    if secret.name.lower().endswith("jaas.config"):
-        return 'password="${file:/run/secrets/kafka.properties:password}"'
-    return f"{secret.name}=${{file:/run/secrets/kafka.properties:{secret.name}}}"
+def protects_store(secret: Secret) -> bool:
+    """Whether it is the password of a keystore, a truststore or a private key."""
+    return bool(_STORE.search(secret.name))
+
+
+@fact
+def variable(secret: Secret) -> Value[str]:
+    """The environment variable that holds it; absent if it is set elsewhere."""
+    owner = secret.owner
+    container = owner.container if isinstance(owner, Node | RelatedService) else None
+    is_variable = container and any(entry.name == secret.name for entry in container.variables)
+    return known(secret.name, secret.anchor) if is_variable else absent(secret.anchor)
+
+
+@fact
+def variable_reference(secret: Secret) -> Value[str]:
+    """The Compose syntax that takes its variable from the environment."""
+    return variable(secret).map(lambda name: f"${{{name}}}")

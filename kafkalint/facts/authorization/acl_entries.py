@@ -32,15 +32,7 @@ from kafkalint.values import (
 )
 
 _EVERY_CLIENT = "User:*"
-_CLUSTER = "kafka-cluster"
-_VERBS = {
-    "all": "perform all operations on",
-    "alter_configs": "change the settings of",
-    "cluster_action": "act as a broker of",
-    "describe_configs": "read the settings of",
-    "idempotent_write": "write idempotently to",
-    "write": "write to",
-}
+CLUSTER_RESOURCE = "kafka-cluster"
 _WIDE = frozenset({"all", "read", "write", "delete", "alter"})
 _ADMINISTRATORS = regex(r"(?i)admin|operator|superuser|root")
 _REPLICATORS_AND_MONITORS = regex(
@@ -110,33 +102,6 @@ def host_works(acl: Acl) -> Value[bool]:
     return acl.host.map(
         lambda host: host == "*" or bool(_IPV4.match(host) or _IPV6_OF_JAVA.match(host))
     )
-
-
-@fact
-def resource_problem(acl: Acl) -> Value[str]:
-    """Why no resource has the name in the ACL: "" where one may."""
-    name, pattern = acl.resource_name, acl.pattern.or_else("literal")
-    if acl.resource_type.or_else("") == "cluster":
-        if name.is_known and name.data != _CLUSTER:
-            return known(f"the cluster resource is always called {_CLUSTER}", *name.origins)
-    elif acl.cluster.platform == "aiven":  # its own ACLs have wildcards
-        return known("", *name.origins)
-    elif "*" in name.or_else("") and (name.data != "*" or pattern == "prefixed"):
-        return known("* is only a wildcard as the whole name of a literal ACL", *name.origins)
-    return name.map(lambda _: "")
-
-
-@fact
-def intended_resource(acl: Acl) -> str:
-    """How to write the resource that the ACL is meant for, as an instruction."""
-    if acl.resource_type.or_else("") == "cluster":
-        return f"Write {_CLUSTER} as the name of the resource"
-    prefix = acl.resource_name.or_else("").removesuffix("*")
-    if not prefix:
-        return "Use the pattern type literal"
-    if "*" in prefix:
-        return "Write one ACL for each name or prefix"
-    return f"Write {prefix} as the name of the resource, and use the pattern type prefixed"
 
 
 @fact
@@ -293,19 +258,12 @@ def _other_logins(cluster: Cluster) -> Value[bool]:
 
 
 @fact
-def permitted_action(acl: Acl) -> str:
-    """What it permits, as a verb phrase: "read all topics", "write to topic orders"."""
-    operation, kind = acl.operation.or_else("all"), acl.resource_type.or_else("resource")
-    verb = _VERBS.get(operation, operation.replace("_", " "))
-    noun = "consumer group" if kind == "group" else kind.replace("_", " ")
-    if kind == "cluster":
-        return f"{verb} the cluster"
-    if not acl.resource_name.is_known:
-        return f"{verb} {noun}s with an unknown name"
-    name = acl.resource_name.data
-    if acl.pattern.or_else("literal") == "prefixed":
-        return f"{verb} all {noun}s that start with {name}"
-    return f"{verb} all {noun}s" if name == "*" else f"{verb} {noun} {name}"
+def resource_pattern(acl: Acl) -> Value[str]:
+    """The name of its resource, followed by `*` if it is a prefix."""
+    if acl.resource_type.or_else("") == "cluster":
+        return known(CLUSTER_RESOURCE, acl.anchor)
+    suffix = "*" if acl.pattern.or_else("literal") == "prefixed" else ""
+    return acl.resource_name.map(lambda name: name + suffix)
 
 
 @fact

@@ -10,13 +10,13 @@ from __future__ import annotations
 
 from itertools import pairwise
 
-from kafkalint.facts import Problems, fact, once, problem
+from kafkalint.facts import fact, once
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
 from kafkalint.facts.authentication.sasl import login
 from kafkalint.facts.encryption.listener_tls import client_auth
 from kafkalint.facts.listeners.resolved_listeners import controller_listener_names, listeners
 from kafkalint.facts.listeners.security_protocols import protocol_map
-from kafkalint.facts.nodes.node_roles import brokers, is_kraft, runs
+from kafkalint.facts.nodes.node_roles import brokers, is_kraft
 from kafkalint.facts.settings.effective_settings import effective, is_set, text_of
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import versions
@@ -27,7 +27,6 @@ from kafkalint.values import (
     Value,
     absent,
     all_of,
-    all_origins,
     any_of,
     known,
     negate,
@@ -115,48 +114,6 @@ def separated(user: str) -> list[str]:
 
 
 @fact
-def super_users_problem(node: Node) -> Value[str]:
-    """What is wrong with super.users; "" if nothing is."""
-    users = super_users(node)
-    text = users.map(_problem)
-    unmet = [user for user in users.or_else(()) if "=" not in user and user != ANONYMOUS]
-    if text.data == "" and unmet and _names_subjects(node):
-        return known(f"no client matches {unmet[0]}: {_BY_SUBJECT}", *users.origins)
-    return text
-
-
-_BY_SUBJECT = "on SSL listeners, the principal is the certificate's subject (User:CN=…)"
-
-
-def _names_subjects(node: Node) -> bool:
-    """Whether clients can only log in with certificates, whose subjects Kafka takes as they are."""
-    protocols = {
-        str(listener.protocol.or_else(""))
-        for each in node.cluster.nodes
-        for listener in listeners(each)
-        if each.software == "kafka"
-    }
-    is_translated = any(key.endswith((".mapping.rules", ".builder.class")) for key in node.settings)
-    return "SSL" in protocols <= {"SSL", "PLAINTEXT"} and not is_translated and not node.partial
-
-
-def _problem(users: tuple[str, ...]) -> str:
-    broken = [user for user in users if ":" not in user]
-    if broken:
-        return f"{broken[0]} is not a principal (User:{broken[0]}), so Kafka does not start"
-    joined = [user for user in users if _COMMA.search(user)]
-    if joined:
-        return f"entries must be separated by semicolons, so {joined[0]} is read as one name"
-    if ANONYMOUS in users:
-        return "clients without credentials (User:ANONYMOUS) have full access"
-    if "User:*" in users:
-        return "User:* is not a wildcard here and matches no client"
-    if len(users) > MOST_SUPER_USERS:
-        return f"{len(users)} principals have full access (recommended: up to {MOST_SUPER_USERS})"
-    return ""
-
-
-@fact
 def has_anonymous_super_user(node: Node) -> Value[bool]:
     """Whether User:ANONYMOUS is a super user."""
     return super_users(node).map(lambda users: ANONYMOUS in users)
@@ -179,35 +136,6 @@ def denies_anonymous(node: Node) -> Value[bool]:
     return negate(open_to_all) if authorizing.or_else(False) else authorizing
 
 
-@problem
-def authorizer_problem(node: Node) -> Problems:
-    """Why its authorizer cannot work, or that only this node has none; "" if all is well."""
-    value = authorizer(node)
-    own, name = value.need(), value.data.rpartition(".")[2]
-    if node.software == "kafka" and not own:
-        other = _first_with_authorizer(node.cluster)
-        if other is not None:
-            text = f"no authorizer is configured, although {other.name} has one"
-            text += ", so clients have full access here"
-            yield known(text, node.anchor, *authorizer(other).origins)
-    if own == SIMPLE and versions.at_least(node.version, "3.0").or_else(False):
-        yield known(f"{name} was removed in Kafka 3.0", *value.origins)
-    if own in (ACL, SIMPLE):
-        if versions.at_least(node.version, "4.0").or_else(False):
-            yield known(f"{name} was removed in Kafka 4.0", *value.origins)
-        if is_kraft(node).need():
-            text = f"{name} stores its ACLs in ZooKeeper, which KRaft mode does not use"
-            yield known(text, *value.origins)
-    if own == STANDARD and not is_kraft(node).need():
-        text = f"{name} needs KRaft's metadata log, which ZooKeeper mode does not have"
-        yield known(text, *value.origins)
-
-
-@once
-def _first_with_authorizer(cluster: Cluster) -> Node | None:
-    return next((node for node in cluster.nodes if authorizer(node).or_else("")), None)
-
-
 @fact
 def enforces_acls(node: Node) -> Value[bool]:
     """Whether one of Kafka's own authorizers denies everything that no ACL allows."""
@@ -228,7 +156,7 @@ def broker_principal(node: Node) -> Value[str]:
 
 
 @once
-def _principal_to_controllers(listener: Listener) -> Value[str]:
+def controller_principal(listener: Listener) -> Value[str]:
     """The principal that nodes have on a controller listener."""
     return _principal(listener, "sasl.mechanism.controller.protocol")
 
@@ -250,46 +178,6 @@ def _principal(listener: Listener, key: str) -> Value[str]:
     if not name or placeholder(name):
         raise Undecided(modules.reason or "the broker's user name is not known", *modules.origins)
     return known(f"User:{name}", *modules.origins)
-
-
-@fact
-def shown_principal(node: Node) -> str:
-    """The broker's principal for messages, in words if it is unknown."""
-    refused = _refused_by_controllers(node)
-    if refused is not None:
-        return f"{refused.data} (the brokers on the controller listener)"
-    return str(broker_principal(node).or_else("the broker's own principal"))
-
-
-def _refused_by_controllers(node: Node) -> Value[str] | None:
-    """The principal that the node has on a controller listener, if that is no super user."""
-    users = super_users(node)
-    if not is_kraft(node).or_else(False) or not users.is_known:
-        return None
-    if is_set(node, "principal.builder.class"):
-        return None
-    own = (each for each in listeners(node) if each.is_controller.or_else(False))
-    principals = map(_principal_to_controllers, own)
-    return next((x for x in principals if x.or_else("") not in ("", *users.data)), None)
-
-
-@fact
-def may_replicate(node: Node) -> Value[bool]:
-    """Whether the broker is a super user, so that other nodes accept its requests.
-
-    An ACL may allow them as well, but a KRaft broker cannot register before that ACL exists.
-    """
-    if node.cluster.platform != "helm" and runs(node):
-        return known(True, node.anchor)  # it could not have registered otherwise
-    users, principal = super_users(node), broker_principal(node)
-    own = users.need()
-    listed = users if "super.users" in node.settings else authorizer(node)
-    controllers = _refused_by_controllers(node)
-    if controllers is not None:
-        return known(False, *all_origins((listed, controllers)))
-    if not own and is_kraft(node).or_else(False) and not principal.is_known:
-        return known(False, *all_origins((listed, principal)))
-    return known(principal.need() in own, *all_origins((listed, principal)))
 
 
 @fact
@@ -359,15 +247,6 @@ def corrected_super_users(node: Node) -> Value[str]:
 
 
 @fact
-def super_users_with_broker(node: Node) -> Value[str]:
-    """super.users with the broker's principal.
-
-    Absent where that is User:ANONYMOUS, which would let every client in.
-    """
-    users, principals = super_users(node).need(), [broker_principal(node).need()]
-    refused = _refused_by_controllers(node)
-    if refused is not None:
-        principals.append(refused.data)
-    if ANONYMOUS in principals:
-        return absent(node.anchor)
-    return known(";".join(dict.fromkeys([*users, *principals])), node.anchor)
+def authorizer_class(cluster: Cluster) -> Value[str]:
+    """The class of Kafka's own authorizer for the mode and version of the brokers."""
+    return next(map(suitable_authorizer, brokers(cluster)), absent(cluster.anchor))

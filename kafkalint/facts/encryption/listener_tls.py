@@ -11,17 +11,15 @@ from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 
 from kafkalint.containers.addresses import QUORUM_KEYS
-from kafkalint.facts import Problems, fact, once, problem, subject
-from kafkalint.facts.encryption.store_formats import misread_stores
+from kafkalint.facts import fact, once, subject
 from kafkalint.facts.listeners.resolved_listeners import (
     controller_listener_names,
     listeners,
     listeners_setting,
 )
 from kafkalint.facts.listeners.security_protocols import PROTOCOLS, protocol_of
-from kafkalint.facts.nodes.node_roles import controllers, runs
+from kafkalint.facts.nodes.node_roles import controllers
 from kafkalint.facts.settings.effective_settings import effective, effective_for
-from kafkalint.facts.storage.container_paths import is_within
 from kafkalint.model import Cluster, Listener, NamedCertificate, Node, RelatedService
 from kafkalint.model.hosts import is_loopback
 from kafkalint.regex import regex
@@ -36,8 +34,6 @@ from kafkalint.values import (
 )
 
 OLD_PROTOCOLS = frozenset({"SSL", "SSLV2", "SSLV2HELLO", "SSLV3", "TLSV1", "TLSV1.1"})
-_NO_KEYSTORE = regex(r"(?i)(?:\A|/)(?:(?!key)[^/])*trust(?:(?!key)[^/])*\Z")
-_TRUSTSTORE = "javax.net.ssl.trustStore"
 _HOST_CHECK = "ssl.endpoint.identification.algorithm"
 WEAK_CIPHER = regex(r"(?i)_(NULL|EXPORT|RC4|RC2|DES|DES40|3DES|anon|MD5)(_|\d|$)")
 
@@ -103,74 +99,6 @@ def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
     for value in settings:
         value.get()
     return known((), *all_origins(settings))
-
-
-@problem
-def tls_gap(listener: Listener) -> Problems:
-    """What is missing for TLS to work; "" if nothing is, or if a platform manages it."""
-    node, engine = listener.node, effective_for(listener, "ssl.engine.factory.class")
-    if node.cluster.managed is not None or runs(node) or engine.get():
-        return
-    store = effective_for(listener, "ssl.keystore.location")
-    key = effective_for(listener, "ssl.keystore.key")  # in PEM (KIP-651)
-    if store.is_unknown:
-        yield store
-    elif not store.data and not key.is_unknown and not key.data:
-        text = "no keystore is configured (ssl.keystore.location)"
-        yield known(text, *listener.protocol.origins)
-    if store.data and not store.is_default and _lacks_mount(node, str(store.data)):
-        yield known(f"no volume provides the keystore {store.data}", *store.origins)
-    if _NO_KEYSTORE.search(str(store.data or "")):
-        text = f"{store.data} is named like a truststore, but the broker needs its private key"
-        yield known(text, *store.origins)
-    yield from misread_stores(listener)
-    yield from _unread_truststore(listener)
-    kind, password = (
-        effective_for(listener, f"ssl.keystore.{key}") for key in ("type", "password")
-    )
-    # Files without any password get them elsewhere, where fewer people read them.
-    others = (effective_for(listener, f"ssl.{key}.password") for key in ("key", "truststore"))
-    is_missing = password.is_absent and not all(other.is_absent for other in others)
-    if store.data and is_missing and str(kind.or_else("PEM")).upper() != "PEM":
-        text = "ssl.keystore.password is not set, and Kafka needs it to open the keystore"
-        yield known(text, *(listener.protocol if store.is_default else store).origins)
-    required = client_auth(listener)
-    if required.need() == "required" and not has_truststore(listener):
-        # without a truststore, Java trusts public authorities only, not those of your clients
-        options = [each.or_else(_TRUSTSTORE) for each in node.jvm_options]
-        if node.container is None or any(_TRUSTSTORE in option for option in options):
-            raise Undecided("Java's options may name a truststore", *required.origins)
-        text = "client certificates are required, but no truststore is configured"
-        yield known(f"{text} (ssl.truststore.location)", *required.origins)
-
-
-def _unread_truststore(listener: Listener) -> Problems:
-    """A truststore for brokers that images with Confluent's script pass on for clients alone."""
-    container = listener.node.container
-    image = container.image if container else None
-    if container is None or image is None or not image.family.startswith(("cp-", "apache-")):
-        return
-    options = [each.or_else(_TRUSTSTORE) for each in listener.node.jvm_options]
-    is_open = has_truststore(listener) or any(_TRUSTSTORE in option for option in options)
-    for each in container.variables if listener.is_inter_broker.or_else(False) else ():
-        if each.name == "KAFKA_SSL_TRUSTSTORE_FILENAME" and not is_open:
-            text = f"the broker has no truststore, because the image reads {each.name}"
-            text += ' only if KAFKA_SSL_CLIENT_AUTH is "requested" or "required"'
-            yield known(text, *each.value.origins)
-
-
-def _lacks_mount(node: Node, path: str) -> bool:
-    """Whether nothing provides a keystore: no image, no mount, no command that may create it."""
-    container = node.container
-    if container is None or node.partial or container.is_built:
-        return False
-    texts = [variable.value.or_else("") or "" for variable in container.variables]
-    may_be_made = container.command.is_known or container.entrypoint.is_known
-    if may_be_made or sum(path in text for text in texts) > 1:
-        return False
-    targets = [mount.target for mount in container.mounts]
-    is_mounted = any(not each.is_known or is_within(path, each.data) for each in targets)
-    return container.image is not None and bool(container.image.family) and not is_mounted
 
 
 @fact

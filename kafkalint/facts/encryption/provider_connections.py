@@ -3,32 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.containers.addresses import servers
-from kafkalint.facts import fact
 from kafkalint.facts.listeners.service_urls import Failure
 from kafkalint.model import RelatedService
-from kafkalint.model.hosts import is_loopback, is_private
+from kafkalint.model.hosts import is_private
 from kafkalint.regex import regex
-from kafkalint.values import Value, all_origins, known
+from kafkalint.values import all_origins, known
 
 _OF_MSK = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
 _MECHANISMS = {"96": "scram-sha512", "98": "aws-iam"}
 """What the Kafka provider has to log in with, by how the port of Amazon MSK ends."""
-
-
-@fact
-def unprotected_login(related_service: RelatedService) -> Value[str]:
-    """What exposes the login of Mongey's provider on the network; "" if nothing does."""
-    settings = related_service.settings
-    addresses = settings.get("bootstrap.servers", known("")).or_else("")
-    nothing = known("", related_service.anchor)
-    if addresses and all(is_loopback(each.host) for each in servers(addresses)[0]):
-        return nothing
-    if (unchecked := settings.get("skip_tls_verify", nothing)).or_else("") == "true":
-        return unchecked.map(lambda _: "it accepts any certificate (skip_tls_verify)")
-    if (tls := settings.get("tls_enabled", nothing)).or_else("") == "false":
-        is_login = any(name.startswith("sasl_") for name in settings)
-        return tls.map(lambda _: "it connects without TLS (tls_enabled)") if is_login else nothing
-    return nothing
 
 
 def refused_provider(related_service: RelatedService) -> Failure | None:

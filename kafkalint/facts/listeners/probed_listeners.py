@@ -12,14 +12,11 @@ from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.model import Certificate, Endpoint, Listener, OpenPort
 from kafkalint.model.hosts import is_loopback
-from kafkalint.regex import regex
 from kafkalint.values import Value, absent, all_origins, known
 
 DAY = 86_400
-_RSA = regex(r"(?i)(?:RSA|DSA)\D*(\d+)")
 _UNPROTECTED = frozenset({"ADH", "AECDH", "EXP"})
 """Prefixes of OpenSSL's names for anonymous and export ciphers."""
-_BROKEN = frozenset({"md5", "sha1", "md2"})
 
 
 @fact
@@ -46,30 +43,6 @@ def days_left(endpoint: Endpoint) -> Value[int]:
 
 
 @fact
-def shown_expiry(endpoint: Endpoint) -> str:
-    """The certificate's expiry in words: "has expired", "expires in 12 days"."""
-    left = days_left(endpoint).or_else(0)
-    if left < 0:
-        return "has expired"
-    return "expires today" if left == 0 else f"expires in {left} day{'s' if left > 1 else ''}"
-
-
-@fact
-def certificate_weakness(endpoint: Endpoint) -> Value[str]:
-    """The weakness of the broker's certificate; "" if there is none."""
-    return endpoint.chain.map(lambda chain: _weakness(chain[0]) if chain else "")
-
-
-def _weakness(shown: Certificate) -> str:
-    size = _RSA.match(shown.key)
-    if size and int(size[1]) < 2048:
-        return f"a short key ({shown.key}, minimum 2048 bits)"
-    if shown.signature.lower().replace("-", "") in _BROKEN:
-        return f"a signature that can be forged ({shown.signature})"
-    return ""
-
-
-@fact
 def subject_name(endpoint: Endpoint) -> str:
     """The subject of the broker's certificate."""
     chain = _chain(endpoint)
@@ -77,10 +50,10 @@ def subject_name(endpoint: Endpoint) -> str:
 
 
 @fact
-def certificate_names(endpoint: Endpoint) -> str:
+def certificate_names(endpoint: Endpoint) -> tuple[str, ...]:
     """The host names in the broker's certificate."""
     chain = _chain(endpoint)
-    return ", ".join(chain[0].names) if chain and chain[0].names else "no host"
+    return tuple(chain[0].names) if chain else ()
 
 
 def _chain(endpoint: Endpoint) -> tuple[Certificate, ...]:

@@ -66,6 +66,30 @@ def watched_signals(cluster: Cluster) -> dict[str, Value[bool]]:
     return {signal: _watches(cluster, signal) for signal in kafka_signals.load()}
 
 
+@fact
+def watches_consumer_lag(cluster: Cluster) -> Value[bool]:
+    """Whether an enabled alert watches consumer lag."""
+    return watched_signals(cluster)["consumer lag"]
+
+
+@fact
+def watches_offline_partitions(cluster: Cluster) -> Value[bool]:
+    """Whether an enabled alert watches offline partitions."""
+    return watched_signals(cluster)["offline partitions"]
+
+
+@fact
+def watches_under_replicated(cluster: Cluster) -> Value[bool]:
+    """Whether an enabled alert watches under-replicated partitions."""
+    return watched_signals(cluster)["under-replicated partitions"]
+
+
+@fact
+def watches_under_min_isr(cluster: Cluster) -> Value[bool]:
+    """Whether an enabled alert watches partitions below min.insync.replicas."""
+    return watched_signals(cluster)["partitions below min.insync.replicas"]
+
+
 def watches(alert: Alert, signal: str) -> Value[bool]:
     """Return whether the alert is enabled and watches the signal of its own cluster."""
     parts = [signals(alert).map(lambda names: signal in names), is_enabled(alert)]
@@ -120,11 +144,11 @@ def _is_critical(signal: str) -> bool:
 
 
 @fact
-def missing_alerts(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """The signals that `unwatched_signals` lacks, with what a platform recommends for them."""
+def missing_alarms(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """The metric expressions that a managed platform recommends for the unwatched signals."""
     alarms = platform_of(cluster).alarms
     return unwatched_signals(cluster).map(
-        lambda names: tuple(alarms.get(name, name) for name in names)
+        lambda names: tuple(alarms[name] for name in names if name in alarms)
     )
 
 
@@ -163,14 +187,19 @@ def proposed_expression(cluster: Cluster, signal: str) -> str:
 
 
 @fact
-def working_alert(alert: Alert) -> str:
-    """An expression that works for its signal, as a sentence; "" if none is known."""
-    watched = signals(alert).or_else(()) or ()
-    if alert.system == "cloudwatch" or not watched:
+def proposed_query(alert: Alert) -> str:
+    """A PromQL expression that detects its signal; "" if none is known."""
+    names = signals(alert).or_else(())
+    if alert.system == "cloudwatch" or not names:
         return ""
-    expression = proposed_expression(alert.cluster, watched[0])
-    duration = kafka_signals.load()[watched[0]].duration
-    return f"This works: {expression}, for {duration}" if expression else ""
+    return proposed_expression(alert.cluster, names[0])
+
+
+@fact
+def proposed_duration(alert: Alert) -> str:
+    """The `for` duration that suits its signal; "" if the signal is unknown."""
+    names = signals(alert).or_else(())
+    return kafka_signals.load()[names[0]].duration if names else ""
 
 
 @once

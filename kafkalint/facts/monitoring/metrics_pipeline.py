@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from kafkalint.facts import Problems, fact, once, problem, subject
+from kafkalint.facts import fact, once, subject
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.nodes.node_roles import brokers, controllers, is_broker, is_operated
 from kafkalint.facts.operations.node_operation import published
@@ -16,7 +16,7 @@ from kafkalint.kafka.signals import is_about_kafka
 from kafkalint.model import Cluster, Node, RelatedService, ScrapeTarget
 from kafkalint.model.hosts import is_loopback
 from kafkalint.regex import regex
-from kafkalint.values import Undecided, Value, all_origins, any_of, known, unknown
+from kafkalint.values import Value, absent, all_origins, any_of, known, unknown
 
 _AGENT = regex(
     r"-javaagent:\S*(?:jmx|prometheus|jolokia|otel|opentelemetry|newrelic|dd-java|datadog)", re.I
@@ -70,6 +70,16 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
 
 
 @fact
+def exporter_bootstrap(cluster: Cluster) -> Value[str]:
+    """An advertised inter-broker address, which an exporter next to the brokers can reach."""
+    for listener in (listener for node in brokers(cluster) for listener in listeners(node)):
+        host, port = listener.advertised_host.or_else(""), listener.advertised_port.or_else(0)
+        if listener.is_inter_broker.or_else(False) and host and port and not is_loopback(host):
+            return known(f"{host}:{port}", listener.anchor)
+    return absent(cluster.anchor)
+
+
+@fact
 def open_jmx_port(node: Node) -> Value[int]:
     """The remote JMX port without authentication; 0 if there is none."""
     options = [option for option in node.jvm_options if "jmxremote" in (option.get() or "")]
@@ -113,9 +123,7 @@ def _publishes(node: Node, port: Value[int]) -> Value[bool]:
     return known(shown.data, *shown.origins, *port.origins)
 
 
-_AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")
-_OWN_EXPORTER = regex(r"EXPORTER|PROMETHEUS|METRICS")
-"""In the names of variables that make some images expose metrics."""
+AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")
 _PROMETHEUS = 9090
 _OTHERS = regex(
     r"prometheus|alertmanager|grafana|cadvisor|node.exporter|postgres|mysql|redis|mongo"
@@ -126,7 +134,7 @@ _OTHERS = regex(
 @subject("scrape-target")
 def scraped_brokers(cluster: Cluster) -> Iterable[ScrapeTarget]:
     """Every address of a Kafka node, and every monitor of Strimzi's pods."""
-    return [each for each in cluster.scrape_targets if _node(each) or _selects_strimzi(each)]
+    return [each for each in cluster.scrape_targets if scraped_node(each) or _selects_strimzi(each)]
 
 
 def _selects_strimzi(target: ScrapeTarget) -> bool:
@@ -141,45 +149,10 @@ def _selects_strimzi(target: ScrapeTarget) -> bool:
     )
 
 
-def _node(target: ScrapeTarget) -> Node | None:
+def scraped_node(target: ScrapeTarget) -> Node | None:
+    """Return the Kafka node at the target's address, if there is one."""
     member = None if target.is_shared else target.cluster.member(target.host)
     return member if isinstance(member, Node) and member.software == "kafka" else None
-
-
-@problem
-def answer_problem(target: ScrapeTarget) -> Problems:
-    """Why Prometheus gets no metrics there; "" if it does, or if an unknown agent may answer."""
-    node, port, place = _node(target), target.port, target.anchor
-    if target.monitor:
-        yield known(_problem_of_monitor(target), place)
-    if target.monitor or node is None or node.container is None or not port:
-        return
-    for listener in listeners(node):
-        if listener.port.or_else(0) == port:
-            text = f"port {port} is listener {listener.name}, which only speaks Kafka's protocol"
-            yield known(text, place, *listener.port.origins)
-    options = " ".join(option.or_else("") or "" for option in node.jvm_options)
-    if f"jmxremote.port={port} " in f"{options} ":
-        yield known(f"port {port} is remote JMX, which Prometheus cannot read", place)
-    agents, exposed = _AGENT_PORT.findall(options), exposes_metrics(node)
-    if str(port) in agents or (exposed.or_else(False) and not agents):
-        return
-    exposed.need()
-    if agents:
-        text = f"the JMX exporter answers on port {', '.join(agents)}, not {port}"
-        yield known(text, place, *exposed.origins)
-    if any(_OWN_EXPORTER.search(variable.name) for variable in node.container.variables):
-        raise Undecided("the image may expose metrics itself", place)
-    yield known(f"nothing answers on port {port}", place, *exposed.origins)
-
-
-def _problem_of_monitor(target: ScrapeTarget) -> str:
-    """Strimzi's CHANGELOG.md, 0.20.0, and MetricsModel: only pods have the port, with this name."""
-    if target.monitor == "ServiceMonitor":
-        return "Strimzi's services have no port for metrics, so use a PodMonitor"
-    if target.ports and not {"tcp-prometheus", "9404"}.intersection(target.ports):
-        return f"the port of Strimzi's pods is tcp-prometheus, not {', '.join(target.ports)}"
-    return ""
 
 
 @fact
@@ -212,7 +185,7 @@ def unscraped_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 
 def _has_agent(node: Node) -> bool:
-    return any(_AGENT_PORT.search(option.or_else("") or "") for option in node.jvm_options)
+    return any(AGENT_PORT.search(option.or_else("") or "") for option in node.jvm_options)
 
 
 @once

@@ -1,0 +1,130 @@
+"""Checks that a TLS listener can open its keystore and truststore.
+
+Kafka: DefaultSslEngineFactory.createKeystore and createTruststore. Java opens PKCS12 as JKS.
+"""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.facts.encryption.listener_tls import client_auth, has_truststore
+from kafkalint.facts.nodes.node_roles import runs
+from kafkalint.facts.settings.effective_settings import effective_for
+from kafkalint.facts.storage.container_paths import is_within
+from kafkalint.model import Listener, Node
+from kafkalint.regex import regex
+from kafkalint.values import (
+    Value,
+    all_origins,
+    unknown,
+)
+
+_NO_KEYSTORE = regex(r"(?i)(?:\A|/)(?:(?!key)[^/])*trust(?:(?!key)[^/])*\Z")
+_TRUSTSTORE = "javax.net.ssl.trustStore"
+_PEM = "PEM"
+_FORMATS = {
+    **dict.fromkeys(("pem", "crt", "cer"), _PEM),
+    **dict.fromkeys(("p12", "pfx"), "PKCS12"),
+    "jks": "JKS",
+}
+"""Store formats by file extension."""
+_OF_IMAGE = "the password is read from"  # by start scripts, which set one in any case
+
+
+@check
+def tls_stores(listener: Listener) -> Problems:
+    """Yield the problems of the stores, unless a platform or a custom SSL engine provides them."""
+    node, engine = listener.node, effective_for(listener, "ssl.engine.factory.class")
+    if node.cluster.managed is not None or runs(node) or engine.get():
+        return
+    yield from _keystore_location(listener)
+    yield from list(_store_format(listener, "ssl.keystore")) or _keystore_password(listener)
+    yield from _store_format(listener, "ssl.truststore")
+    yield from list(_ignored_truststore(listener)) or _missing_truststore(listener)
+
+
+def _keystore_location(listener: Listener) -> Problems:
+    path = effective_for(listener, "ssl.keystore.location")
+    if path.is_unknown:
+        yield path
+    elif path.data:
+        if not path.is_default and _lacks_mount(listener.node, str(path.data)):
+            yield Problem("keystore-not-mounted", path.origins, path=path)
+        if _NO_KEYSTORE.search(str(path.data)):
+            yield Problem("keystore-is-truststore", path.origins, path=path)
+    elif _lacks_keystore(listener):
+        yield Problem("keystore-missing", listener.protocol.origins)
+
+
+def _lacks_keystore(listener: Listener) -> bool:
+    values = (effective_for(listener, f"ssl.keystore.{key}") for key in ("location", "key"))
+    return not any(value.is_unknown or value.data for value in values)
+
+
+def _store_settings(listener: Listener, store: str) -> list[Value[object]]:
+    return [effective_for(listener, f"{store}.{key}") for key in ("location", "type", "password")]
+
+
+def _store_format(listener: Listener, store: str) -> Problems:
+    path, kind, password = _store_settings(listener, store)
+    file, configured = str(path.data or "").rpartition("/")[2], str(kind.data or "").upper()
+    if not file or not configured:
+        return
+    actual = _FORMATS.get(file.lower().rpartition(".")[2], configured)
+    if (actual == _PEM) != (configured == _PEM):
+        origins = all_origins([path] if kind.is_default else [kind, path])
+        yield Problem("store-type-wrong", origins, store, file=file, actual=actual, configured=kind)
+    elif configured == _PEM and (password.data or _OF_IMAGE in password.reason):
+        yield Problem("pem-with-password", password.origins, store)
+
+
+def _keystore_password(listener: Listener) -> Problems:
+    path, kind, password = _store_settings(listener, "ssl.keystore")
+    # A file without any password probably gets them when it is installed.
+    others = (effective_for(listener, f"ssl.{key}.password") for key in ("key", "truststore"))
+    is_missing = password.is_absent and not all(other.is_absent for other in others)
+    if path.data and is_missing and str(kind.or_else(_PEM)).upper() != _PEM:
+        origins = listener.protocol.origins if path.is_default else path.origins
+        yield Problem("keystore-password-missing", origins)
+
+
+def _may_have_jvm_truststore(node: Node) -> bool:
+    return any(_TRUSTSTORE in option.or_else(_TRUSTSTORE) for option in node.jvm_options)
+
+
+def _ignored_truststore(listener: Listener) -> Problems:
+    container = listener.node.container
+    if not (
+        container and container.image and container.image.family.startswith(("cp-", "apache-"))
+    ):
+        return
+    if has_truststore(listener) or _may_have_jvm_truststore(listener.node):
+        return
+    if _lacks_keystore(listener):
+        return  # The image skips its whole TLS setup, which the missing keystore reports.
+    for variable in container.variables if listener.is_inter_broker.or_else(False) else ():
+        if variable.name == "KAFKA_SSL_TRUSTSTORE_FILENAME":
+            yield Problem("truststore-ignored", variable.value.origins)
+
+
+def _missing_truststore(listener: Listener) -> Problems:
+    required = client_auth(listener)
+    if required.need() != "required" or has_truststore(listener):
+        return
+    if listener.node.container is None or _may_have_jvm_truststore(listener.node):
+        yield unknown("Java's options may name a truststore", *required.origins)
+    else:
+        yield Problem("truststore-missing", required.origins)
+
+
+def _lacks_mount(node: Node, path: str) -> bool:
+    """Whether nothing provides a keystore: no image, no mount, no command that may create it."""
+    container = node.container
+    if container is None or node.partial or container.is_built:
+        return False
+    texts = [variable.value.or_else("") or "" for variable in container.variables]
+    may_be_made = container.command.is_known or container.entrypoint.is_known
+    if may_be_made or sum(path in text for text in texts) > 1:
+        return False
+    targets = [mount.target for mount in container.mounts]
+    is_mounted = any(not target.is_known or is_within(path, target.data) for target in targets)
+    return container.image is not None and bool(container.image.family) and not is_mounted
