@@ -144,6 +144,9 @@ examples:
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       ssl.key.password=confluent-Yz3d8fKq
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
   - good: compose
     name: a reference to a secret, and settings that are not secret
     text: |

@@ -139,6 +139,8 @@ examples:
             KAFKA_LISTENER_NAME_OUT_OAUTHBEARER_SASL_SERVER_CALLBACK_HANDLER_CLASS: org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler
             KAFKA_SASL_OAUTHBEARER_JWKS_ENDPOINT_URL: https://idp.example.com/jwks
             KAFKA_OPTS: -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=https://idp.example.com/jwks
+            KAFKA_SASL_MECHANISM_INTER_BROKER_PROTOCOL: OAUTHBEARER
+            KAFKA_LISTENER_NAME_OUT_OAUTHBEARER_SASL_JAAS_CONFIG: ${OAUTH_JAAS_CONFIG}
   - good: server.properties
     name: a third-party handler
     text: |
@@ -149,6 +151,7 @@ examples:
       security.inter.broker.protocol=SASL_SSL
       sasl.enabled.mechanisms=OAUTHBEARER
       listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class=io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler
+      sasl.mechanism.inter.broker.protocol=OAUTHBEARER
   - good: server.properties
     name: the mechanism is enabled, but no listener uses SASL
     text: |
@@ -158,6 +161,7 @@ examples:
       listeners=SSL://:9092
       security.inter.broker.protocol=SSL
       sasl.enabled.mechanisms=OAUTHBEARER
+      ssl.client.auth=required
   - undecided: server.properties
     text: |
       broker.id=0

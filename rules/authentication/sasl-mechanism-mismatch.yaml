@@ -551,6 +551,7 @@ examples:
       security.inter.broker.protocol=SSL
       sasl.enabled.mechanisms=AWS_MSK_IAM
       listener.name.sasl_ssl.aws_msk_iam.sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
+      ssl.client.auth=required
   - undecided: server.properties
     name: Kerberos beside another login may have a JAAS file
     text: |

@@ -129,6 +129,7 @@ examples:
       security.inter.broker.protocol=SASL_SSL
       sasl.enabled.mechanisms=SCRAM-SHA-512
       listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
+      sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512
   - good: server.properties
     name: a callback handler checks passwords
     text: |
@@ -140,6 +141,7 @@ examples:
       sasl.enabled.mechanisms=PLAIN
       listener.name.sasl_ssl.plain.sasl.server.callback.handler.class=com.example.LdapHandler
       listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b";
+      sasl.mechanism.inter.broker.protocol=PLAIN
   - undecided: server.properties
     name: Java options that are not available may name a JAAS file
     text: |

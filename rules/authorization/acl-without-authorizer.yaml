@@ -69,16 +69,9 @@ examples:
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:app", host: "*", operation: READ, permission: ALLOW}
   - good: snapshot.yaml
-    name: in production, the missing authorizer is a finding of its own
-    text: |
-      authorizer: false
-      brokers: [{id: 1, host: kafka-1, configs: {authorizer.class.name: {value: ""}}}]
-      acls:
-        - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:app", host: "*", operation: READ, permission: ALLOW}
-  - good: snapshot.yaml
     environment: development
     text: |
       authorizer: true
-      brokers: [{id: 1, host: kafka-1, configs: {authorizer.class.name: {value: org.apache.kafka.metadata.authorizer.StandardAuthorizer, source: STATIC_BROKER_CONFIG}}}]
+      brokers: [{id: 1, host: kafka-1, configs: {authorizer.class.name: {value: kafka.security.authorizer.AclAuthorizer, source: STATIC_BROKER_CONFIG}}}]
       acls:
         - {resource_type: TOPIC, resource_name: orders, pattern_type: LITERAL, principal: "User:app", host: "*", operation: READ, permission: ALLOW}

@@ -121,8 +121,11 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            KAFKA_LISTENERS: PLAINTEXT://:9092
+            KAFKA_LISTENERS: SSL://:9092
             KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.auth.SimpleAclAuthorizer
+            KAFKA_SECURITY_INTER_BROKER_PROTOCOL: SSL
+            KAFKA_SSL_CLIENT_AUTH: required
+            KAFKA_SUPER_USERS: User:CN=kafka
   - good: controller.properties
     text: |
       process.roles=controller

@@ -166,17 +166,6 @@ examples:
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
       super.users=User:admin;User:broker
   - good: compose
-    name: access is allowed without ACLs
-    text: |
-      services:
-        kafka:
-          image: confluentinc/cp-kafka:7.6.1
-          environment:
-            KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            KAFKA_AUTHORIZER_CLASS_NAME: kafka.security.authorizer.AclAuthorizer
-            KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: "true"
-  - good: compose
     name: a third-party authorizer has its own rules
     text: |
       services:

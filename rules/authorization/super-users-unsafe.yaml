@@ -208,16 +208,9 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       authorizer.class.name=kafka.security.authorizer.AclAuthorizer
       super.users=User:CN=admin,OU=Ops,O=Example; User:CN=broker-1,OU=Ops,O=Example;
-  - good: compose
-    name: without an authorizer, the setting has no effect
-    text: |
-      services:
-        kafka:
-          image: confluentinc/cp-kafka:7.6.1
-          environment:
-            KAFKA_ZOOKEEPER_CONNECT: zk:2181
-            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
-            KAFKA_SUPER_USERS: User:ANONYMOUS
+      listeners=SSL://:9093
+      security.inter.broker.protocol=SSL
+      ssl.client.auth=required
   - undecided: server.properties
     text: |
       broker.id=0

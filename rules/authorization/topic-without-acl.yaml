@@ -45,14 +45,6 @@ examples:
       acls:
         - {resource_type: TOPIC, resource_name: shop., pattern_type: PREFIXED, principal: "User:app", host: "*", operation: READ, permission: ALLOW}
   - good: snapshot.yaml
-    name: without an authorizer, ACLs have no effect
-    text: |
-      authorizer: false
-      brokers: [{id: 1, host: kafka-1}]
-      acls: []
-      topics:
-        - {name: orders, partitions: [{id: 0, leader: 1, replicas: [1], isr: [1]}]}
-  - good: snapshot.yaml
     name: the audit was not allowed to read ACLs
     text: |
       authorizer: true

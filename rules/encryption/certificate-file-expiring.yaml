@@ -107,6 +107,11 @@ examples:
         node.id=1
         controller.quorum.voters=9@c:9093
         controller.listener.names=CONTROLLER
+        listeners=SSL://:9093
+        security.inter.broker.protocol=SSL
+        ssl.client.auth=required
+        listener.security.protocol.map=SSL:SSL,CONTROLLER:SSL
+        ssl.keystore.location=/etc/kafka/kafka.p12
         ssl.truststore.type=PEM
         ssl.truststore.location=ca.pem
       ca.pem: |

@@ -81,7 +81,10 @@ examples:
             containers:
               - name: kafka
                 image: apache/kafka:4.4.0
-                env: [{name: KAFKA_SSL_KEYSTORE_LOCATION, value: /certs/keystore.p12}]
+                env:
+                  - {name: KAFKA_LISTENERS, value: "SSL://:9093"}
+                  - {name: KAFKA_SECURITY_INTER_BROKER_PROTOCOL, value: SSL}
+                  - {name: KAFKA_SSL_KEYSTORE_LOCATION, value: /certs/keystore.p12}
                 volumeMounts: [{name: certs, mountPath: /certs}]
             volumes:
               - name: certs

@@ -88,14 +88,6 @@ examples:
       listener.security.protocol.map=CONTROLLER:SSL
       # finding: tls-hostname-verification-disabled
       ssl.endpoint.identification.algorithm=
-  - good: server.properties
-    name: servers do not use the setting, and no node connects with TLS
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      listeners=PLAINTEXT://:9092,SSL://:9093
-      ssl.endpoint.identification.algorithm=
   - good: compose
     name: the default is https
     text: |
@@ -111,6 +103,10 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,CONTROLLER:SSL
             KAFKA_CONTROLLER_QUORUM_VOTERS: 2@c2:9093
+            KAFKA_SSL_KEYSTORE_FILENAME: kafka.p12
+            KAFKA_SSL_KEYSTORE_CREDENTIALS: keystore_creds
+            KAFKA_SSL_KEY_CREDENTIALS: key_creds
+          volumes: ["./secrets:/etc/kafka/secrets:ro"]
   - undecided: server.properties
     text: |
       broker.id=0

@@ -296,6 +296,7 @@ examples:
             KAFKA_CFG_LISTENERS: SSL://:9092
             KAFKA_CFG_SECURITY_INTER_BROKER_PROTOCOL: SSL
             KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: SSL:SSL,CONTROLLER:SSL
   - good: compose
     name: a command in a variable may download the keystore
     text: |

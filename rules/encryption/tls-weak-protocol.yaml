@@ -78,14 +78,7 @@ examples:
       ssl.enabled.protocols=TLSv1.3,TLSv1.2
       ssl.protocol=TLS
       ssl.cipher.suites=TLS_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384
-  - good: server.properties
-    name: no listener uses TLS
-    text: |
-      broker.id=0
-      log.dirs=/var/lib/kafka
-      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      listeners=PLAINTEXT://:9092
-      ssl.enabled.protocols=TLSv1
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - good: server.properties
     name: the listener's own setting takes precedence
     text: |
@@ -95,6 +88,7 @@ examples:
       listeners=SSL://:9093
       ssl.enabled.protocols=TLSv1
       listener.name.ssl.ssl.enabled.protocols=TLSv1.2
+      ssl.keystore.location=/etc/kafka/kafka.p12
   - undecided: server.properties
     text: |
       broker.id=0

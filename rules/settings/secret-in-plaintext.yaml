@@ -249,6 +249,8 @@ examples:
       ssl.keystore.password=${file:/run/secrets/kafka.properties:keystore.password}
       ssl.truststore.password=
       listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;
+      config.providers=file
+      config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
   - bad: main.tf
     name: an MSK user's password
     text: |
