@@ -17,17 +17,20 @@ why: >-
   Anyone with access to the configuration can read the passwords, and revoking a leaked one requires
   a restart of all brokers.
 fix:
-  summary: Use SCRAM-SHA-512, which stores credentials in the cluster
+  summary: Replace PLAIN with SCRAM-SHA-512 for clients and brokers, and mutual TLS for controllers
   stages:
-    - >-
-      Enable SCRAM-SHA-512 in addition to PLAIN on listener {listener.name}, with its own JAAS
-      configuration, and restart the brokers one at a time.
-    - Create each user with kafka-configs.sh, and move the clients to SCRAM-SHA-512.
+    - when: "!listener.is_controller"
+      text: >-
+        Enable SCRAM-SHA-512 in addition to PLAIN on listener {listener.name}, with its own JAAS
+        configuration, and restart the brokers one at a time.
+    - when: "!listener.is_controller"
+      text: Create each user with kafka-configs.sh, and move the clients to SCRAM-SHA-512.
     - when: listener.is_inter_broker
       text: >-
         Create the brokers' user, set sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512, and
         restart the brokers one at a time.
-    - Remove PLAIN and its users, and restart the brokers one at a time.
+    - when: "!listener.is_controller"
+      text: Remove PLAIN and its users, and restart the brokers one at a time.
   note:
     - when: listener.is_controller
       text: >-
@@ -49,7 +52,7 @@ ko:
   message: "{listener.node.name}의 {listener.name} 리스너의 PLAIN 사용자와 비밀번호가 JAAS 설정에 들어 있습니다."
   why: 설정에 접근하면 누구나 비밀번호를 읽을 수 있고, 유출된 비밀번호를 폐기하려면 모든 브로커를 재시작해야 합니다.
   fix:
-    summary: 자격 증명을 클러스터에 저장하는 SCRAM-SHA-512를 사용합니다
+    summary: PLAIN 대신 클라이언트와 브로커에는 SCRAM-SHA-512를, 컨트롤러에는 상호 TLS를 사용합니다
     stages:
       - >-
         {listener.name} 리스너에 PLAIN과 함께 SCRAM-SHA-512를 전용 JAAS 설정으로 활성화하고

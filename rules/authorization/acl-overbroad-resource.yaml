@@ -27,10 +27,12 @@ fix:
     - >-
       Allow {acl.principal} the operations that it uses, on its own topics and groups or on their
       common prefix.
-    - when: cluster.is_running
-      text: "Remove this ACL, with --bootstrap-server added:"
-      code: "{acl.removal}"
-    - when: "!cluster.is_running"
+    - when: has(acl.removal)
+      text: |-
+        Remove this ACL, with --bootstrap-server added:
+
+            {acl.removal}
+    - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
   platforms:
@@ -56,7 +58,10 @@ ko:
     summary: 이 ACL을 범위가 더 좁은 ACL로 바꿉니다
     stages:
       - "{acl.principal}에 자신의 토픽과 그룹 또는 그 공통 접두사에서 실제로 쓰는 작업만 허용합니다."
-      - --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+      - |-
+        --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+
+            {acl.removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
     platforms:

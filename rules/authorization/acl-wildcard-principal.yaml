@@ -23,10 +23,12 @@ fix:
   summary: Replace this ACL with one for each service
   stages:
     - Give each service its own ACLs, limited to what it needs.
-    - when: cluster.is_running
-      text: "Remove this ACL, with --bootstrap-server added:"
-      code: "{acl.removal}"
-    - when: "!cluster.is_running"
+    - when: has(acl.removal)
+      text: |-
+        Remove this ACL, with --bootstrap-server added:
+
+            {acl.removal}
+    - when: "!has(acl.removal)"
       text: Remove this ACL.
     - Watch the logs for clients that are denied.
   platforms:
@@ -41,7 +43,10 @@ ko:
     summary: 이 ACL을 서비스별 ACL로 바꿉니다
     stages:
       - 서비스마다 필요한 범위의 ACL을 따로 부여합니다.
-      - --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+      - |-
+        --bootstrap-server를 덧붙여 이 ACL을 제거합니다.
+
+            {acl.removal}
       - 이 ACL을 제거합니다.
       - 거부되는 클라이언트가 있는지 로그를 확인합니다.
     platforms:

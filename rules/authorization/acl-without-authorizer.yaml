@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: medium}
 for: cluster
 when: size(cluster.acls) > 0 && cluster.nodes.exists(node, node.software == "kafka")
 require: cluster.is_authorizing
-message: Cluster {cluster.name} defines ACLs, but has no authorizer (authorizer.class.name).
+message: The cluster defines ACLs, but has no authorizer (authorizer.class.name).
 yields-to: [authorizer-missing]
 guide: "6"
 references:
@@ -40,7 +40,7 @@ fix:
         - Remove that setting when all KafkaUsers are ready.
 ko:
   title: ACL이 정의되어 있지만 인가자가 없습니다
-  message: "{cluster.name} 클러스터에 ACL이 정의되어 있지만 인가자(authorizer.class.name)가 없습니다."
+  message: "클러스터에 ACL이 정의되어 있지만 인가자(authorizer.class.name)가 없습니다."
   why: 인가자가 없으면 Kafka는 ACL을 저장할 수 없고 모든 클라이언트에 전체 권한을 줍니다.
   fix:
     summary: 브로커와 클라이언트가 차단되지 않도록 인가자를 활성화합니다

@@ -5,7 +5,7 @@ severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.has_alerts
 require: cluster.watches_consumer_lag
-message: Cluster {cluster.name} has no alert on consumer lag.
+message: The cluster has no alert on consumer lag.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
@@ -22,7 +22,7 @@ fix:
     msk: Add an alarm on MaxOffsetLag with the dimensions Cluster Name, Consumer Group and Topic
 ko:
   title: 컨슈머 랙 알림이 없습니다
-  message: "{cluster.name} 클러스터에 컨슈머 랙 알림이 없습니다."
+  message: "클러스터에 컨슈머 랙 알림이 없습니다."
   why: 멈춘 컨슈머는 오류를 내지 않습니다. 랙이 계속 늘어나면 읽지 않은 레코드가 보존 정책에 따라 삭제됩니다.
   fix:
     summary: 컨슈머 그룹별 랙(kafka-exporter의 kafka_consumergroup_lag)에 알림을 추가합니다

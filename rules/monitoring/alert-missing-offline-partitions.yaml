@@ -5,7 +5,7 @@ severity: {production: high, test: low, development: off}
 for: cluster
 when: cluster.has_alerts && (!has(cluster.managed) || cluster.managed.service == "msk")
 require: cluster.watches_offline_partitions
-message: Cluster {cluster.name} has no alert on offline partitions.
+message: The cluster has no alert on offline partitions.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
@@ -24,7 +24,7 @@ fix:
       Name as its only dimension
 ko:
   title: 오프라인 파티션 알림이 없습니다
-  message: "{cluster.name} 클러스터에 오프라인 파티션 알림이 없습니다."
+  message: "클러스터에 오프라인 파티션 알림이 없습니다."
   why: 오프라인 파티션은 읽을 수도 쓸 수도 없으며, 클라이언트는 몇 분 동안 재시도한 뒤에야 오류를 보고할 수 있습니다.
   fix:
     summary: 컨트롤러의 OfflinePartitionsCount가 0을 넘으면 발생하는 알림을 추가합니다

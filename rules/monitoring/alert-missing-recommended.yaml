@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.has_alerts
 require: size(cluster.unwatched_signals) == 0
-message: Cluster {cluster.name} has no alert on {join(cluster.unwatched_signals, ", ")}.
+message: The cluster has no alert on {join(cluster.unwatched_signals, ", ")}.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
@@ -25,7 +25,7 @@ fix:
 ko:
   title: 장애의 초기 징후에 대한 알림이 없습니다
   message: >-
-    {cluster.name} 클러스터에 다음 항목의 알림이 없습니다:
+    클러스터에 다음 항목의 알림이 없습니다:
     {join(cluster.unwatched_signals, ", ")}.
   why: 디스크 부족, 컨트롤러 부재, CPU 과부하는 파티션이 오프라인이 되기 전에 드러납니다. 알림이 있으면 대응할 시간이 생깁니다.
   fix:

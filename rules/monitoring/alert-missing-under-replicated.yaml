@@ -8,7 +8,7 @@ escalate:
 for: cluster
 when: cluster.has_alerts && (!has(cluster.managed) || cluster.managed.service == "msk") && cluster.may_have_replicas
 require: cluster.watches_under_replicated
-message: Cluster {cluster.name} has no alert on under-replicated partitions.
+message: The cluster has no alert on under-replicated partitions.
 yields-to: [no-metrics-pipeline]
 guide: "6"
 references:
@@ -27,7 +27,7 @@ fix:
       dimensions Cluster Name and Broker ID
 ko:
   title: 복제 부족 파티션 알림이 없습니다
-  message: "{cluster.name} 클러스터에 복제 부족 파티션 알림이 없습니다."
+  message: "클러스터에 복제 부족 파티션 알림이 없습니다."
   why: 복제본을 잃은 파티션은 계속 동작하지만 다음 장애 때 오프라인이 되거나 레코드를 잃을 수 있습니다.
   fix:
     summary: 어느 브로커든 UnderReplicatedPartitions가 0을 넘으면 발생하는 알림을 추가합니다

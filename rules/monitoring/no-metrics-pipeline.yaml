@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: off}
 for: cluster
 when: size(cluster.brokers) > 0
 require: cluster.has_metrics_pipeline
-message: Cluster {cluster.name} has no metrics exporter, agent or reporter.
+message: The cluster has no metrics exporter, agent or reporter.
 guide: "6"
 references:
   - https://kafka.apache.org/documentation/#monitoring
@@ -62,7 +62,7 @@ fix:
       note: The ServiceMonitor needs the Prometheus Operator. The upgrade restarts the brokers.
 ko:
   title: 클러스터가 지표를 내보내지 않습니다
-  message: "{cluster.name} 클러스터에 지표 익스포터, 에이전트, 리포터가 없습니다."
+  message: "클러스터에 지표 익스포터, 에이전트, 리포터가 없습니다."
   why: 복제본 손실과 컨슈머 랙 증가는 처음에는 오류를 내지 않습니다. 지표가 없으면 장애가 나서야 문제를 알게 됩니다.
   fix:
     summary: danielqsj/kafka-exporter 같은 익스포터를 실행하고 Prometheus로 9308 포트를 수집합니다

@@ -36,12 +36,6 @@ def signals(alert: Alert) -> Value[tuple[str, ...]]:
 
 
 @fact
-def watched(alert: Alert) -> str:
-    """Its signals, or its metric or name, for messages."""
-    return ", ".join(signals(alert).or_else(()) or ()) or str(alert.metric.or_else(alert.name))
-
-
-@fact
 def is_enabled(alert: Alert) -> Value[bool]:
     """Whether it can send notifications; CloudWatch: actions_enabled."""
     return known(True, alert.anchor) if alert.enabled.is_absent else alert.enabled

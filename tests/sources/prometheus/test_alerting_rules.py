@@ -176,20 +176,26 @@ resource "datadog_monitor" "offline" {{
 
 
 @pytest.mark.parametrize(
-    ("query", "is_ineffective"),
+    ("query", "codes"),
     [
-        ("avg(last_5m):avg:kafka.replication.offline_partitions_count{*} > 1", True),
-        ("min(last_5m):avg:kafka.replication.active_controller_count{*} < 1", True),
-        ("max(last_5m):max:kafka.replication.offline_partitions_count{env:prod} > 0", False),
-        ("max(last_5m):max:kafka.consumer_lag{*} by {consumer_group,topic} > 10000", False),
+        (
+            "avg(last_5m):avg:kafka.replication.offline_partitions_count{*} > 1",
+            {"offline-threshold-high", "statistic-misleading"},
+        ),
+        (
+            "min(last_5m):avg:kafka.replication.active_controller_count{*} < 1",
+            {"statistic-misleading"},
+        ),
+        ("max(last_5m):max:kafka.replication.offline_partitions_count{env:prod} > 0", set()),
+        ("max(last_5m):max:kafka.consumer_lag{*} by {consumer_group,topic} > 10000", set()),
     ],
 )
-def test_monitors_of_datadog(query: str, is_ineffective: bool) -> None:
+def test_monitors_of_datadog(query: str, codes: set[str]) -> None:
     monitor = {"name": "Kafka", "type": "query alert", "query": query}
     forms = {"monitor.json": json.dumps({"definition": monitor}), "main.tf": MONITOR.format(query)}
     for name, text in forms.items():
         Path(name).write_text(text)
-        assert len(check(rule="alert-ineffective").active) == is_ineffective, name
+        assert {finding.code for finding in check(rule="alert-ineffective").active} == codes, name
         Path(name).unlink()
 
 

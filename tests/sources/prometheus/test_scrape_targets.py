@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.config.configuration import Configuration
+from kafkalint.facts.monitoring.metrics_pipeline import unscraped_controllers
 from kafkalint.pipeline.audit import Options, audit_paths
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
@@ -38,16 +39,16 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def found() -> dict[str, str]:
     findings = audit_paths(["."], Options(select=("monitoring",))).active
-    return {finding.rule.id: finding.message for finding in findings}
+    return {finding.rule.id: finding.code for finding in findings}
 
 
 @pytest.mark.parametrize(
     ("target", "problem"),
     [
         ("kafka:7071", ""),
-        ("kafka:9092", "port 9092 is listener PLAINTEXT, which only speaks Kafka's protocol"),
-        ("kafka:7072", "the JMX exporter answers on port 7071, not 7072"),
-        ("KAFKA:7072", "the JMX exporter answers on port 7071, not 7072"),
+        ("kafka:9092", "kafka-listener"),
+        ("kafka:7072", "exporter-port-differs"),
+        ("KAFKA:7072", "exporter-port-differs"),
         ("orders:7072", ""),
         ("localhost:7072", ""),
         ("'${HOST}:7072'", ""),
@@ -57,8 +58,8 @@ def found() -> dict[str, str]:
 def test_only_an_exporter_answers_prometheus(target: str, problem: str) -> None:
     Path("compose.yml").write_text(COMPOSE)
     Path("prometheus.yml").write_text(JOB.format(target))
-    message = found().get("scrape-target-without-metrics", "")
-    assert message.partition(": ")[2] == problem
+    code = found().get("scrape-target-without-metrics", "")
+    assert code == problem
 
 
 def test_jobs_may_be_where_the_configuration_says(tree: Callable[..., Path]) -> None:
@@ -86,9 +87,8 @@ def test_controller_with_metrics_needs_a_job_as_well() -> None:
     )
     Path("compose.yml").write_text(text)
     Path("prometheus.yml").write_text(JOB.format("broker:7071"))
-    assert found()["controllers-not-scraped"].startswith(
-        "no metrics are collected from controller, "
-    )
+    (finding,) = audit_paths(["."], Options(select=("controllers-not-scraped",))).active
+    assert unscraped_controllers(finding.cluster).data == ("controller",)
     Path("prometheus.yml").write_text(JOB.format("broker:7071, controller:7071"))
     assert not found()
 
@@ -116,7 +116,5 @@ def test_alert_needs_an_exporter_that_prometheus_scrapes(targets: str, is_report
     Path("compose.yml").write_text(COMPOSE)
     Path("prometheus.yml").write_text(JOB.format(targets))
     Path("rules.yml").write_text(LAG)
-    message = found().get("alert-metric-not-emitted", "")
-    assert message.endswith("comes from kafka_exporter, which Prometheus does not scrape") == (
-        is_reported
-    )
+    code = found().get("alert-metric-not-emitted", "")
+    assert code == ("exporter-not-scraped" if is_reported else "")
