@@ -1,10 +1,4 @@
-"""Records: dataclasses that are compared by identity, and fixed once they are made.
-
-class Topic(Entity):
-    partitions: Value[int] = absent()
-    settings: dict[str, Value[str]] = field(default_factory=dict)
-    cluster: Cluster = field(init=False)                 set later, by `set_field`
-"""
+"""Base classes that make their subclasses dataclasses with identity equality."""
 
 from __future__ import annotations
 
@@ -16,10 +10,10 @@ __all__ = ["Record", "Syntax", "field", "replace", "set_field"]
 
 @dataclass_transform(eq_default=False, frozen_default=True, field_specifiers=(field,))
 class Record:
-    """Subclasses are such dataclasses without a decorator."""
+    """A frozen dataclass that is compared and hashed by identity."""
 
     def __init_subclass__(cls) -> None:
-        dataclass(eq=False, repr=False)(cls)
+        dataclass(frozen=True, eq=False, repr=False)(cls)
 
 
 @dataclass_transform(eq_default=False, field_specifiers=(field,))

@@ -13,7 +13,7 @@ from functools import cache
 from heapq import merge
 from typing import Any
 
-from kafkalint.record import Record, field, set_field
+from kafkalint.record import Record, field
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Value, absent, unknown
 
@@ -138,8 +138,8 @@ class Stack(Record):
             by_type.setdefault(resource.type, []).append(numbered)
             for name in (Reference(resource.address), *resource.identities):
                 named.setdefault((resource.type, name), numbered)
-        set_field(self, "_by_type", by_type)
-        set_field(self, "_named", named)
+        object.__setattr__(self, "_by_type", by_type)
+        object.__setattr__(self, "_named", named)
 
     def of_type(self, *types: str) -> Iterator[Resource]:
         """The resources of any of `types`, in order."""

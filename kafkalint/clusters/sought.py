@@ -6,19 +6,23 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.files.environment_files import telling_word
 from kafkalint.model import Cluster
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.values import Value
 
 _LEVELS = 2
 """How many folders above a cluster's own may be the one that it shares with its clients."""
 
 
-def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> None:
-    """Tell the clusters of the `addresses` at which programs look for them."""
+def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tuple[Cluster, ...]:
+    """Return the clusters, each with the bootstrap addresses of the clients nearest to it."""
+    assigned: dict[Cluster, list[Value[str]]] = {cluster: [] for cluster in clusters}
     for address in addresses:
         near = [*_near(clusters, address.origins[0].path)]
         if len(near) == 1:
-            set_field(near[0], "sought", (*near[0].sought, address))
+            assigned[near[0]].append(address)
+    return tuple(
+        replace(cluster, sought=(*cluster.sought, *own)) for cluster, own in assigned.items()
+    )
 
 
 def _near(clusters: Sequence[Cluster], path: str) -> Iterator[Cluster]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from kafkalint.errors import FileError, InputError, UsageError
@@ -16,7 +17,7 @@ from kafkalint.files.boundary import Boundary
 from kafkalint.files.environment_files import PRODUCTION, telling_word
 from kafkalint.files.exclusion import PathPatterns
 from kafkalint.findings import FOR_PRODUCTION, Environment, Notice
-from kafkalint.record import Record, field, replace, set_field
+from kafkalint.record import Record, field, replace
 from kafkalint.rules import catalogue
 from kafkalint.rules.suppression import Entry
 
@@ -54,25 +55,46 @@ class Configuration(Record):
     values: Mapping[str, Any] = field(default_factory=dict)
     is_all_checked: bool = False  # all files below its folder: what matches nothing is a mistake
     notices: tuple[Notice, ...] = ()
-    environments: Mapping[str, PathPatterns] = field(init=False)
-    clusters: Mapping[str, PathPatterns] = field(init=False)
-    excluded: tuple[PathPatterns, ...] = field(init=False)
-    suppressions: Sequence[Entry] = field(init=False)
-    alerts: tuple[str, ...] = field(init=False)  # as reports name paths
-    zones: Mapping[str, str] = field(init=False)  # by the name of a machine
 
     def __post_init__(self) -> None:
-        for key in ("environments", "clusters"):
-            by_name = {name: self._patterns(key, name) for name in self.values.get(key, ())}
-            set_field(self, key, by_name)
-        excluded = (self._patterns("exclude"),) if "exclude" in self.values else ()
-        set_field(self, "excluded", excluded)
-        places = [os.path.join(self.folder, path) for path in self.values.get("alerts", ())]
-        set_field(self, "alerts", tuple(map(_shown, places)))
-        zones = self.values.get("zones", {})
-        set_field(self, "zones", {host: zone for zone in zones for host in zones[zone]})
-        entries = self.values.get("suppress", ())
-        set_field(self, "suppressions", [*map(self._suppression, range(len(entries)))])
+        # Compile the patterns now, so that an invalid one is reported before the audit starts.
+        _ = self.environments, self.clusters, self.excluded, self.suppressions, self.alerts
+
+    @cached_property
+    def environments(self) -> Mapping[str, PathPatterns]:
+        """The files of each environment."""
+        return self._patterns_by_name("environments")
+
+    @cached_property
+    def clusters(self) -> Mapping[str, PathPatterns]:
+        """The files of each named cluster."""
+        return self._patterns_by_name("clusters")
+
+    @cached_property
+    def excluded(self) -> tuple[PathPatterns, ...]:
+        """The files that are not checked."""
+        return (self._patterns("exclude"),) if "exclude" in self.values else ()
+
+    @cached_property
+    def suppressions(self) -> Sequence[Entry]:
+        """The entries of `suppress`."""
+        return [*map(self._suppression, range(len(self.values.get("suppress", ()))))]
+
+    @cached_property
+    def alerts(self) -> tuple[str, ...]:
+        """The paths of alerting rules, relative to the working directory."""
+        paths = self.values.get("alerts", ())
+        return tuple(_shown(os.path.join(self.folder, path)) for path in paths)
+
+    @cached_property
+    def zones(self) -> Mapping[str, str]:
+        """The zone of each host."""
+        return {
+            host: zone for zone, hosts in self.values.get("zones", {}).items() for host in hosts
+        }
+
+    def _patterns_by_name(self, key: str) -> Mapping[str, PathPatterns]:
+        return {name: self._patterns(key, name) for name in self.values.get(key, ())}
 
     def error(self, where: Path, message: str, name: str = "") -> FileError:
         """A mistake in the value at `where`, or in the key `name` there."""

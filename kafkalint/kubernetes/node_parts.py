@@ -16,7 +16,7 @@ from kafkalint.kubernetes.fields import Field
 from kafkalint.kubernetes.pod_machines import allowed_zones
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.hosts import file_server, is_zone_label
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.values import Origin, Provenance, Value, absent, any_of, derive, known, unknown
 
 
@@ -55,9 +55,9 @@ def node(
     """A node with what a platform opens and keeps for it; None where its settings tell that."""
     made = Node(name, anchor, **parts)
     if listeners is not None:
-        set_field(made, "explicit_listeners", tuple(_listener(made, each) for each in listeners))
+        made = replace(made, explicit_listeners=tuple(_listener(made, each) for each in listeners))
     if directories is not None:
-        set_field(made, "explicit_directories", tuple(_directory(made, x) for x in directories))
+        made = replace(made, explicit_directories=tuple(_directory(made, x) for x in directories))
     return made
 
 

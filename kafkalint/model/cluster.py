@@ -14,7 +14,7 @@ from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
 from kafkalint.model.running import ConsumerGroup, Partition, Running
 from kafkalint.model.startup import StartupError
-from kafkalint.record import Record, field, set_field
+from kafkalint.record import Record, field
 from kafkalint.values import Origin, Value, absent
 
 
@@ -226,7 +226,7 @@ class Cluster(Entity):
             *self.scrape_targets,
             *self.consumer_groups,
         ):
-            set_field(member, "cluster", self)
+            member.attach(self)
         if self.running is not None:
             for seen in (*self.running.members, *self.running.endpoints, *self.running.ports):
-                set_field(seen, "cluster", self)
+                seen.attach(self)

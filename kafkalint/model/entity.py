@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
-from kafkalint.record import Record, field, set_field
+from kafkalint.record import Record, field
 from kafkalint.safety.visible import visible
 from kafkalint.sentences import quoted_name
 from kafkalint.values import Origin
@@ -25,7 +25,8 @@ class Entity(Record):
     memo: dict[str, Any] = field(default_factory=dict, init=False)
 
     def __post_init__(self) -> None:
-        set_field(self, "name", visible(self.name))  # a line of its own would pass for advice
+        # A line break in a name could imitate advice in a report.
+        object.__setattr__(self, "name", visible(self.name))
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self.name!r})"
@@ -39,3 +40,8 @@ class Part(Entity):
     """Something of a cluster, which the cluster tells it when it takes it in."""
 
     cluster: Cluster = field(init=False)
+
+    def attach(self, cluster: Cluster) -> Self:
+        """Set the reference to its cluster, which is created after its parts, and return self."""
+        object.__setattr__(self, "cluster", cluster)
+        return self

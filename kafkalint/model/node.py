@@ -9,7 +9,7 @@ from typing import NamedTuple
 from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
 from kafkalint.model.startup import StartupError
-from kafkalint.record import Record, field, set_field
+from kafkalint.record import Record, field, replace
 from kafkalint.values import Origin, Value, absent, unknown
 
 LONGEST = 10_000
@@ -109,7 +109,11 @@ class Node(Part):
             if type(value.data) is str and len(value.data) > LONGEST and not value.sensitive
         }
         if endless:
-            set_field(self, "settings", {**self.settings, **endless})
+            object.__setattr__(self, "settings", {**self.settings, **endless})
+        # A copy of a node gets its own listeners and directories, which refer back to it.
+        for name in ("explicit_listeners", "explicit_directories"):
+            if parts := getattr(self, name):
+                object.__setattr__(self, name, tuple(replace(part, node=self) for part in parts))
 
 
 class Directory(Entity):

@@ -112,7 +112,7 @@ def read_clusters(
     if addresses := readings.sought():
         from kafkalint.clusters import sought
 
-        sought.connect(assembled, addresses)
+        assembled = sought.connect(assembled, addresses)
     judged = readings.judged(configuration.applied_to(assembled))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
     with bugs.contained(notices, "choosing the environments of mounted files"):

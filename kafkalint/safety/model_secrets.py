@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import is_dataclass
 from typing import Any
 
 from kafkalint.kafka import jaas
@@ -53,7 +54,7 @@ def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
             yield from _secrets_in_names(item)
         elif isinstance(item, (tuple, list)):
             pending += item
-        elif isinstance(item, Record) and id(item) not in seen:
+        elif is_dataclass(item) and id(item) not in seen:
             seen.add(id(item))
             yield item
             yield from _secrets_in_names([vars(item).get("name")])

@@ -22,7 +22,7 @@ from kafkalint.kafka.secrets import (
     resembles_sensitive,
 )
 from kafkalint.model import Cluster
-from kafkalint.record import Record, replace, set_field
+from kafkalint.record import Record, replace
 from kafkalint.regex import regex
 from kafkalint.safety import processor_time
 from kafkalint.safety.model_secrets import CLASS, records_and_secrets, secret_texts
@@ -117,7 +117,8 @@ class Redaction:
         for field in ("name", "id"):
             text = vars(record).get(field)
             if isinstance(text, str) and self._secrets.search(text):
-                set_field(record, field, self._without_secrets(text))
+                # In place, so that no reference to the record can still show the secret.
+                object.__setattr__(record, field, self._without_secrets(text))
 
     def _without_secrets(self, text: str) -> str:
         """`text` without the secrets that can be told from other words."""

@@ -10,7 +10,7 @@ from kafkalint.cloud.resource import Resource, Stack
 from kafkalint.cloud.typed_arguments import boolean, integer, items, name, paths, text
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Acl, Cluster, Listener, Node, RelatedService, Topic
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Provenance, Value, absent, all_origins, any_of, known
 
@@ -119,11 +119,14 @@ def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
     )
 
 
-def serve(node: Node, protocol: str, port: int, reason: str, named: str = "") -> None:
-    """Give `node` the platform's only listener, with `reason` for its protocol."""
+def with_listener(
+    cluster: Cluster, protocol: str, port: int, reason: str, named: str = ""
+) -> Cluster:
+    """Return the cluster with the platform's only listener; `reason` explains its protocol."""
+    (node,) = cluster.nodes
     value = by_platform(protocol, reason, node.anchor)
     opened = listener(node, named or protocol, known(port, node.anchor), value)
-    set_field(node, "explicit_listeners", (opened,))
+    return replace(cluster, nodes=(replace(node, explicit_listeners=(opened,)),))
 
 
 def by_platform(data: Any, reason: str, *origins: Origin) -> Value[Any]:
@@ -153,12 +156,10 @@ def with_logins(
     holders = tuple(_login(login, provider) for login in logins)
     described = [*clusters]
     if described:
-        first = described[0]
-        for holder in holders:
-            set_field(holder, "cluster", first)
-        set_field(first, "related_services", (*first.related_services, *holders))
-        set_field(first, "files", tuple(dict.fromkeys((*first.files, *paths(logins)))))
-        yield from described
+        first, *others = described
+        files = tuple(dict.fromkeys((*first.files, *paths(logins))))
+        yield replace(first, related_services=(*first.related_services, *holders), files=files)
+        yield from others
     elif any(v.is_known and v.sensitive for holder in holders for v in holder.settings.values()):
         yield Cluster(
             **elsewhere(stack, f"the cluster of {holders[0].name}", f"provider.{provider}", logins),

@@ -12,7 +12,7 @@ from kafkalint.cloud.typed_arguments import boolean, paths, refers_to, text
 from kafkalint.kafka import platforms, versions
 from kafkalint.model import Cluster
 from kafkalint.model.managed import Managed
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.values import Value, absent, known
 
 TYPES = frozenset({"aiven_kafka", "aiven_kafka_topic", "aiven_kafka_acl"})
@@ -56,9 +56,12 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
     )
     node = _kafka.all_brokers(resource.anchor, settings)
     version = text(resource.value("kafka_user_config", "kafka_version"))
-    set_field(node, "version", version.map(versions.minor))
-    set_field(node, "partial", "Aiven's defaults are not known")
-    set_field(node, "open_keys", platforms.described(_SERVICE).keys | {_REMOTE})
+    node = replace(
+        node,
+        version=version.map(versions.minor),
+        partial="Aiven's defaults are not known",
+        open_keys=platforms.described(_SERVICE).keys | {_REMOTE},
+    )
     cluster = Cluster(
         name=str(text(resource.value("service_name")).or_else(resource.address)),
         anchor=resource.anchor,
@@ -75,8 +78,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
             deletion_protection=_kafka.protection(resource, "termination_protection"),
         ),
     )
-    _kafka.serve(node, "SSL", 9092, "Aiven has no listener without TLS")
-    return cluster
+    return _kafka.with_listener(cluster, "SSL", 9092, "Aiven has no listener without TLS")
 
 
 def _dotted(resource: Resource, *path: str) -> Value[Any]:

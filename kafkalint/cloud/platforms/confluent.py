@@ -90,8 +90,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
             credentials=_credentials(stack, parts),
         ),
     )
-    _kafka.serve(node, "SASL_SSL", 9092, "Confluent Cloud has only this listener")
-    return cluster
+    return _kafka.with_listener(cluster, "SASL_SSL", 9092, "Confluent Cloud has only this listener")
 
 
 def _tier(resource: Resource) -> Value[str]:

@@ -15,7 +15,6 @@ from kafkalint.facts import fact, once, subject
 from kafkalint.facts.authentication.sasl import mechanisms
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.model import Acl, Cluster, Part, Topic
-from kafkalint.record import set_field
 from kafkalint.regex import regex
 from kafkalint.safety import shell_words
 from kafkalint.safety.visible import visible
@@ -62,8 +61,7 @@ def principals(cluster: Cluster) -> Iterable[Principal]:
             by_name.setdefault(name, []).append(acl)
     for name, own in sorted(by_name.items()):
         principal = Principal(name, own[0].anchor, acls=tuple(own))
-        set_field(principal, "cluster", cluster)
-        yield principal
+        yield principal.attach(cluster)
 
 
 @fact

@@ -20,7 +20,6 @@ from kafkalint.facts.settings.effective_settings import effective, is_set
 from kafkalint.facts.topics.topic_list import min_isr, used_topics
 from kafkalint.kafka.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Part, RelatedService, Topic
-from kafkalint.record import set_field
 from kafkalint.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 
 CONTROLLER_KEYS = (
@@ -112,8 +111,7 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
                     replicas=_number(written),
                     brokers=members,
                 )
-                set_field(topic, "cluster", cluster)
-                yield topic
+                yield topic.attach(cluster)
 
 
 def _with_reporter(settings: Mapping[str, Value[str]]) -> Mapping[str, Value[str]]:
@@ -153,8 +151,7 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
     if replicas.or_else(-1) == -1:
         return known(True, *replicas.origins)
     topic = Topic(auxiliary_topic.name, auxiliary_topic.anchor, replicas=replicas)
-    set_field(topic, "cluster", auxiliary_topic.cluster)
-    return is_writable(topic)
+    return is_writable(topic.attach(auxiliary_topic.cluster))
 
 
 @fact

@@ -42,7 +42,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
     shown = snapshot.acls is not None or snapshot.authorizer is False
     refused = running_state.refusal(snapshot, "DescribeAcls") or "ACLs were not read"
     members, service = live_nodes.nodes(snapshot), cloud.service(snapshot)
-    cloud.add_platform_settings(service, members, snapshot)
+    members = tuple(cloud.with_platform_settings(service, node, snapshot) for node in members)
     return Cluster(
         name,
         anchor,

@@ -14,7 +14,7 @@ from kafkalint.kafka import platforms
 from kafkalint.live.model.live_nodes import reached
 from kafkalint.live.snapshot import Snapshot
 from kafkalint.model import Managed, Node
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.values import Origin, Value, absent, known, unknown
 
@@ -70,18 +70,15 @@ _ORDERED = (
 """What was ordered from a cloud, of which the brokers say nothing."""
 
 
-def add_platform_settings(name: str, nodes: Iterable[Node], snapshot: Snapshot) -> None:
-    """Give nodes that keep their settings to themselves what their cloud says of them."""
+def with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
+    """Return the node with the documented settings of a cloud whose brokers do not report them."""
     why, platform = _RETICENT.get(name), platforms.platform(name)
     if why is None or platform is None:
-        return
-    brokers = {broker.id: broker for broker in snapshot.brokers or ()}
-    for node in nodes:
-        settings = platforms.settings(platform, absent(), absent(), node.anchor)
-        for key, value in settings.items():
-            node.settings.setdefault(key, value)
-        set_field(node, "partial", why)
-        number = node.settings.get("node.id")
-        broker = brokers.get(int(number.data)) if number is not None and number.is_known else None
-        if broker is not None:
-            set_field(node, "explicit_listeners", (reached(node, broker, snapshot, why),))
+        return node
+    documented = platforms.settings(platform, absent(), absent(), node.anchor)
+    node = replace(node, settings={**documented, **node.settings}, partial=why)
+    number = node.settings.get("node.id", absent()).or_else(None)
+    for broker in snapshot.brokers or ():
+        if str(broker.id) == number:
+            return replace(node, explicit_listeners=(reached(node, broker, snapshot, why),))
+    return node

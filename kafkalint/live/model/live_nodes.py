@@ -13,7 +13,7 @@ from kafkalint.live.model.release import release
 from kafkalint.live.snapshot import Broker, Config, LogDir, QuorumMember, Snapshot
 from kafkalint.model import Directory, Listener, Node
 from kafkalint.model.hosts import is_loopback
-from kafkalint.record import replace, set_field
+from kafkalint.record import replace
 from kafkalint.values import Provenance, Value, absent, known, unknown
 
 _TWINS = ("node.id", "broker.id")
@@ -69,8 +69,7 @@ def _broker(broker: Broker, snapshot: Snapshot) -> Node:
         node.settings["broker.rack"] = settings["broker.rack"]
     if not any(key in configs for key in _TWINS):
         node.settings["node.id"] = settings["node.id"]
-    _take_directories(node, broker)
-    return node
+    return _with_directories(node, broker)
 
 
 def _newest_level(snapshot: Snapshot) -> int:
@@ -105,11 +104,10 @@ def _reticent(
     own = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
     node.settings.update(own)
     heard = () if unconnected else (reached(node, broker, snapshot, why),)
-    set_field(
-        node, "explicit_listeners", (*heard, _listener("(unknown)", node, why)) if up.data else ()
+    node = replace(
+        node, explicit_listeners=(*heard, _listener("(unknown)", node, why)) if up.data else ()
     )
-    _take_directories(node, broker)
-    return node
+    return _with_directories(node, broker)
 
 
 def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
@@ -179,10 +177,12 @@ def _between_brokers(broker: Broker) -> str:
     return ""
 
 
-def _take_directories(node: Node, broker: Broker) -> None:
-    if broker.log_dirs is not None:
-        own = tuple(_directory(node, seen) for seen in broker.log_dirs)
-        set_field(node, "explicit_directories", own)
+def _with_directories(node: Node, broker: Broker) -> Node:
+    if broker.log_dirs is None:
+        return node
+    return replace(
+        node, explicit_directories=tuple(_directory(node, seen) for seen in broker.log_dirs)
+    )
 
 
 def _directory(node: Node, seen: LogDir) -> Directory:
@@ -218,7 +218,7 @@ def _lost_broker(number: int, snapshot: Snapshot) -> Node:
     node.settings["node.id"] = Value(str(number), (anchor,))
     node.settings["process.roles"] = Value("broker", (anchor,))
     if up.or_else(True) is False:
-        set_field(node, "explicit_listeners", ())  # nothing listens there
+        node = replace(node, explicit_listeners=())  # nothing listens there
     return node
 
 
@@ -245,8 +245,7 @@ def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
     )
     node.settings["node.id"] = Value(str(member.id), (anchor,))
     node.settings["process.roles"] = Value("controller", (anchor,))
-    set_field(node, "explicit_listeners", tuple(_controller_listeners(node, member, snapshot)))
-    return node
+    return replace(node, explicit_listeners=tuple(_controller_listeners(node, member, snapshot)))
 
 
 def _controller_host(member: QuorumMember, snapshot: Snapshot, name: str) -> Value[str]:

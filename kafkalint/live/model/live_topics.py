@@ -13,7 +13,7 @@ from kafkalint.live.snapshot import Group, Offset, PartitionHealth, Reassignment
 from kafkalint.live.snapshot import Partition as SeenPartition
 from kafkalint.live.snapshot import Topic as SeenTopic
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.values import Origin, Value, absent, known, unknown
 
 INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
@@ -28,16 +28,15 @@ def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
     again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
     looked_twice = second is not None
     newest = _newest(snapshot)
-    result = tuple(
-        _topic(seen, snapshot, moves, again, looked_twice) for seen in snapshot.topics or ()
-    )
-    for topic in result:
+    gone, result = running_state.abandoned(snapshot), []
+    for seen in snapshot.topics or ():
+        topic = _topic(seen, snapshot, moves, again, looked_twice)
         if topic.name in newest:
-            set_field(topic, "newest", known(newest[topic.name], topic.anchor))
-    if gone := running_state.abandoned(snapshot):
-        for topic in result:
-            set_field(topic, "placement", topic.placement.map(partial(_without, gone)))
-    return result
+            topic = replace(topic, newest=known(newest[topic.name], topic.anchor))
+        if gone:
+            topic = replace(topic, placement=topic.placement.map(partial(_without, gone)))
+        result.append(topic)
+    return tuple(result)
 
 
 def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partition, ...]:

@@ -13,7 +13,7 @@ from kafkalint.cloud.typed_arguments import integer, paths, switch, text
 from kafkalint.kafka import platforms, versions
 from kafkalint.model import Cluster, Node
 from kafkalint.model.managed import Managed
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.values import Origin, Provenance, Value, absent, any_of, known, unknown
 
 _GROUP = "broker_node_group_info"
@@ -80,12 +80,15 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         open_ports=network.open_ports(stack, resource, _GROUP, "security_groups"),
         **parts.access,
     )
-    result = Cluster(
+    return Cluster(
         name=str(name.or_else(resource.address)),
         anchor=resource.anchor,
         id=f"{stack.name}#{resource.address}",
         platform=service,
-        nodes=nodes,
+        nodes=tuple(
+            replace(node, explicit_listeners=tuple(msk_listeners.opened(node, allowed)))
+            for node in nodes
+        ),
         declared_topics=parts.topics,
         related_services=parts.users,
         unknown_nodes_reason="" if brokers.is_known else _why(brokers),
@@ -94,9 +97,6 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         managed=managed,
         ingress=tuple(network.ingress(stack, resource, _GROUP, "security_groups")),
     )
-    for node in nodes:
-        set_field(node, "explicit_listeners", tuple(msk_listeners.opened(node, allowed)))
-    return result
 
 
 def _fixed(resource: Resource) -> Iterator[tuple[str, tuple[str, ...]]]:

@@ -42,5 +42,4 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         ),
         ingress=tuple(network.ingress(stack, resource, "vpc_config", "security_group_ids")),
     )
-    _kafka.serve(node, "SASL_SSL", 9098, _REASON, "CLIENT_IAM")
-    return result
+    return _kafka.with_listener(result, "SASL_SSL", 9098, _REASON, "CLIENT_IAM")
