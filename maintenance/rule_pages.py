@@ -10,6 +10,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
+from kafkalint.cli.pages.rule_page import example_texts
 from kafkalint.findings import ENVIRONMENTS
 from kafkalint.reporters._prose import markdown
 from kafkalint.rules import catalogue, requirements
@@ -74,7 +75,14 @@ def _page(rule: Rule) -> Iterator[str]:
     new = " · preview: fails no check in this version" if rule.is_preview else ""
     yield f"`{rule.id}` · {', '.join(severities)}{new}"
     yield f"## Why\n\n{markdown(rule.why)}"
-    yield f"## Fix\n\n{markdown(rule.fix_in_general)}"
+    for code in rule.codes:
+        problem, (message, fix) = rule.problem(code), example_texts(rule, code)
+        yield f"## {problem.title}\n\n`{rule.id}/{code}`" if len(rule.codes) > 1 else "## Fix"
+        if problem.why != rule.why:
+            yield markdown(problem.why)
+        if message:
+            yield f"For example:\n\n> {message}"
+        yield markdown(fix)
     yield "## Examples"
     for example in rule.examples:
         yield f"**{example.verdict.capitalize()}**" + (f": {example.name}" if example.name else "")

@@ -210,7 +210,14 @@ phrases:
   Possible causes: 가능한 원인
   Not the cause here: 원인이 아닌 항목
   Also in this text: 함께 발견된 오류
-  "No known error is in this text. These are the closest, and only a guess:": 알려진 오류가 없는 텍스트입니다. 가장 비슷한 오류를 추측하면 다음과 같습니다.
+  No known error is in this text.: 알려진 오류가 없는 텍스트입니다.
+  "These errors are the closest, and only a guess:": 가장 비슷한 오류를 추측하면 다음과 같습니다.
+  Broken in this deployment: 이 배포에서 동작하지 않는 부분
+  Not checked: 검사하지 못함
+  Finding: 보고 내용
+  "Example and fix: {}": "예시와 해결 방법: {}"
+  "{} defaults to {}": "{} 기본값: {}"
+  "the {} image sets {}": "{} 이미지 기본값: {}"
   "No Kafka deployment was found to look for these causes: name its folder, or give --bootstrap for a running cluster.": 원인을 찾아볼 Kafka 구성이 없습니다. 폴더를 지정하거나 실행 중인 클러스터라면 --bootstrap을 지정하세요.
   "{}, with their severity for {}": "{}, {} 기준 심각도"
   readiness requirement, guide {}: 운영 준비 요구 사항, 가이드 {}

@@ -11,15 +11,9 @@ from folders import commit, write
 
 from kafkalint.findings import Finding, Report, Severity
 from kafkalint.pipeline import audit
+from kafkalint.pipeline.examples import SNAPSHOT, audit_example, without_markers
 from kafkalint.pipeline.since import Earlier
-from kafkalint.regex import regex
 from kafkalint.rules.rule import Example, Rule
-
-_MARKER = regex(r"^\s*(?:#|//|;)\s*finding:\s*([a-z0-9-]*)\s*$")
-
-
-SNAPSHOT = "snapshot.yaml"
-"""What was read of a running cluster, as `kafkalint live --snapshot` keeps it, in YAML."""
 
 
 class Place(NamedTuple):
@@ -88,21 +82,6 @@ def expected(rule: Rule, example: Example) -> list[Place]:
     return sorted([*marked, *(Place(path, 0, code) for path, _, code in logical)])
 
 
-def without_markers(text: str) -> tuple[str, list[tuple[int, str]]]:
-    """Return the text to audit, and the line and problem code of each expected finding.
-
-    A marker is a comment `finding: code` above the line. A rule with `require` needs no code.
-    """
-    kept: list[str] = []
-    markers: list[tuple[int, str]] = []
-    for line in text.split("\n"):
-        if marker := _MARKER.match(line):
-            markers.append((len(kept) + 1, marker[1]))
-        else:
-            kept.append(line)
-    return "\n".join(kept), markers
-
-
 BEFORE = "before/"
 """The folder of an example with the files as they were in the last commit."""
 
@@ -116,19 +95,13 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
         kafka_version=example.kafka_version or None,
         rules_dirs=tuple(str(Path(folder).resolve()) for folder in rules_dirs),
     )
-    snapshot = example.files.get(SNAPSHOT)
     texts = {path: without_markers(text)[0] for path, text in example.files.items()}
     before = {path.removeprefix(BEFORE): texts.pop(path) for path in [*texts] if BEFORE in path}
-    files = {path: text for path, text in texts.items() if path != SNAPSHOT}
     with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
         if before:
             write(Path(), before)
             commit()
-        write(Path(), files)
-        if snapshot is not None:
-            report = _of_snapshot(snapshot, bool(files), options)
-        else:
-            report = audit.audit_paths([example.check or "."], options)
+        report = audit_example(example._replace(files=texts), audit.load_rules(options))
         if before:
             report = Earlier(["."], options).separated(report, "HEAD")
     outcome = _outcome(rule, report)
@@ -138,25 +111,6 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
         elif is_strict and finding.rule.group == rule.group and finding.severity >= Severity.HIGH:
             outcome.problems.append(f"a good example has {finding.name}: {finding.message}")
     return outcome
-
-
-def _of_snapshot(text: str, against: bool, options: audit.Options) -> Report:
-    """The same as `kafkalint live --from-snapshot` says; the version may be left out.
-
-    `against` holds it against the files of the working directory.
-    """
-    import json
-
-    import yaml
-
-    from kafkalint.live import model, snapshot, snapshot_files
-
-    plain = {"version": snapshot.VERSION, "complete": True, **yaml.safe_load(text)}
-    taken = snapshot_files.from_json(json.dumps(plain).encode(), SNAPSHOT)
-    running = model.cluster(taken)
-    if against:
-        return audit.audit_against(running, (), ["."], options)
-    return audit.audit_clusters([running], (), options)
 
 
 def _outcome(rule: Rule, report: Report) -> Outcome:

@@ -103,7 +103,12 @@ InconsistentNodeIdException: Configured node.id `1` doesn't match stored node.id
 
 
 def test_every_cause_names_rules_that_exist() -> None:
-    rules = {rule.id for rule in catalogue.built_in()}
+    rules = {
+        name
+        for rule in catalogue.built_in()
+        for code in rule.codes
+        for name in rule.selectors(code)
+    }
     for error in known_errors.load():
         assert error.phrases and error.meaning and error.causes, error.title
         assert any(cause.advice for cause in error.causes), f"{error.title}: all can be ruled out"

@@ -104,8 +104,11 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
 
     if name in requirements.load():
         return requirement_page.lines(name, rules, paint)
-    if (rule := catalogue.find(name, rules)) is not None:
-        return rule_page.lines(rule, paint)
+    rule_id, _, code = name.partition("/")
+    if (rule := catalogue.find(rule_id, rules)) is not None:
+        if code and code not in rule.codes:
+            raise catalogue.no_such(name, catalogue.selectors([rule], [name]))
+        return rule_page.lines(rule, paint, code)
     if setting_page.is_known(name):
         return setting_page.lines(name, kafka_version, rules, paint)
     if variable_page.is_known(name):

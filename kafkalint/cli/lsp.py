@@ -66,7 +66,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
     ctx = check.command.make_context("check", [path])
     contents = {report_path(name): text.encode() for name, text in texts.items()}
     chosen = outcome.audit_options(ctx, contents=contents)
-    return accepted(audit_paths([path], chosen), ctx, writes=False)
+    return _language.localized(accepted(audit_paths([path], chosen), ctx, writes=False))
 
 
 def _server() -> LanguageServer:
@@ -173,11 +173,10 @@ def _diagnostic(finding: Finding, document: TextDocument) -> types.Diagnostic:
     span = finding.locations[0].span
     start, end = ((span.line, span.column), (span.end_line, span.end_column)) if span else _TOP
     place = ServerTextRange(*(ServerTextPosition(line - 1, at - 1) for line, at in (start, end)))
-    title = _language.of(finding.rule.id).get("title")
     links = finding.rule.references[:1]
     return types.Diagnostic(
         document.range_to_client_units(place),
-        f"{title}\n{finding.message}" if title else finding.message,
+        finding.message,
         severity=level.get(finding.severity, levels.Error),
         code=finding.rule.id,
         code_description=types.CodeDescription(links[0]) if links else None,
@@ -196,7 +195,7 @@ def _is_curable(finding: Finding) -> bool:
 
 
 def _title(finding: Finding) -> str:
-    own = _language.of(finding.rule.id).get("fix") or first_sentence(finding.fix)
+    own = first_sentence(finding.fix)
     mark = "" if risk(finding) is Risk.HARMLESS else "Unsafe: "
     return f"{mark}{own.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
 

@@ -79,7 +79,7 @@ def lines(rules: Sequence[Rule], environment: str, paint: Paint) -> Iterator[str
             word = paint(
                 f"{severity.word if severity else 'off':<8}", severity.word if severity else "dim"
             )
-            title = _language.of(rule.id).get("title", rule.title)
+            title = rule.problem(language=_language.current()).title
             yield f"  {rule.id:<{width}}  {word}  {visible(title)}"
         yield ""
     yield say(f"{plural(len(rules), 'rule')}, with their severity for {say(environment)}")
@@ -107,6 +107,7 @@ def _as_dict(rule: Rule) -> dict[str, Any]:
         "id": rule.id,
         "group": rule.group,
         "title": rule.title,
+        "problems": {code: rule.problem(code).title for code in rule.codes},
         "for": rule.kind,
         "severity": {name: s.word if s else "off" for name, s in severities.items()},
         "sources": list(sources(rule)),

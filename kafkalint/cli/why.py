@@ -14,6 +14,7 @@ from kafkalint.cli.terminal import show, stdout_style
 from kafkalint.errors import UsageError
 from kafkalint.findings import AUTO, Report
 from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.rules import known_errors
 
@@ -36,26 +37,28 @@ def command(**params: Any) -> None:
     """
     args = Arguments(**params)
     text = sys.stdin.read(_MOST_TEXT) if args.error == "-" else args.error
-    errors = known_errors.find(text)
     from kafkalint.cli.pages import error_page
 
-    if not errors:
-        guesses = known_errors.closest(text)
-        if not guesses:
-            raise UsageError(
-                "no known error is in this text",
-                remedy="try the line that names the exception, or look for anything broken with "
-                "`kafkalint check` and `kafkalint live`",
-            )
-        show(error_page.guesses(guesses, Paint(stdout_style(args.color))))
-        return
-    rules = tuple({rule for cause in next(iter(errors)).causes for rule in cause.rules})
-    chosen = Options(environment=AUTO, select=rules, suppressions=False)
+    errors = known_errors.find(text)
+    guesses = [] if errors else known_errors.closest(text)
+    chosen = Options(environment=AUTO, suppressions=False)
     reports: list[Report] = []
-    if args.bootstrap and rules:
+    if args.bootstrap:
         brokers = reach.Reach(args.command_config, args.extra, args.timeout, probe=True)
         snapshot = brokers.take(brokers.settings(args.bootstrap))
         reports.append(judged(snapshot, (), chosen))
-    if rules and (args.paths or not args.bootstrap):
+    if args.paths or not args.bootstrap:
         reports.append(audit_paths(args.paths or (".",), chosen))
-    show(error_page.lines(errors, reports, Paint(stdout_style(args.color))))
+    reports = [_language.localized(report) for report in reports]
+    if not (errors or guesses or error_page.broken(reports)):
+        raise UsageError(
+            "no known error is in this text",
+            remedy="try the line that names the exception, or run `kafkalint check` and "
+            "`kafkalint live` for a full audit",
+        )
+    paint = Paint(stdout_style(args.color))
+    show(
+        error_page.lines(errors, reports, paint)
+        if errors
+        else error_page.guesses(guesses, reports, paint)
+    )

@@ -51,7 +51,7 @@ _HINTS = regex(
 _POINTS = regex(
     r"(^|[._-]|(?<=[a-z])(?=[A-Z]))(?i:file|path|location|dir|url|uri|endpoint|type|class|name|enabled?|ms|seconds|algorithm"
     r"|sources?|providers?|id|arn|refs?|topic|length|iterations|mechanisms?|protocol|required|hosts?"
-    r"|port|version|count|size|bytes|format|mode|handler|validator|store)s?$"
+    r"|port|version|count|size|bytes|format|mode|handler|validator|store|exception|error)s?$"
 )
 """Ends of names that only speak of a secret or point to one."""
 _PARTS = regex(r"[^a-z]+|(?<=[a-z])(?=[A-Z])")

@@ -120,6 +120,11 @@ class FixTemplate:
         return not (self.entries or self.commands)
 
     @property
+    def raw_summary(self) -> str:
+        """The opening sentence as the rule file has it, with its placeholders."""
+        return self._head.text.text
+
+    @property
     def shows_configuration(self) -> bool:
         """Whether its text states the change in the syntax of the platform."""
         head = self._head

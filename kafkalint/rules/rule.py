@@ -167,13 +167,6 @@ class Rule:
     def why(self) -> str:
         return self.problem().why
 
-    @cached_property
-    def fix_in_general(self) -> str:
-        """`fix` for a page that speaks of no deployment: placeholders are named, not filled in."""
-        from kafkalint.expression.general import in_general
-
-        return in_general(self.problem(self.codes[0]).fixes[""]._head.text)
-
     @property
     def guide(self) -> str:
         """The section of the guide that asks for it, "" where none does."""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
 from kafkalint.cli import run
@@ -12,11 +14,26 @@ from kafkalint.cli import run
     [
         ("Authentication failed: Invalid username or password", True),
         ("Authentication failed due to invalid credentials with SASL mechanism PLAIN", True),
+        ("TopicAuthorizationException: Not authorized to access topics: [orders]", True),
         ("Invalid value hunter2 for configuration ssl.keystore.password", False),
     ],
 )
 def test_only_line_that_may_hold_a_secret_is_hidden(
-    capsys: pytest.CaptureFixture[str], line: str, is_shown: bool
+    capsys: pytest.CaptureFixture[str], tmp_path: Path, line: str, is_shown: bool
 ) -> None:
-    assert run(["why", line]) == 0
+    assert run(["why", line, str(tmp_path)]) == 0
     assert (line in capsys.readouterr().out) is is_shown
+
+
+@pytest.mark.parametrize("error", ["java: command not found", "xyzzy"])
+def test_broken_configuration_is_shown_for_an_unrelated_or_unknown_error(
+    error: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("zoo.cfg").write_text("dataDir=/var/lib/zookeeper\nserver.1=zk1:2888:3888\n")
+
+    assert run(["why", error, "."]) == 0
+
+    output = capsys.readouterr().out
+    assert "Broken in this deployment\n  zoo.cfg:2  zoo.cfg does not set clientPort." in output
+    assert "No Kafka deployment" not in output

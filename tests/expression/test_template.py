@@ -9,7 +9,6 @@ from at import unresolved, unset, written
 
 from kafkalint.expression import ExpressionError, Template
 from kafkalint.expression.expression import environment
-from kafkalint.expression.general import in_general
 from kafkalint.sentences import joined_reasons
 
 
@@ -129,28 +128,3 @@ def test_a_mistake_in_a_placeholder_is_shown_at_its_place() -> None:
     with pytest.raises(ExpressionError) as raised:
         Template("{name} has {size(}")
     assert raised.value.start == 17
-
-
-@pytest.mark.parametrize(
-    ("text", "told"),
-    [
-        ("nothing to fill in", "nothing to fill in"),
-        ("mount {directory.path}", "mount ‹path›"),
-        ("--group {group.name}", "--group ‹group›"),
-        ("- {directory.node.name}-data:{directory.usual_path}", "- ‹node›-data:‹usual path›"),
-        ("broker {broker['node.id']}", "broker ‹node.id›"),
-        ("map={join(distinct(names), ',')},…", "map=…,…"),
-        ('{cluster.is_msk ? "On MSK: iam = true." : ""}', "On MSK: iam = true."),
-        ("map={listener.name + ':SASL_SSL'},…", "map=‹listener›:SASL_SSL,…"),
-        (
-            "{x.next == '' ? 'Take it out:' : 'Take what Kafka has:'}\n\n"
-            "    {x.next == '' ? '# ' : ''}{x.next == '' ? x.key : x.next}\n\n"
-            "Then restart.",
-            "Take it out:\n\n    # ‹key›\n\nTake what Kafka has:\n\n    ‹next›\n\nThen restart.",
-        ),
-        ("1. {x.a ? 'First copy.' : ''}\n\n2. Restart.", "1. First copy.\n\n2. Restart."),
-        ("set ${VAR} and {{.Task.Slot}}", "set ${VAR} and {{.Task.Slot}}"),
-    ],
-)
-def test_without_a_subject_it_is_told_what_will_stand_there(text: str, told: str) -> None:
-    assert in_general(Template(text)) == told

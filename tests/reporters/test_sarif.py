@@ -217,8 +217,8 @@ class TestRules:
         told = rules["client-listener-plaintext"]
         assert told["shortDescription"]["text"]
         assert told["fullDescription"]["text"]
-        assert "min.insync.replicas=2" in told["help"]["text"]
-        assert "```\nmin.insync.replicas=2\n```" in told["help"]["markdown"]
+        assert "KAFKA_LISTENERS" in told["help"]["text"]
+        assert "\n    KAFKA_LISTENERS" in told["help"]["markdown"]
         assert told["properties"]["security-severity"] == "9.5"
         assert told["properties"]["precision"]
         assert "kafka" in told["properties"]["tags"]

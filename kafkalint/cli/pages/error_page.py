@@ -6,12 +6,13 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from kafkalint.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.findings import Finding, Report
+from kafkalint.findings import Finding, Report, Severity
 from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.regex import regex
 from kafkalint.reporters import _language
 from kafkalint.reporters._entries import entries, safe_command, written
 from kafkalint.reporters._language import plural, say
+from kafkalint.reporters._places import location
 from kafkalint.reporters.text.paint import Paint, fitted
 from kafkalint.rules.known_errors import KnownError, PossibleCause, Text
 from kafkalint.safety.redaction import without_credentials
@@ -23,7 +24,7 @@ _COLOUR = regex(r"\x1b\[[\d;]{0,20}m")
 _OF_KAFKA = regex(r"(?i)username or password|invalid credentials|password (?:was|is) incorrect")
 """Words of error messages, which stand beside no secret."""
 
-_MOST_ENTRIES = 3  # of one cause
+_MOST_ENTRIES = 5  # of one cause
 _MOST_LINES = 5  # that a fix writes
 
 
@@ -38,16 +39,16 @@ def lines(
     present: list[str] = []
     excluded: list[str] = []
     possible: list[str] = []
-    shown: set[str] = set()  # rules: several causes may have one
+    shown: set[str] = set()  # findings: several causes may have one
     for cause in error.causes:
         findings = [
             finding
             for report in reports
             for finding in report.findings
-            if finding.rule.id in cause.rules
+            if finding.matches(cause.rules)
         ]
-        places = list(_places([each for each in findings if each.rule.id not in shown], paint))
-        shown.update(finding.rule.id for finding in findings)
+        places = list(_places([each for each in findings if each.identity not in shown], paint))
+        shown.update(finding.identity for finding in findings)
         if cause.is_advertised and not findings:
             places += _advertised(line, reports, paint)
             places += paint.wrap(f"→ {cause.advice}", 4, 6) if places else []
@@ -58,12 +59,31 @@ def lines(
         else:
             possible += paint.wrap(cause.text, 2)
             possible += paint.wrap(f"→ {cause.advice}", 4, 6) if cause.advice else []
-    looked = any(report.clusters for report in reports)
+    unlinked = [finding for finding in broken(reports) if finding.identity not in shown]
     yield from paint.titled("Found", present)
-    yield from paint.titled("Also possible" if present else "Possible causes", possible)
+    yield from paint.titled("Broken in this deployment", [*_places(unlinked, paint)])
+    yield from paint.titled("Also possible" if present or unlinked else "Possible causes", possible)
     yield from paint.titled("Not the cause here", excluded)
     yield from paint.titled("Also in this text", [f"  {other.title}" for other, _ in others])
-    if not looked:
+    yield from _coverage(reports, paint)
+
+
+def broken(reports: Sequence[Report]) -> list[Finding]:
+    """Return the findings about something that does not work now, except for suggestions."""
+    findings = (finding for report in reports for finding in report.findings)
+    return [f for f in findings if f.impact == "broken" and f.severity > Severity.LOW]
+
+
+def _coverage(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
+    unchecked = [
+        line
+        for report in reports
+        for notice in report.notices
+        if notice.kind in ("unreadable", "permission", "bug")
+        for line in paint.wrap(f"{visible_name(notice.path)}  {notice.message}".strip(), 2, 4)
+    ]
+    yield from paint.titled("Not checked", unchecked)
+    if not unchecked and not any(report.clusters for report in reports):
         yield ""
         yield from paint.wrap(
             say(
@@ -74,11 +94,13 @@ def lines(
         )
 
 
-def guesses(errors: Sequence[KnownError], paint: Paint) -> Iterator[str]:
-    """Errors that the text may mean, with the usual cause of each."""
-    yield from paint.wrap(
-        say("No known error is in this text. These are the closest, and only a guess:"), 0
-    )
+def guesses(errors: Sequence[KnownError], reports: Sequence[Report], paint: Paint) -> Iterator[str]:
+    """Yield the page for an unknown error: what is broken, then the most similar known errors."""
+    yield say("No known error is in this text.")
+    yield from paint.titled("Broken in this deployment", [*_places(broken(reports), paint)])
+    if errors:
+        yield ""
+        yield from paint.wrap(say("These errors are the closest, and only a guess:"), 0)
     for error in errors:
         yield ""
         yield from paint.wrap(paint.text(error.title, "bold"), 0)
@@ -94,8 +116,10 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         finding = entry.findings[0]
         origin = finding.locations[0]
         place = f"{origin.path}:{origin.line}" if origin.line else origin.path or origin.logical
-        title = _language.of(finding.rule.id).get("title", finding.message)
-        yield from paint.wrap(f"{visible_name(place)}  {title}", 2, 4)
+        yield from paint.wrap(f"{visible_name(place)}  {finding.message}", 2, 4)
+        origins = (other for member in entry.findings for other in member.locations)
+        if related := _language.listed((location(o) for o in origins if o != origin), 3):
+            yield from paint.wrap(paint.text(say(f"see also {related}"), "dim"), 4, 6)
         new_lines = written(finding)
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
@@ -139,4 +163,6 @@ def _is_excluded(cause: PossibleCause, reports: Sequence[Report]) -> bool:
     """Some rule could look for it, and none that could was left undecided."""
     undecided = {undecided.rule.id for report in reports for undecided in report.undecided}
     passed = {passed.rule.id for report in reports for passed in report.passed}
-    return bool(passed.intersection(cause.rules)) and undecided.isdisjoint(cause.rules)
+    rules = {name.partition("/")[0] for name in cause.rules}
+    is_implied = any(each.matches(cause.rules) for report in reports for each in report.implied)
+    return bool(passed & rules) and undecided.isdisjoint(rules) and not is_implied

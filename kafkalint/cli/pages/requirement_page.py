@@ -23,7 +23,7 @@ def lines(name: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
     )
     example = f'    declared: {{{name}: "REASON"}}'
     yield from paint.titled("Unknown", [*paint.wrap(unknown, 2), example])
-    titles = {rule.id: _language.of(rule.id).get("title", rule.title) for rule in rules}
+    titles = {rule.id: rule.problem(language=_language.current()).title for rule in rules}
     width = max(map(len, requirement.rules))
     listed = (f"{rule:{width}}  {titles[rule]}" for rule in requirement.rules)
     yield from paint.titled("Rules", [x for line in listed for x in paint.wrap(line, 2, width + 4)])

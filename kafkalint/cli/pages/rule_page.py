@@ -5,35 +5,69 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.findings import ENVIRONMENTS
+from kafkalint.fixes.changes import changes
+from kafkalint.pipeline import examples
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
 from kafkalint.rules import requirements, rule_file
+from kafkalint.rules.problem_type import ProblemType
 from kafkalint.rules.rule import Example, Rule
 from kafkalint.safety.visible import visible
 
-_TITLES = {"bad": "Bad", "undecided": "Unknown", "good": "Good"}
 
-
-def lines(rule: Rule, paint: Paint) -> Iterator[str]:
-    """The whole explanation, line by line."""
-    yield f"{paint(rule.id, 'bold')}  {paint(rule.written_in or rule.group, 'dim')}"
-    own = _language.of(rule.id)
-    yield from paint.wrap(own.get("title", rule.title), 0)
+def lines(rule: Rule, paint: Paint, code: str = "") -> Iterator[str]:
+    """Yield the page of a rule, or of one of its problem codes."""
+    code = code or (rule.codes[0] if len(rule.codes) == 1 else "")
+    problem = rule.problem(code, _language.current())
+    name = f"{rule.id}/{code}" if code and len(rule.codes) > 1 else rule.id
+    yield f"{paint(name, 'bold')}  {paint(rule.written_in or rule.group, 'dim')}"
+    yield from paint.wrap(problem.title, 0)
     yield ""
-    yield from _facts(rule, paint)
-    yield from paint.titled("Why", paint.prose(own.get("why", rule.why), 2))
-    yield from paint.titled("Fix", paint.prose(rule.fix_in_general, 2))
-    yield from _examples(rule, paint)
+    yield from _facts(rule, problem, paint)
+    yield from paint.titled("Why", paint.prose(problem.why, 2))
+    if code:
+        message, fix = example_texts(rule, code)
+        yield from _example("Bad", examples.failing_example(rule, code), paint)
+        yield from paint.titled("Finding", paint.prose(message, 2))
+        yield from paint.titled("Fix", paint.prose(fix, 2))
+    else:
+        yield from paint.titled("Problems", [*_problem_list(rule, paint)])
+    for verdict, title in (("undecided", "Unknown"), ("good", "Good")):
+        matching = (example for example in rule.examples if example.verdict == verdict)
+        yield from _example(title, next(matching, None), paint)
     if rule.references:
         yield from paint.titled("References", [f"  {visible(link)}" for link in rule.references])
 
 
-def _facts(rule: Rule, paint: Paint) -> Iterator[str]:
+def example_texts(rule: Rule, code: str) -> tuple[str, str]:
+    """Return the message and fix that the first bad example of a problem code produces.
+
+    If the example cannot be audited, the message is empty and the fix is only its summary.
+    """
+    report = examples.demonstrate(rule, code)
+    for finding in _language.localized(report).findings if report else ():
+        if finding.problem.code == code:
+            edits = () if finding.fix_template.shows_configuration else changes(finding)
+            assignments = dict.fromkeys(f"    {change.assignment}" for change in edits)
+            return finding.message, "\n".join([finding.fix, "", *assignments])
+    return "", rule.problem(code, _language.current()).fixes[""].raw_summary
+
+
+def _problem_list(rule: Rule, paint: Paint) -> Iterator[str]:
+    width = max(map(len, rule.codes))
+    for code in rule.codes:
+        title = rule.problem(code, _language.current()).title
+        yield from paint.wrap(f"{code:<{width}}  {title}", 2, width + 4)
+    yield ""
+    yield from paint.wrap(say(f"Example and fix: kafkalint explain {rule.id}/CODE"), 2)
+
+
+def _facts(rule: Rule, problem: ProblemType, paint: Paint) -> Iterator[str]:
     severities = " · ".join(
         f"{name} {paint(severity.word, severity.word) if severity else 'off'}"
         for name in ENVIRONMENTS
-        for severity in [rule.severity[name]]
+        for severity in [problem.severity[name]]
     )
     yield f"  severity  {severities}"
     if rule.is_preview:
@@ -49,20 +83,14 @@ def _facts(rule: Rule, paint: Paint) -> Iterator[str]:
         yield from paint.wrap(f"peers     {', '.join(rule.peers)}", 2, 12)
 
 
-def _examples(rule: Rule, paint: Paint) -> Iterator[str]:
-    """The first example of each verdict."""
-    shown: dict[str, Example] = {}
-    for example in rule.examples:
-        shown.setdefault(example.verdict, example)
-    for verdict, title in _TITLES.items():
-        if verdict not in shown:
-            continue
-        example = shown[verdict]
-        several = len(example.files) > 1
-        body: list[str] = []
-        for name, text in example.files.items():
-            if several:
-                body.append(paint(f"  {name}", "dim"))
-            body += [f"    {line}".rstrip() for line in text.rstrip().split("\n")]
-        heading = title if several else f"{say(title)}  {next(iter(example.files))}"
-        yield from paint.titled(heading, body)
+def _example(title: str, example: Example | None, paint: Paint) -> Iterator[str]:
+    if example is None:
+        return
+    several = len(example.files) > 1
+    body: list[str] = []
+    for name, text in example.files.items():
+        if several:
+            body.append(paint(f"  {name}", "dim"))
+        body += [f"    {line}".rstrip() for line in text.rstrip().split("\n")]
+    heading = title if several else f"{say(title)}  {next(iter(example.files))}"
+    yield from paint.titled(heading, body)

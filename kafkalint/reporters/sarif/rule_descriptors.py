@@ -5,8 +5,9 @@ from __future__ import annotations
 import sarif_om as om
 
 from kafkalint.files.package_data import json_table
-from kafkalint.findings import Report, Severity
-from kafkalint.reporters._prose import markdown
+from kafkalint.findings import Finding, Report, Severity
+from kafkalint.reporters._prose import markdown, parts
+from kafkalint.reporters.markdown import escaped
 from kafkalint.rules import requirements
 from kafkalint.rules.rule import Rule
 
@@ -53,21 +54,31 @@ class Rules:
             worst[name] = max(finding.alarm, worst.get(name, Severity.LOW))
         for undecided in report.undecided:
             rules.setdefault(undecided.rule.id, undecided.rule)
+        examples: dict[str, dict[str, Finding]] = {name: {} for name in rules}
+        for finding in report.findings:
+            examples.get(finding.rule.id, {}).setdefault(finding.code, finding)
         names = sorted(rules)
         self.index = {name: number for number, name in enumerate(names)}
         self.descriptors = [
-            _descriptor(rules[name], worst.get(name), report.environment) for name in names
+            _descriptor(
+                rules[name], worst.get(name), report.environment, [*examples[name].values()]
+            )
+            for name in names
         ]
 
 
-def _descriptor(rule: Rule, worst: Severity | None, environment: str) -> om.ReportingDescriptor:
+def _descriptor(
+    rule: Rule, worst: Severity | None, environment: str, examples: list[Finding]
+) -> om.ReportingDescriptor:
     severity = worst or rule.severity.get(environment, rule.severity["production"]) or Severity.LOW
     return om.ReportingDescriptor(
         id=rule.id,
         name=_pascal(rule.id),
         short_description=om.MultiformatMessageString(text=_sentence(_title(rule))),
         full_description=om.MultiformatMessageString(text=_line(rule.why)),
-        help=om.MultiformatMessageString(text=_help(rule), markdown=_markdown(rule)),
+        help=om.MultiformatMessageString(
+            text=_help(rule, examples), markdown=_markdown(rule, examples)
+        ),
         default_configuration=om.ReportingConfiguration(level=LEVELS[severity]),
         properties={
             "tags": _tags(rule),
@@ -90,14 +101,25 @@ def _title(rule: Rule) -> str:
     return f"{rule.title} ({rule.written_in})" if rule.written_in else rule.title
 
 
-def _help(rule: Rule) -> str:
-    parts = [_line(rule.why), rule.fix_in_general.strip(), *rule.references]
-    return "\n\n".join(part for part in parts if part)
+def _help(rule: Rule, examples: list[Finding]) -> str:
+    fixes = (f"{_fix_heading(finding)} {finding.fix}" for finding in examples)
+    return "\n\n".join([_line(rule.why), *fixes, *rule.references])
 
 
-def _markdown(rule: Rule) -> str:
-    """Why, fix and references."""
-    sections = ["**Why**", markdown(rule.why), "**Fix**", markdown(rule.fix_in_general)]
+def _fix_heading(finding: Finding) -> str:
+    return f"{finding.problem.title}, for example in {finding.subject}:"
+
+
+def _markdown(rule: Rule, examples: list[Finding]) -> str:
+    """Return the reason, the fix of one finding per problem code, and the references."""
+    sections = ["**Why**", markdown(rule.why)]
+    for finding in examples:
+        sections += ["**Fix**", escaped(_fix_heading(finding))]
+        # Fixes contain names from the checked files, which must not become links or markup.
+        for is_code, lines in parts(finding.fix):
+            sections.append(
+                "\n".join(f"    {line}" if is_code else escaped(line) for line in lines)
+            )
     if rule.references:
         sections.append("\n".join(f"- <{reference}>" for reference in rule.references))
     return "\n\n".join(sections)

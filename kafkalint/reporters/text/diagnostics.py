@@ -53,7 +53,7 @@ class Diagnostics:
             names = list(dict.fromkeys(self._cluster_names[cluster] for cluster in clusters))
             notes.append(names[0] if len(names) == 1 else plural(len(names), "cluster"))
         note = ", ".join(filter(None, notes))
-        text = Text.assemble((f"{word}[{finding.rule.id}]", word), " ", paint.text(title, "bold"))
+        text = Text.assemble((f"{word}[{finding.name}]", word), " ", paint.text(title, "bold"))
         return paint.wrap(text + paint.note(note), indent, indent + 2)
 
     def short(self, entry: Entry) -> list[str]:
