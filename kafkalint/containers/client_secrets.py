@@ -1,4 +1,8 @@
-"""What keeps a program beside the brokers from Kafka, by its own logins, certificates and names."""
+"""The security settings of a client container.
+
+A client with unusable settings is audited even if its brokers are described elsewhere, so both
+cluster discovery and the connection check use this module.
+"""
 
 from __future__ import annotations
 
@@ -8,8 +12,9 @@ from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import jaas
 from kafkalint.model import Container, Variable
 from kafkalint.model.hosts import is_private
+from kafkalint.problems import Problem
 from kafkalint.regex import regex
-from kafkalint.values import Value
+from kafkalint.values import Origin, all_origins
 
 _PUBLISHED = regex(
     r"(?:\A|/)(?:provectuslabs|kafbat|obsidiandynamics|tchiotludo|redpandadata|cloudhut|debezium"
@@ -28,52 +33,9 @@ _SERVERS = regex(r"(?i)bootstrap_?servers\Z")
 _FOLDER = regex(r"(?i)ssl|tls|certs?|certificates|conf(?:ig)?|keys|secrets|security")
 _IN_BASE64 = ("KAFKA_PROPERTIES", "KAFKA_TRUSTSTORE", "KAFKA_KEYSTORE")
 """Variables from which Kafdrop's start script writes files."""
+_BASE64 = regex(r"[A-Za-z0-9+/=\s]*")
 FORMER = "connector.former-name"
 """Holds a setting in a connector's file that its connector no longer reads."""
-_BASE64 = regex(r"[A-Za-z0-9+/=\s]*")
-
-
-def faults(container: Container) -> Iterator[tuple[str, Value[str]]]:
-    """What keeps the program from any secured listener, and where it says so."""
-    for variable in container.variables:
-        if _is_unreadable_login(variable):
-            yield f"{variable.name} cannot be read: {jaas.FORM}", variable.value
-        if variable.name == FORMER:
-            text = f"Debezium 2 calls {variable.value.data}"
-            yield f"{text} schema.history.internal.kafka.bootstrap.servers", variable.value
-    yield from _untrusted(container)
-    repository = container.image.repository if container.image else ""
-    for variable in container.variables if _starts_as_published(container) else ():
-        text = str(variable.value.or_else("") or "")
-        if not text or placeholder(text):
-            continue
-        if _STORE.search(variable.name) and (fault := _fault_of_file(text, container)):
-            yield f"{text} {fault}", variable.value
-        is_file = "obsidiandynamics/kafdrop" in repository and variable.name in _IN_BASE64
-        if is_file and not _BASE64.fullmatch(text):
-            yield f"{variable.name} is not in base64", variable.value
-
-
-def _untrusted(container: Container) -> Iterator[tuple[str, Value[str]]]:
-    """Brokers whose certificate no public authority signs, where the program knows no other."""
-    texts = {each.name: str(each.value.or_else("") or "") for each in container.variables}
-    if container.mounts or not _starts_as_published(container):
-        return
-    if any(_TRUSTS.search(f"{name}={text}") for name, text in texts.items()):
-        return
-    secured = [
-        v for v in container.variables if v.name.endswith(_PROTOCOL) and "SSL" in texts[v.name]
-    ]
-    for variable in container.variables if secured else ():
-        first = texts[variable.name].partition(",")[0].rpartition("://")[2]
-        host, own = first.rpartition(":")[0], _SERVERS.split(variable.name)
-        protocol = next((each.value for each in secured if each.name.startswith(own[0])), None)
-        if len(own) < 2 or protocol is None or not host or placeholder(host):
-            continue
-        if is_private(host):
-            text = f"no public CA signs certificates for {host}"
-            origins = (*variable.value.origins, *protocol.origins)
-            yield f"{text}, and no truststore is set", variable.value.at(origins)
 
 
 def is_unsecured(container: Container) -> bool:
@@ -84,10 +46,32 @@ def is_unsecured(container: Container) -> bool:
 
 
 def _starts_as_published(container: Container) -> bool:
+    """Return whether it runs a well-known image unchanged, so that all settings are visible."""
     image = container.image
     is_own_start = container.command.is_absent and container.entrypoint.is_absent
     is_whole = is_own_start and not container.is_built and not container.partial
     return is_whole and image is not None and _PUBLISHED.search(image.repository) is not None
+
+
+def client_settings(container: Container) -> Iterator[Problem]:
+    """Yield the problems of a client's variables that do not depend on the brokers."""
+    is_kafdrop = container.image and "obsidiandynamics/kafdrop" in container.image.repository
+    is_complete = _starts_as_published(container)
+    for variable in container.variables:
+        name, origins = variable.name, variable.value.origins
+        text = str(variable.value.or_else("") or "")
+        if _is_unreadable_login(variable):
+            yield Problem("jaas-malformed", origins, name)
+        if name == FORMER:
+            yield Problem("debezium-setting-renamed", origins, text)
+        if not is_complete or not text or placeholder(text):
+            continue
+        if _STORE.search(name):
+            yield from _store(text, origins, container)
+        if is_kafdrop and name in _IN_BASE64 and not _BASE64.fullmatch(text):
+            yield Problem("not-base64", origins, name)
+    if is_complete and not container.mounts:
+        yield from _missing_truststore(container)
 
 
 def _is_unreadable_login(variable: Variable) -> bool:
@@ -97,15 +81,30 @@ def _is_unreadable_login(variable: Variable) -> bool:
     return is_login and not text.endswith("}") and not jaas.is_valid(text)
 
 
-def _fault_of_file(path: str, container: Container) -> str:
-    """Why the program finds no file at the path; "" if it may."""
-    if not path.startswith("/"):
-        return ""
+def _store(path: str, origins: tuple[Origin, ...], container: Container) -> Iterator[Problem]:
     for mount in container.mounts:
         target = str(mount.target.or_else("") or "").rstrip("/")
         if not target or path.startswith(f"{target}/"):
-            return ""
+            return
         if path == target:
-            name = str(mount.source.or_else("") or "").rpartition("/")[2]
-            return "is a folder" if _FOLDER.fullmatch(name) else ""
-    return "" if _OF_THE_SYSTEM.search(path) else "is not mounted into its container"
+            if _FOLDER.fullmatch(str(mount.source.or_else("") or "").rpartition("/")[2]):
+                yield Problem("store-is-directory", origins, path)
+            return
+    if path.startswith("/") and not _OF_THE_SYSTEM.search(path):
+        yield Problem("store-not-mounted", origins, path)
+
+
+def _missing_truststore(container: Container) -> Iterator[Problem]:
+    variables = container.variables
+    texts = {variable.name: str(variable.value.or_else("") or "") for variable in variables}
+    if any(_TRUSTS.search(f"{name}={text}") for name, text in texts.items()):
+        return
+    secured = [
+        own for own in variables if own.name.endswith(_PROTOCOL) and "SSL" in texts[own.name]
+    ]
+    for variable in variables if secured else ():
+        host = texts[variable.name].partition(",")[0].rpartition("://")[2].rpartition(":")[0]
+        prefix, *suffix = _SERVERS.split(variable.name)
+        protocol = next((own.value for own in secured if own.name.startswith(prefix)), None)
+        if suffix and protocol and host and not placeholder(host) and is_private(host):
+            yield Problem("truststore-missing", all_origins((variable.value, protocol)), host)

@@ -83,7 +83,7 @@ def _is_stranded(
     is_alone = is_alone or any(
         is_loopback(each.host) and each.host in client.container.service_ports for each in targets
     )
-    is_alone = is_alone or any(client_secrets.faults(client.container))
+    is_alone = is_alone or any(client_secrets.client_settings(client.container))
     service = related_services.read(client, members)
     return is_alone or related_services.is_auditable_alone(service)
 

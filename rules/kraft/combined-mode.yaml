@@ -1,32 +1,100 @@
 id: combined-mode
-title: A node is both broker and controller
+title: Node is both broker and controller
 impact: upkeep
 severity: {production: low, test: off, development: off, large-scale: high}
 for: controller
 require: "!controller.is_combined"
-message: "{controller.name}: broker and controller share one process, so load on the broker can slow or stop the controller"
+message: The broker and controller roles share one process on {controller.name}.
 references:
   - https://kafka.apache.org/documentation/#kraft_role
-why: |
-  In combined mode, controllers share heap, disk and restarts with brokers, and cannot be restarted
-  or scaled separately. Kafka's documentation advises against combined mode for critical
-  deployments.
+why: >-
+  The controller shares heap, disk and restarts with the broker, so client load can delay leader
+  elections. Kafka's documentation advises against combined mode for critical deployments.
 fix:
-  summary: Run three dedicated controllers beside the brokers
+  summary: >-
+    Run three dedicated controllers with process.roles=controller, and brokers with
+    process.roles=broker
   stages:
     - >-
-      Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If it is 0,
-      upgrade Kafka to 4.1 or later, and run `kafka-features.sh --bootstrap-server HOST:9092 upgrade
-      --feature kraft.version=1`. Then replace controller.quorum.voters by
+      Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If it is
+      0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server HOST:9092
+      upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
       controller.quorum.bootstrap.servers on every node.
     - >-
-      Add three controllers, one at a time. Format each with `kafka-storage.sh format --cluster-id ID
-      --no-initial-controllers --config FILE`, and start it. When it has caught up, make it a voter with
-      `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 --command-config FILE add-controller`.
+      Format a new controller with `kafka-storage.sh format --cluster-id ID --no-initial-controllers
+      --config FILE` and start it. Wait until `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
+      describe --replication` shows no lag for it.
+    - >-
+      Make it a voter with `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 --command-config
+      FILE add-controller`, where FILE is its own configuration. Then add the next controller in the
+      same way.
     - >-
       Turn the combined nodes into brokers, one at a time. Remove each from the quorum with
       `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 remove-controller --controller-id ID
-      --controller-directory-id DIRECTORY-ID`, and restart it with process.roles=broker.
+      --controller-directory-id DIRECTORY-ID`. Restart it with process.roles=broker, without its
+      controller listener, and with the new controllers in controller.quorum.bootstrap.servers.
+  platforms:
+    strimzi:
+      summary: In a new cluster, run three controllers in their own KafkaNodePool
+      code: |
+        spec:
+          replicas: 3
+          roles:
+            - controller
+      stages: []
+      note: >-
+        Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and copy
+        the topics to it with a KafkaMirrorMaker2.
+    helm:
+      summary: In a new release, run dedicated controllers and separate brokers
+      code: |
+        controller:
+          replicaCount: 3
+          controllerOnly: true
+        broker:
+          replicaCount: 3
+      stages: []
+      note: >-
+        On a running cluster, add the brokers and reassign all partitions to them before you set
+        controllerOnly, and keep the number of controllers. Partitions that remain on a controller
+        go offline.
+ko:
+  title: 노드가 브로커와 컨트롤러를 겸합니다
+  message: "{controller.name}에서 브로커와 컨트롤러 역할이 한 프로세스를 공유합니다."
+  why: 컨트롤러가 힙, 디스크, 재시작을 브로커와 공유하므로 클라이언트 부하가 리더 선출을 지연시킬 수 있습니다. Kafka 문서는 중요한 환경에서 결합 모드를 권장하지 않습니다.
+  fix:
+    summary: 전용 컨트롤러 3대는 process.roles=controller로, 브로커는 process.roles=broker로 실행합니다
+    stages:
+      - >-
+        `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
+        kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고 `kafka-features.sh
+        --bootstrap-server HOST:9092 upgrade --feature kraft.version=1` 명령을
+        실행합니다. 그런 다음 모든 노드에서 controller.quorum.voters를
+        controller.quorum.bootstrap.servers로 바꿉니다.
+      - >-
+        `kafka-storage.sh format --cluster-id ID --no-initial-controllers
+        --config FILE` 명령으로 새 컨트롤러를 포맷하고 시작합니다. `kafka-metadata-quorum.sh
+        --bootstrap-server HOST:9092 describe --replication` 결과에서 지연이 없어질
+        때까지 기다립니다.
+      - >-
+        `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
+        --command-config FILE add-controller` 명령으로 투표자에 추가합니다. FILE은 그 컨트롤러의
+        설정 파일입니다. 다음 컨트롤러도 같은 방법으로 추가합니다.
+      - >-
+        결합 노드를 한 대씩 브로커로 바꿉니다. `kafka-metadata-quorum.sh --bootstrap-server
+        HOST:9092 remove-controller --controller-id ID
+        --controller-directory-id DIRECTORY-ID` 명령으로 쿼럼에서 제거합니다. 컨트롤러 리스너를
+        빼고 controller.quorum.bootstrap.servers에 새 컨트롤러를 적은 뒤
+        process.roles=broker로 재시작합니다.
+    platforms:
+      strimzi:
+        summary: 새 클러스터에서 컨트롤러 3대를 전용 KafkaNodePool로 실행합니다
+        note: Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
+      helm:
+        summary: 새 릴리스에서 전용 컨트롤러와 별도의 브로커를 실행합니다
+        note: >-
+          운영 중인 클러스터에서는 controllerOnly를 설정하기 전에 브로커를 추가해 모든 파티션을 재할당하고, 컨트롤러
+          수는 유지하십시오. 컨트롤러에 남은 파티션은 오프라인이 됩니다.
 examples:
   - bad: server.properties
     text: |

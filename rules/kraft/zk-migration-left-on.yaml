@@ -1,25 +1,38 @@
 id: zk-migration-left-on
-title: The migration from ZooKeeper is still enabled
+title: Migration from ZooKeeper is still enabled
 impact: outage
 severity: {production: high, test: medium, development: medium}
 for: node
 when: node.software == "kafka"
 require: node["zookeeper.metadata.migration.enable"] != true
-message: "{node.name}: zookeeper.metadata.migration.enable=true keeps the cluster dependent on ZooKeeper, and is only meant for the migration to KRaft"
+message: "{node.name} has zookeeper.metadata.migration.enable=true."
 references:
   - https://kafka.apache.org/39/documentation.html#kraft_zk_migration
-why: |
-  During the migration, controllers also write every change to ZooKeeper, so that the cluster can
-  fall back. Left enabled, the setting keeps the cluster dependent on ZooKeeper. Kafka 4.0 removed
-  it.
+why: >-
+  Until the migration is finalized, the controllers also write every change to ZooKeeper. The
+  cluster still depends on ZooKeeper and cannot be upgraded to Kafka 4.0.
 fix:
-  summary: Finish the migration, after which there is no way back to ZooKeeper
+  summary: Finalize the migration, after which you cannot return to ZooKeeper
   stages:
-    - Restart every broker in KRaft mode, one at a time, without the settings for ZooKeeper.
     - >-
-      When the cluster has worked well for some days, remove zookeeper.metadata.migration.enable and
-      zookeeper.connect from the controllers' settings, and restart these one at a time.
-    - Shut ZooKeeper down.
+      When the controller has logged that the metadata migration is complete, restart the brokers in
+      KRaft mode, one at a time, without their ZooKeeper settings.
+    - >-
+      After some days without problems, remove zookeeper.metadata.migration.enable and
+      zookeeper.connect from the controllers, and restart them one at a time.
+    - Shut down ZooKeeper.
+ko:
+  title: ZooKeeper 마이그레이션이 아직 활성화되어 있습니다
+  message: "{node.name}에 zookeeper.metadata.migration.enable=true가 설정되어 있습니다."
+  why: >-
+    마이그레이션을 완료할 때까지 컨트롤러는 모든 변경을 ZooKeeper에도 기록합니다. 클러스터가 계속 ZooKeeper에 의존하며
+    Kafka 4.0으로 업그레이드할 수 없습니다.
+  fix:
+    summary: 마이그레이션을 완료합니다. 완료한 뒤에는 ZooKeeper로 되돌릴 수 없습니다
+    stages:
+      - 컨트롤러 로그에 메타데이터 마이그레이션 완료가 기록되면, ZooKeeper 설정을 빼고 브로커를 한 대씩 KRaft 모드로 재시작합니다.
+      - 며칠간 문제가 없으면 컨트롤러에서 zookeeper.metadata.migration.enable과 zookeeper.connect를 제거하고 한 대씩 재시작합니다.
+      - ZooKeeper를 종료합니다.
 examples:
   - bad: controller.properties
     text: |

@@ -1,43 +1,440 @@
 id: advertised-listener-unusable
-title: A broker advertises an address that clients cannot use
+title: Broker advertises an address that clients cannot use
 impact: broken
 severity: {production: critical, test: critical, development: high}
 escalate:
-  - when: broker.advertised_problem.contains("when Swarm starts")
-    severity: {production: high, test: medium, development: low}
-  - when: broker.is_on_docker_machine
-    severity: {production: low, test: low, development: low}
   - when: broker.redirects_known_clients
     severity: {production: high, test: high, development: medium}
-  - when: broker.is_advertised_locally && broker.is_advertised_by_default
-    severity: {production: low, test: off, development: off}
-  - when: broker.is_advertised_locally
-    severity: {production: high, test: medium, development: off}
 for: broker
-require: broker.advertised_problem == ""
-message: "{broker.name}: {broker.advertised_problem}"
+check: listeners.advertised.advertised_addresses
 yields-to: [image-refuses-to-start, image-defaults-discarded]
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners
   - https://docs.confluent.io/platform/current/kafka/multi-node.html
   - https://docs.docker.com/engine/network/port-publishing/
 peers: [conduktor/NET-003]
-why: |
-  Clients use the bootstrap address only to fetch the cluster's metadata. After that, they connect
-  to the addresses that the brokers advertise. If an advertised address is localhost, or has the
-  wrong port, the first connection succeeds and every request after it fails.
+why: >-
+  Clients use the bootstrap address only to fetch metadata, and then connect to the advertised
+  addresses. If those are wrong, the first connection succeeds, but producing and consuming fail.
 fix:
-  summary: '{broker.advertised_problem.contains("docker.sock") ? "Advertise the name of the machine itself instead of _{HOSTNAME_COMMAND}, or mount the socket" : "Advertise a name and port of this broker that clients and other brokers can reach"}'
-  set:
-    advertised.listeners: "{broker.repaired_advertised_listeners}"
-    listeners: "{broker.listeners_beside_repaired_advertised}"
+  summary: Set the address of {item} in advertised.listeners to one that its clients can reach
+  set: &set
+    advertised.listeners: "{new_advertised}"
+    listeners: "{new_listeners}"
     listener.security.protocol.map: "{broker.split_protocol_map}"
-  service:
+  service: &service
     ports:
       "{broker.split_port}": "{broker.port_of_host_listener}"
   effect: rolling-restart
   unsafe: true
-  note: Clients in containers and clients outside Docker need separate listeners, each with its own port.
+  platforms:
+    compose:
+      note: &note >-
+        Clients in containers and clients outside Docker need separate listeners, each with its own
+        port.
+    kubernetes: Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+problems:
+  local-only:
+    title: Advertised address works only on the same machine
+    severity: {production: high, test: medium, development: off}
+    escalate:
+      - when: is_overridable
+        severity: {production: low, test: off, development: off}
+    message: >-
+      Listener {item} on {broker.name} advertises {host}, which clients on other machines cannot
+      use.
+    fix:
+      summary: >-
+        Replace {host} in advertised.listeners with a DNS name or IP address that clients can reach
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+      note:
+        - Enable TLS and authentication before you open the listener to other machines.
+        - when: is_overridable
+          text: The address is the default of a variable. Set this variable where you deploy the broker.
+      platforms:
+        kubernetes: >-
+          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+  localhost-for-brokers:
+    title: Brokers advertise localhost to each other
+    message: >-
+      Listener {item} on {broker.name} advertises {listener.advertised_host} to brokers in other
+      containers.
+    why: >-
+      In a container, localhost is the container itself. Each broker connects to itself instead of
+      its peers, and partitions are not replicated.
+    fix: &localhost-for-brokers-fix
+      summary: >-
+        Advertise the broker's service name to containers, and keep localhost on a second listener
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+      platforms:
+        helm, kubernetes: >-
+          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+        vm: Advertise a name or IP address of this machine that containers can reach
+  localhost-for-containers:
+    title: Broker advertises localhost to other containers
+    message: >-
+      Listener {item} on {broker.name} redirects clients in containers ({clients}) to
+      {listener.advertised_host}, where they find no broker.
+    fix: *localhost-for-brokers-fix
+  wildcard:
+    title: Broker advertises a wildcard address
+    message: >-
+      Listener {item} on {broker.name} advertises the wildcard address {listener.advertised_host}.
+    why: >-
+      A wildcard address can be bound, but clients cannot connect to it. Kafka fails to start if it
+      would advertise 0.0.0.0.
+  docker-machine:
+    title: Broker advertises the address of Docker Machine
+    severity: {production: low, test: low, development: low}
+    escalate: []
+    message: >-
+      Listener {item} on {broker.name} advertises {listener.advertised_host}, the address of a
+      Docker Machine VM.
+    why: >-
+      Docker Machine is discontinued. With Docker Desktop or Docker Engine, clients find no broker
+      at this address.
+  two-ports:
+    title: Advertised address has two ports
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, which has two ports.
+    fix:
+      summary: Remove the port from the advertised host name
+      effect: rolling-restart
+  address-shared:
+    title: Brokers advertise the same address
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, the same address as {other.name}.
+    why: &address-shared-why Clients must reach the leader of each partition. Requests that arrive at another broker fail.
+    fix:
+      summary: Advertise a different host or port on each broker
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+  replicas-share-address:
+    title: All replicas of a service advertise one address
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port} in all {count} replicas.
+    why: *address-shared-why
+    fix:
+      summary: Define one service per broker, each with its own advertised address
+      platforms:
+        helm, kubernetes: >-
+          Advertise the DNS name of the pod in its headless Service (POD.SERVICE.NAMESPACE.svc)
+  port-not-bound:
+    title: Broker does not listen on its advertised port
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, but listens on port {listener.port}.
+    fix:
+      summary: Advertise port {listener.port} to brokers and other containers
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+      platforms:
+        compose:
+          note: *note
+  port-mismatch:
+    title: Advertised port is not the published port
+    message: >-
+      Listener {item} on {broker.name} advertises port {listener.advertised_port}, but container
+      port {listener.port} is published as port {published}.
+    fix:
+      summary: Advertise the published port {published} for {item}
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+  port-random:
+    title: Listener is published on a random port
+    message: >-
+      Listener {item} on {broker.name} needs a fixed port, but container port {listener.port} is
+      published on a random one.
+    fix: &port-random-fix
+      summary: Publish container port {listener.port} as port {listener.advertised_port}
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+  port-of-other-listener:
+    title: Advertised port leads to another listener
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, which maps to another listener on
+      container port {target}.
+    fix: *port-random-fix
+  port-not-published:
+    title: Advertised port is not published
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, but no port is published.
+    fix: *port-random-fix
+  port-on-loopback:
+    title: Advertised port is published only on loopback
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, but this port is published only on
+      {bound}.
+    fix:
+      summary: >-
+        Publish the port on {listener.advertised_host}, or advertise localhost if all clients run on
+        the host
+      effect: rolling-restart
+  bound-to-loopback:
+    title: Advertised listener is bound to loopback
+    message: >-
+      Listener {item} on {broker.name} advertises {listener.advertised_host}, but listens only on
+      {listener.host}.
+    fix:
+      summary: Replace {listener.host} in listeners with an address that clients can reach
+      effect: rolling-restart
+  service-unreachable:
+    title: Advertised Service does not lead to the broker
+    message: >-
+      Listener {item} on {broker.name} advertises
+      {listener.advertised_host}:{listener.advertised_port}, but this Service address does not lead
+      to its pods.
+    fix:
+      summary: Make the Service match the advertised address and the pods
+      note:
+        - when: defect == "service-in-other-namespace"
+          text: The Service is in another namespace. Use SERVICE.NAMESPACE as the host.
+        - when: defect == "service-without-pods"
+          text: The Service selects no pods. Set its selector to the labels of the Kafka pods.
+        - when: defect == "service-port-missing"
+          text: The Service does not have this port. Add it to spec.ports.
+  host-unknown:
+    title: Advertised host name does not resolve
+    message: >-
+      Listener {item} on {broker.name} advertises {listener.advertised_host}, but no service has
+      this name.
+  private-name:
+    title: One broker advertises a private host name
+    message: >-
+      Listener {item} on {broker.name} advertises the private name {listener.advertised_host}, while
+      the other brokers advertise public names.
+  container-id-with-tls:
+    title: TLS listener advertises the container ID
+    message: Listener {item} on {broker.name} uses TLS and advertises the container ID.
+    why: No certificate covers the random ID of a container, so host name verification fails.
+    fix:
+      summary: Advertise a host name that is in the broker's certificate
+      effect: rolling-restart
+  container-id-changes:
+    title: Advertised container ID changes at each restart
+    severity: {production: high, test: medium, development: low}
+    escalate: []
+    message: Listener {item} on {broker.name} advertises the container ID.
+    why: When Swarm replaces the container, clients keep trying the old ID and lose their only broker.
+    fix:
+      summary: Advertise the name of the service
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+  hostname-command-fails:
+    title: HOSTNAME_COMMAND cannot reach Docker
+    message: HOSTNAME_COMMAND of {broker.name} calls docker, but /var/run/docker.sock is not mounted.
+    fix:
+      summary: Remove HOSTNAME_COMMAND, and write the machine's name into the advertised listeners
+      effect: rolling-restart
+  not-advertised:
+    title: Client listener is not advertised
+    message: >-
+      Listener {item} on {broker.name} listens on port {listener.port}, but is not in
+      advertised.listeners.
+    why: Clients of this listener receive no broker addresses, so no partition has a leader for them.
+    fix:
+      summary: Add {item}://HOST:{listener.port} to advertised.listeners, or remove the listener
+      effect: rolling-restart
+  client-redirected:
+    title: Remote client is sent to an unreachable address
+    message: >-
+      Listener {item} on {broker.name} redirects clients of {bootstrap} ({path}) to
+      {listener.advertised_host}, which they cannot reach.
+    fix: &client-redirected-fix
+      summary: Set the host of {item} in advertised.listeners to the one that these clients use
+      set: *set
+      service: *service
+      effect: rolling-restart
+      unsafe: true
+  host-not-set:
+    title: Remote client is sent to the machine's host name
+    message: >-
+      Listener {item} on {broker.name} has no host in advertised.listeners and redirects clients of
+      {bootstrap} ({path}) to the machine's host name.
+    fix: *client-redirected-fix
+ko:
+  title: 브로커가 클라이언트에서 쓸 수 없는 주소를 광고합니다
+  why: 클라이언트는 부트스트랩 주소로 메타데이터만 가져온 뒤 광고된 주소로 연결합니다. 이 주소가 잘못되면 첫 연결은 성공하지만 레코드를 보내거나 읽을 수 없습니다.
+  fix:
+    summary: advertised.listeners에서 {item}의 주소를 클라이언트가 접근할 수 있는 주소로 설정합니다
+    platforms:
+      compose:
+        note: &ko-note 컨테이너 안의 클라이언트와 Docker 밖의 클라이언트에는 포트가 서로 다른 별도의 리스너가 필요합니다.
+      kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+  problems:
+    local-only:
+      title: 광고된 주소가 같은 서버에서만 동작합니다
+      message: "{broker.name}의 {item} 리스너가 다른 서버의 클라이언트는 쓸 수 없는 주소({host})를 광고합니다."
+      fix:
+        summary: advertised.listeners의 {host} 부분을 클라이언트가 접근할 수 있는 DNS 이름이나 IP 주소로 바꿉니다
+        note:
+          - 리스너를 다른 서버에 열기 전에 TLS와 인증을 활성화하십시오.
+          - 이 주소는 변수의 기본값입니다. 브로커를 배포하는 환경에서 이 변수를 설정합니다.
+        platforms:
+          kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+    localhost-for-brokers:
+      title: 브로커가 서로에게 localhost를 광고합니다
+      message: "{broker.name}의 {item} 리스너가 다른 컨테이너의 브로커에 {listener.advertised_host} 주소를 광고합니다."
+      why: 컨테이너에서 localhost는 컨테이너 자신입니다. 각 브로커가 다른 브로커 대신 자신에게 연결하므로 파티션이 복제되지 않습니다.
+      fix: &ko-localhost-for-brokers-fix
+        summary: 컨테이너에는 브로커의 서비스 이름을 광고하고, localhost는 두 번째 리스너에 둡니다
+        platforms:
+          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+          vm: 컨테이너에서 접근할 수 있는 이 서버의 이름이나 IP 주소를 광고합니다
+    localhost-for-containers:
+      title: 브로커가 다른 컨테이너에 localhost를 광고합니다
+      message: >-
+        {broker.name}의 {item} 리스너가 컨테이너의 클라이언트({clients})를 브로커가 없는
+        {listener.advertised_host} 주소로 보냅니다.
+      fix: *ko-localhost-for-brokers-fix
+    wildcard:
+      title: 브로커가 와일드카드 주소를 광고합니다
+      message: "{broker.name}의 {item} 리스너가 와일드카드 주소({listener.advertised_host})를 광고합니다."
+      why: 와일드카드 주소는 바인딩할 수는 있지만 클라이언트가 연결할 수 없습니다. 0.0.0.0을 광고하게 되면 Kafka가 시작되지 않습니다.
+    docker-machine:
+      title: 브로커가 Docker Machine 주소를 광고합니다
+      message: "{broker.name}의 {item} 리스너가 Docker Machine VM의 주소({listener.advertised_host})를 광고합니다."
+      why: Docker Machine은 지원이 종료되었습니다. Docker Desktop이나 Docker Engine에서는 이 주소에 브로커가 없습니다.
+    two-ports:
+      title: 광고된 주소에 포트가 두 개입니다
+      message: >-
+        {broker.name}의 {item} 리스너가 포트가 두 개인
+        주소({listener.advertised_host}:{listener.advertised_port})를 광고합니다.
+      fix: 광고하는 호스트 이름에서 포트를 제거합니다
+    address-shared:
+      title: 여러 브로커가 같은 주소를 광고합니다
+      message: >-
+        {broker.name}의 {item} 리스너가 {other.name} 브로커와 같은
+        주소({listener.advertised_host}:{listener.advertised_port})를 광고합니다.
+      why: &ko-address-shared-why 클라이언트는 각 파티션의 리더에 연결해야 합니다. 다른 브로커에 도착한 요청은 실패합니다.
+      fix: 브로커마다 다른 호스트나 포트를 광고합니다
+    replicas-share-address:
+      title: 서비스의 모든 레플리카가 한 주소를 광고합니다
+      message: >-
+        {broker.name}의 {item} 리스너가 레플리카 {count}개 모두에서
+        {listener.advertised_host}:{listener.advertised_port} 주소를 광고합니다.
+      why: *ko-address-shared-why
+      fix:
+        summary: 브로커마다 서비스를 따로 정의하고 고유한 주소를 광고합니다
+        platforms:
+          helm, kubernetes: 헤드리스 Service에 속한 파드의 DNS 이름(POD.SERVICE.NAMESPACE.svc)을 광고합니다
+    port-not-bound:
+      title: 브로커가 광고한 포트에서 수신하지 않습니다
+      message: >-
+        {broker.name}의 {item} 리스너가
+        {listener.advertised_host}:{listener.advertised_port} 주소를 광고하지만
+        {listener.port} 포트에서 수신합니다.
+      fix:
+        summary: 브로커와 다른 컨테이너에 {listener.port} 포트를 광고합니다
+        platforms:
+          compose:
+            note: *ko-note
+    port-mismatch:
+      title: 광고된 포트가 게시된 포트와 다릅니다
+      message: >-
+        {broker.name}의 {item} 리스너가 {listener.advertised_port} 포트를 광고하지만
+        컨테이너의 {listener.port} 포트는 {published} 포트로 게시됩니다.
+      fix: "{item} 리스너에 게시된 포트({published})를 광고합니다"
+    port-random:
+      title: 리스너가 임의의 포트로 게시됩니다
+      message: "{broker.name}의 {item} 리스너가 고정 포트를 필요로 하지만 컨테이너의 {listener.port} 포트는 임의의 포트로 게시됩니다."
+      fix: &ko-port-random-fix 컨테이너의 {listener.port} 포트를 {listener.advertised_port} 포트로 게시합니다
+    port-of-other-listener:
+      title: 광고된 포트가 다른 리스너로 연결됩니다
+      message: >-
+        {broker.name}의 {item} 리스너가 광고하는
+        {listener.advertised_host}:{listener.advertised_port} 주소는 컨테이너
+        {target} 포트의 다른 리스너로 연결됩니다.
+      fix: *ko-port-random-fix
+    port-not-published:
+      title: 광고된 포트가 게시되지 않았습니다
+      message: >-
+        {broker.name}의 {item} 리스너가
+        {listener.advertised_host}:{listener.advertised_port} 주소를 광고하지만 게시된
+        포트가 없습니다.
+      fix: *ko-port-random-fix
+    port-on-loopback:
+      title: 광고된 포트가 루프백에만 게시됩니다
+      message: >-
+        {broker.name}의 {item} 리스너가
+        {listener.advertised_host}:{listener.advertised_port} 주소를 광고하지만 이
+        포트는 {bound}에만 게시됩니다.
+      fix: 포트를 {listener.advertised_host}에 게시하거나, 모든 클라이언트가 호스트에 있으면 localhost를 광고합니다
+    bound-to-loopback:
+      title: 광고된 리스너가 루프백에 바인딩됩니다
+      message: "{broker.name}의 {item} 리스너가 {listener.advertised_host} 주소를 광고하지만 {listener.host}에서만 수신합니다."
+      fix: listeners의 {listener.host} 부분을 클라이언트가 접근할 수 있는 주소로 바꿉니다
+    service-unreachable:
+      title: 광고된 Service가 브로커로 연결되지 않습니다
+      message: >-
+        {broker.name}의 {item} 리스너가 광고하는 Service
+        주소({listener.advertised_host}:{listener.advertised_port})가 파드로 연결되지
+        않습니다.
+      fix:
+        summary: Service를 광고된 주소와 파드에 맞춥니다
+        note:
+          - Service가 다른 네임스페이스에 있습니다. 호스트를 SERVICE.NAMESPACE 형식으로 적습니다.
+          - Service가 선택하는 파드가 없습니다. selector를 Kafka 파드의 레이블로 설정합니다.
+          - Service에 이 포트가 없습니다. spec.ports에 추가합니다.
+    host-unknown:
+      title: 광고된 호스트 이름을 찾을 수 없습니다
+      message: "{broker.name}의 {item} 리스너가 {listener.advertised_host} 이름을 광고하지만 이 이름의 서비스가 없습니다."
+    private-name:
+      title: 브로커 한 대가 사설 호스트 이름을 광고합니다
+      message: "{broker.name}의 {item} 리스너가 사설 이름({listener.advertised_host})을 광고하지만 다른 브로커는 공개 이름을 광고합니다."
+    container-id-with-tls:
+      title: TLS 리스너가 컨테이너 ID를 광고합니다
+      message: "{broker.name}의 {item} 리스너가 TLS를 사용하면서 컨테이너 ID를 광고합니다."
+      why: 임의로 생성되는 컨테이너 ID는 인증서에 없으므로 호스트 이름 검증이 실패합니다.
+      fix: 브로커 인증서에 있는 호스트 이름을 광고합니다
+    container-id-changes:
+      title: 광고된 컨테이너 ID가 재시작마다 바뀝니다
+      message: "{broker.name}의 {item} 리스너가 컨테이너 ID를 광고합니다."
+      why: Swarm이 컨테이너를 교체해도 클라이언트는 이전 ID로 계속 시도하므로 하나뿐인 브로커에 연결하지 못합니다.
+      fix: 서비스 이름을 광고합니다
+    hostname-command-fails:
+      title: HOSTNAME_COMMAND가 Docker에 접근할 수 없습니다
+      message: "{broker.name}의 HOSTNAME_COMMAND가 docker를 호출하지만 /var/run/docker.sock이 마운트되어 있지 않습니다."
+      fix: HOSTNAME_COMMAND를 제거하고 광고 리스너에 서버 이름을 직접 적습니다
+    not-advertised:
+      title: 클라이언트 리스너가 광고되지 않습니다
+      message: "{broker.name}의 {item} 리스너가 {listener.port} 포트에서 수신하지만 advertised.listeners에 없습니다."
+      why: 이 리스너의 클라이언트는 브로커 주소를 받지 못하므로 어떤 파티션의 리더도 찾을 수 없습니다.
+      fix: advertised.listeners에 {item}://HOST:{listener.port} 항목을 추가하거나 리스너를 제거합니다
+    client-redirected:
+      title: 원격 클라이언트가 접근할 수 없는 주소로 안내됩니다
+      message: >-
+        {broker.name}의 {item} 리스너가 {bootstrap}의 클라이언트({path})를 접근할 수 없는
+        {listener.advertised_host} 주소로 보냅니다.
+      fix: &ko-client-redirected-fix advertised.listeners에서 {item}의 호스트를 이 클라이언트가 사용하는 호스트로 설정합니다
+    host-not-set:
+      title: 원격 클라이언트가 서버의 호스트 이름으로 안내됩니다
+      message: >-
+        {broker.name}의 {item} 리스너가 advertised.listeners에 호스트가 없어
+        {bootstrap}의 클라이언트({path})를 서버의 호스트 이름으로 보냅니다.
+      fix: *ko-client-redirected-fix
 examples:
   - bad: swarm
     name: Swarm gives every new container another name
@@ -48,7 +445,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: INSIDE://:9092,OUTSIDE://:9094
-            # finding:
+            # finding: container-id-changes
             KAFKA_ADVERTISED_LISTENERS: INSIDE://:9092,OUTSIDE://kafka.example.com:9094
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
@@ -62,7 +459,7 @@ examples:
           image: wurstmeister/kafka:2.13-2.8.1
           ports: ["9094:9094"]
           environment:
-            # finding:
+            # finding: hostname-command-fails
             HOSTNAME_COMMAND: "docker info | grep ^Name: | cut -d' ' -f 2"
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: INSIDE://:9092,OUTSIDE://:9094
@@ -80,7 +477,7 @@ examples:
             ports: ["9091:9091"]
             environment:
               KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-              # finding:
+              # finding: client-redirected
               KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:19091,OUTSIDE://${DOCKER_HOST_IP:-127.0.0.1}:9091
               KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT
               KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
@@ -92,7 +489,7 @@ examples:
     files:
       server.properties: |
         broker.id=0
-        # finding:
+        # finding: host-not-set
         listeners=PLAINTEXT://:9092
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       thingsboard.conf: |
@@ -104,7 +501,7 @@ examples:
       server.properties: |
         broker.id=0
         listeners=PLAINTEXT://:9092
-        # finding:
+        # finding: client-redirected
         advertised.listeners=PLAINTEXT://kafka1:9092
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       application.yml: |
@@ -119,7 +516,7 @@ examples:
       server.properties: |
         broker.id=0
         listeners=PLAINTEXT://:9092
-        # finding:
+        # finding: client-redirected
         advertised.listeners=PLAINTEXT://172.31.4.7:9092
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       .env: |
@@ -149,7 +546,7 @@ examples:
           ports: ["9092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: port-random
             KAFKA_ADVERTISED_HOST_NAME: localhost
           volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
   - bad: compose
@@ -165,7 +562,7 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 9@controller.example.com:9093
             KAFKA_LISTENERS: SSL://:9092
-            # finding:
+            # finding: container-id-with-tls
             KAFKA_ADVERTISED_LISTENERS: SSL://:9092
             KAFKA_INTER_BROKER_LISTENER_NAME: SSL
             KAFKA_SSL_KEYSTORE_FILENAME: kafka.jks
@@ -179,7 +576,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: host-unknown
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   - bad: kubernetes
     name: a name that no Service has
@@ -204,7 +601,7 @@ examples:
                 image: confluentinc/cp-kafka:7.6.1
                 env:
                   - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk.example.com:2181"}
-                  # finding:
+                  # finding: host-unknown
                   - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://kafka-broker:9092"}
   - bad: compose
     name: the controller does not find the broker in its own container
@@ -217,7 +614,7 @@ examples:
             KAFKA_BROKER_ID: 1
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:9092
-            # finding:
+            # finding: port-not-bound
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9093
   - bad: server.properties
     name: every listener on localhost
@@ -228,7 +625,7 @@ examples:
       controller.quorum.voters=1@localhost:9093
       controller.listener.names=CONTROLLER
       listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-      # finding:
+      # finding: local-only
       advertised.listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093
   - bad: compose
     name: a registry that learns the address from ZooKeeper
@@ -239,7 +636,7 @@ examples:
           image: confluentinc/cp-kafka:5.5.0
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: localhost-for-containers
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092
         registry:
           image: confluentinc/cp-schema-registry:5.5.0
@@ -255,7 +652,7 @@ examples:
       controller.quorum.voters=1@c1.example.com:9093,2@c2.example.com:9093,3@c3.example.com:9093
       controller.listener.names=CONTROLLER
       listeners=PLAINTEXT://:9092,SSL://:9094
-      # finding:
+      # finding: not-advertised
       advertised.listeners=PLAINTEXT://b5.example.com:9092
   - bad: server.properties
     name: a link-local address
@@ -266,7 +663,7 @@ examples:
       controller.quorum.voters=1@c1.example.com:9093,2@c2.example.com:9093,3@c3.example.com:9093
       controller.listener.names=CONTROLLER
       listeners=PLAINTEXT://:9092
-      # finding:
+      # finding: local-only
       advertised.listeners=PLAINTEXT://169.254.18.7:9092
   - bad: compose
     name: the Docker bridge, which has this address on every machine
@@ -278,14 +675,14 @@ examples:
           ports: ["9092:9092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: local-only
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://172.17.0.1:9092
   - bad: server.properties
     name: the wildcard address
     text: |
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding:
+      # finding: wildcard
       listeners=PLAINTEXT://0.0.0.0:9092
   - bad: compose
     name: several brokers that advertise localhost to each other
@@ -298,7 +695,7 @@ examples:
           environment:
             KAFKA_BROKER_ID: 1
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: localhost-for-brokers
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:19092
         kafka2:
           image: confluentinc/cp-kafka:7.6.1
@@ -306,7 +703,7 @@ examples:
           environment:
             KAFKA_BROKER_ID: 2
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: localhost-for-brokers
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:29092
   - bad: compose
     name: another container is redirected to localhost
@@ -318,7 +715,7 @@ examples:
           ports: ["9092:9092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: localhost-for-containers
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092
         registry:
           image: confluentinc/cp-schema-registry:7.6.1
@@ -338,7 +735,7 @@ examples:
             KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
             KAFKA_CFG_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CFG_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093,EXTERNAL://:9094
-            # finding:
+            # finding: port-mismatch
             KAFKA_CFG_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092,EXTERNAL://localhost:9094
             KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,EXTERNAL:PLAINTEXT
   - bad: compose
@@ -352,7 +749,7 @@ examples:
           ports: ["29092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: port-random
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:9092,HOST://localhost:29092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,HOST:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
@@ -365,7 +762,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: two-ports
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092:9092
   - bad: compose
     name: the advertised port leads to the listener for containers
@@ -377,7 +774,7 @@ examples:
           ports: ["19092:9092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: port-of-other-listener
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:9092,HOST://localhost:19092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,HOST:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
@@ -392,7 +789,7 @@ examples:
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: INSIDE://:9092,HOST://:7092
-            # finding:
+            # finding: port-mismatch
             KAFKA_ADVERTISED_LISTENERS: INSIDE://kafka:9092,HOST://${HOST}:9092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,HOST:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
@@ -406,7 +803,7 @@ examples:
           environment:
             KAFKA_BROKER_ID: 1
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: address-shared
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092
         kafka2:
           image: confluentinc/cp-kafka:7.6.1
@@ -414,7 +811,7 @@ examples:
           environment:
             KAFKA_BROKER_ID: 2
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: address-shared
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092
   - bad: compose
     name: a copied service that advertises the port of the first
@@ -435,7 +832,7 @@ examples:
           environment:
             KAFKA_BROKER_ID: 2
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: address-shared
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka2:9092,HOST://localhost:19092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:PLAINTEXT
   - bad: compose
@@ -450,7 +847,7 @@ examples:
             KAFKA_BROKER_ID: 1
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: INTERNAL://:29092,CLIENTS://:9092
-            # finding:
+            # finding: local-only
             KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka1:29092,CLIENTS://localhost:19092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,CLIENTS:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
@@ -461,7 +858,7 @@ examples:
             KAFKA_BROKER_ID: 2
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_LISTENERS: INTERNAL://:29092,CLIENTS://:9092
-            # finding:
+            # finding: local-only
             KAFKA_ADVERTISED_LISTENERS: INTERNAL://kafka2:29092,CLIENTS://localhost:29092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,CLIENTS:PLAINTEXT
             KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
@@ -475,7 +872,7 @@ examples:
         controller.quorum.voters=1@localhost:9093
         controller.listener.names=CONTROLLER
         listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-        # finding:
+        # finding: localhost-for-containers
         advertised.listeners=PLAINTEXT://localhost:9092
       compose.yml: |
         services:
@@ -515,7 +912,7 @@ examples:
           ports: ["9092:9092"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
-            # finding:
+            # finding: local-only
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://${DOCKER_HOST_IP:-127.0.0.1}:9092
   - good: compose
     name: brokers in the host's network reach each other on localhost
@@ -554,8 +951,90 @@ examples:
         broker.id=3
         zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
         listeners=PLAINTEXT://:9092
-        # finding:
+        # finding: private-name
         advertised.listeners=PLAINTEXT://kafka-3.localdomain:9092
+  - bad: compose
+    name: the address of Docker Machine
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          ports: ["9092:9092"]
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            # finding: docker-machine
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://192.168.99.100:9092
+  - bad: compose
+    name: a scaled service
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          deploy: {replicas: 3}
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            # finding: replicas-share-address
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+  - bad: compose
+    name: localhost without a published port
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            # finding: port-not-published
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092
+  - bad: compose
+    name: a network address for a port on loopback
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          ports: ["127.0.0.1:9092:9092"]
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            # finding: port-on-loopback
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.0.0.5:9092
+  - bad: server.properties
+    name: two listeners with different problems
+    by-hand: the file does not show the intended value
+    text: |
+      broker.id=1
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      # finding: bound-to-loopback
+      listeners=PLAINTEXT://localhost:9092,SSL://:9093
+      # finding: not-advertised
+      advertised.listeners=PLAINTEXT://kafka1.example.com:9092
+  - bad: kubernetes
+    name: a Service without the advertised port
+    by-hand: the file does not show the intended value
+    text: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: broker}
+      spec: {selector: {app: kafka}, ports: [{port: 9094}]}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: kafka}
+      spec:
+        serviceName: kafka
+        selector: {matchLabels: {app: kafka}}
+        template:
+          metadata: {labels: {app: kafka}}
+          spec:
+            containers:
+              - name: kafka
+                image: confluentinc/cp-kafka:7.6.1
+                env:
+                  - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk.example.com:2181"}
+                  # finding: service-unreachable
+                  - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://broker:9092"}
   - good: server.properties
     name: without a host, the machine's name is advertised
     text: |

@@ -1,26 +1,456 @@
 id: client-cannot-connect
-title: A service's bootstrap address does not lead to a usable listener
+title: Client cannot connect to Kafka or a related service
 impact: broken
 severity: {production: critical, test: critical, development: high}
-escalate:
-  - when: related_service.is_optional_connection
-    severity: {production: low, test: low, development: low}
 for: related-service
-require: related_service.connection_problem == ""
-message: "{related_service.stranded_client} cannot connect to {related_service.connection_problem}"
+check: listeners.clients.client_connections
 references:
   - https://docs.docker.com/compose/how-tos/networking/
   - https://kafka.apache.org/documentation/#brokerconfigs_advertised.listeners
-why: |
-  The listener at this address tells the client which address to use for everything else, so both have
-  to work from where the client runs. In a container, localhost is the container itself. Other containers
-  are reached by the name of their service and the port inside, not by the one that the host publishes.
+why: >-
+  The client fails at startup or retries forever. Its configured address, and any address that a
+  broker advertises in reply, must work from inside its own container.
 fix:
-  summary: "{related_service.connection_remedy}"
+  summary: 'Use an address that containers can reach{working == "" ? "" : " (" + working + ")"}'
   service:
     environment:
-      "{related_service.failing_variable}": "{related_service.repaired_variable}"
+      "{variable}": "{repaired}"
   effect: restart
+  note:
+    - when: working != "" && source == "spring.kafka.bootstrap-servers"
+      text: >-
+        To override the file in the container only, set SPRING_KAFKA_BOOTSTRAP_SERVERS={working} in
+        the service.
+    - when: working == "" && size(cluster.nodes) > 0
+      text: Give the broker a listener that advertises its service name, and connect to that listener.
+    - when: working == "" && size(cluster.nodes) == 0
+      text: >-
+        Use the name that the broker advertises. Containers reach the Docker host as
+        host.docker.internal.
+  platforms:
+    helm, kubernetes, strimzi, cfk, koperator:
+      summary: Use the host name and port of the brokers' Service
+      note: []
+problems:
+  localhost:
+    title: Client connects to localhost in its own container
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because this address is its own
+      container.
+  redirected-to-localhost:
+    title: Client uses a listener that advertises localhost
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because listener
+      {listener.name} on {listener.node.name} redirects clients to {listener.advertised_host}.
+  host-unknown:
+    title: Client uses a host name that does not resolve
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because no container in its
+      networks has this host name.
+  port-closed:
+    title: Client connects to a closed port
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because nothing in that
+      container listens on this port.
+  controller-listener:
+    title: Client connects to a controller listener
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because listener
+      {listener.name} on {listener.node.name} is a controller listener.
+  wrong-service:
+    title: Client uses the address of another service
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because this is the address of
+      {actual}.
+    fix:
+      summary: 'Use the address of {server}{working == "" ? "" : " (" + working + ")"}'
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  other-network:
+    title: Client and broker share no network
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because {broker.name} is on
+      another network.
+    fix:
+      summary: Attach {related_service.name} and {broker.name} to the same network
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  name-on-host-network:
+    title: Client on the host network uses a container name
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because the container name
+      {host} does not resolve on the host network.
+    fix:
+      summary: >-
+        Remove network_mode, or use a listener that advertises an address of the host{working == ""
+        ? "" : " (" + working + ")"}
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  host-mapped-to-loopback:
+    title: extra_hosts maps the broker's name to loopback
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because extra_hosts maps this
+      name to its own container.
+    fix:
+      summary: Remove the entry from extra_hosts
+      effect: restart
+  docker-host-unmapped:
+    title: Name of the Docker host does not resolve on Linux
+    severity: {production: low, test: low, development: low}
+    message: "{related_service.name} connects to {address} without an extra_hosts entry for {item}."
+    why: Docker Desktop defines this name, but Docker Engine on Linux does not.
+    fix:
+      summary: Map {item} to host-gateway in extra_hosts
+      code: |
+        extra_hosts:
+          - "{item}:host-gateway"
+      effect: restart
+  scheme-unsupported:
+    title: Bootstrap address must not have a protocol prefix
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because it accepts only
+      host:port, without a protocol.
+    fix: &scheme-unsupported-fix
+      summary: Change the address to {working}
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  scheme-missing:
+    title: Schema Registry URL has no scheme
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because the URL lacks http://.
+    fix: *scheme-unsupported-fix
+  service-in-other-namespace:
+    title: Client uses a Service of another namespace
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because the Service is in
+      another namespace ({qualified}).
+    fix: Use {qualified} as the host, and include the namespace in the advertised listeners too.
+  service-without-pods:
+    title: Client uses a Service that selects no pods
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because the Service selects
+      none of the pods.
+    fix: Set the selector of the Service to the labels of the brokers' pods.
+  service-port-missing:
+    title: Client uses a port that the Service does not have
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because the Service does not
+      have this port.
+    fix: Connect to a port of the Service, or add this port to it.
+  protocol-mismatch:
+    title: Client uses the wrong security protocol
+    message: >-
+      {related_service.name} cannot connect to {server} at {address} because it uses {used}, but
+      listener {listener.name} on {listener.node.name} needs {listener.protocol}.
+    why: &protocol-mismatch-why The client cannot complete the TLS or SASL handshake, so it never reaches a topic.
+    fix:
+      summary: >-
+        Configure the client for {listener.protocol}, or use a {used} listener{working == "" ? "" :
+        " (" + working + ")"}
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  mechanism-mismatch:
+    title: Listener does not offer the SASL mechanism of a client
+    message: >-
+      {related_service.name} authenticates with {used}, but listener {listener.name} on
+      {listener.node.name} offers {offered}.
+    why: *protocol-mismatch-why
+    fix:
+      summary: Use a mechanism that the listener offers ({offered}), with its login module
+      effect: restart
+  credentials-rejected:
+    title: Listener rejects the credentials of a client
+    message: >-
+      {related_service.name} authenticates as user {user}, but listener {listener.name} on
+      {listener.node.name} has no user with this name and password.
+    why: *protocol-mismatch-why
+    fix:
+      summary: Use the name and password of a user_NAME option in the listener's JAAS configuration
+      effect: restart
+  jaas-malformed:
+    title: JAAS configuration of a client is malformed
+    message: "{item} of {related_service.name} is not a valid JAAS configuration."
+    why: *protocol-mismatch-why
+    fix:
+      summary: >-
+        Write the login module class, a flag such as required, the options and one final semicolon
+      effect: restart
+  truststore-missing:
+    title: Client has no truststore for a private CA
+    message: "{related_service.name} has no truststore, and no public CA signs certificates for {item}."
+    why: *protocol-mismatch-why
+    fix:
+      summary: >-
+        Mount a truststore with the brokers' CA, and set the client's ssl.truststore.location to it
+      effect: restart
+  store-not-mounted:
+    title: Keystore or truststore of a client is not mounted
+    message: "{related_service.name} uses {item}, which is not mounted into its container."
+    why: *protocol-mismatch-why
+    fix:
+      summary: Mount the file at {item}
+      effect: restart
+  store-is-directory:
+    title: Keystore or truststore location is a directory
+    message: "{related_service.name} uses the directory {item} as a keystore or truststore."
+    why: *protocol-mismatch-why
+    fix:
+      summary: Append the file name to the location
+      effect: restart
+  not-base64:
+    title: Kafdrop variable is not encoded in base64
+    message: "{item} of {related_service.name} is not encoded in base64."
+    why: *protocol-mismatch-why
+    fix:
+      summary: Set {item} to the output of `base64 -w0 FILE`
+      effect: restart
+  connectors-unsecured:
+    title: Connectors lack the worker's security settings
+    message: >-
+      {related_service.name} sets security.protocol={protocol} only for the worker, not for its
+      connectors.
+    why: Connectors do not inherit these settings. They connect with PLAINTEXT and transfer no records.
+    fix:
+      summary: Repeat security.protocol and the TLS and SASL settings under producer.* and consumer.*
+      effect: restart
+  connector-localhost:
+    title: Connector connects to localhost in its own container
+    message: >-
+      A connector of {related_service.name} sets {key} to {address}, which is the Connect container
+      itself.
+    fix: Use the name of the service or machine that runs the server in {key}.
+  debezium-setting-renamed:
+    title: Connector uses a setting that Debezium 2 renamed
+    message: A connector of {related_service.name} sets {item}, which Debezium 2 no longer reads.
+    why: The connector fails to start without brokers for its schema history.
+    fix: Rename the database.history.* settings to schema.history.internal.*.
+  variable-ignored:
+    title: Address is in a variable that the program ignores
+    message: "{related_service.name} ignores {item} and reads {variable} instead."
+    why: &variable-ignored-why Without this variable, the program uses its default address or disables the feature.
+    fix:
+      summary: Set the address in {variable}
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  variable-missing:
+    title: ksqlDB has no address for a related service
+    severity: {production: low, test: low, development: low}
+    message: "{related_service.name} cannot use {other.name} because {item} is not set."
+    why: *variable-ignored-why
+    fix:
+      summary: Set {item} to {repaired}
+      service:
+        environment:
+          "{variable}": "{repaired}"
+      effect: restart
+  zookeeper-required:
+    title: CMAK needs ZooKeeper, but the cluster has none
+    message: "{related_service.name} expects ZooKeeper at {address}, which is a broker."
+    why: CMAK reads the cluster from ZooKeeper and does not support KRaft.
+    fix: Replace CMAK with a console that connects to the brokers, such as Kafka UI.
+  provider-tls:
+    title: TLS setting of the provider does not match the port
+    message: >-
+      The connection of {related_service.name} to {address} has tls_enabled = {tls}, but this port
+      needs {required}.
+    why: *protocol-mismatch-why
+    fix: Set tls_enabled = {required}, or use a port that matches the setting.
+  provider-mechanism:
+    title: SASL mechanism of the provider does not match the port
+    message: >-
+      The sasl_mechanism of {related_service.name} does not match the Amazon MSK port of {address}.
+    why: *protocol-mismatch-why
+    fix:
+      summary: Use port 9096 for scram-sha512, 9098 for aws-iam, and 9094 without SASL
+      note:
+        - when: required != ""
+          text: To keep this port, set sasl_mechanism = "{required}".
+ko:
+  title: 클라이언트가 Kafka나 관련 서비스에 연결할 수 없습니다
+  why: 클라이언트가 시작에 실패하거나 끝없이 재시도합니다. 설정된 주소와 브로커가 응답으로 광고하는 주소 모두 클라이언트의 컨테이너 안에서 동작해야 합니다.
+  fix:
+    summary: '컨테이너에서 접근할 수 있는 주소{working == "" ? "" : " (" + working + ")"}를 사용합니다'
+    note:
+      - 컨테이너에서만 파일의 값을 덮어쓰려면 서비스에 SPRING_KAFKA_BOOTSTRAP_SERVERS={working} 변수를 설정합니다.
+      - 브로커에 서비스 이름을 광고하는 리스너를 추가하고 그 리스너에 연결합니다.
+      - 브로커가 광고하는 이름을 사용합니다. 컨테이너에서 Docker 호스트의 이름은 host.docker.internal입니다.
+    platforms:
+      helm, kubernetes, strimzi, cfk, koperator: 브로커 Service의 호스트 이름과 포트를 사용합니다
+  problems:
+    localhost:
+      title: 클라이언트가 자기 컨테이너의 localhost에 연결합니다
+      message: 주소가 자기 컨테이너를 가리키므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+    redirected-to-localhost:
+      title: 클라이언트가 localhost를 광고하는 리스너를 사용합니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너가 클라이언트를
+        {listener.advertised_host} 주소로 보내므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+    host-unknown:
+      title: 클라이언트가 찾을 수 없는 호스트 이름을 사용합니다
+      message: 같은 네트워크에 이 호스트 이름의 컨테이너가 없으므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+    port-closed:
+      title: 클라이언트가 닫힌 포트에 연결합니다
+      message: 대상 컨테이너가 이 포트에서 수신하지 않으므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+    controller-listener:
+      title: 클라이언트가 컨트롤러 리스너에 연결합니다
+      message: >-
+        {listener.node.name}의 {listener.name} 리스너는 컨트롤러 리스너이므로
+        {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+    wrong-service:
+      title: 클라이언트가 다른 서비스의 주소를 사용합니다
+      message: "{actual}의 주소이므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다."
+      fix: '{server}의 주소{working == "" ? "" : " (" + working + ")"}를 사용합니다'
+    other-network:
+      title: 클라이언트와 브로커가 같은 네트워크에 있지 않습니다
+      message: >-
+        {broker.name} 브로커가 다른 네트워크에 있으므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+      fix: "{related_service.name} 서비스와 {broker.name} 브로커를 같은 네트워크에 연결합니다"
+    name-on-host-network:
+      title: 호스트 네트워크의 클라이언트가 컨테이너 이름을 사용합니다
+      message: >-
+        호스트 네트워크에서는 컨테이너 이름({host})을 찾을 수 없으므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+      fix: 'network_mode를 제거하거나 호스트의 주소{working == "" ? "" : " (" + working + ")"}를 광고하는 리스너를 사용합니다'
+    host-mapped-to-loopback:
+      title: extra_hosts가 브로커 이름을 루프백에 매핑합니다
+      message: >-
+        extra_hosts가 이 이름을 자기 컨테이너에 매핑하므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+      fix: extra_hosts에서 이 항목을 제거합니다
+    docker-host-unmapped:
+      title: Linux에서는 Docker 호스트 이름을 찾을 수 없습니다
+      message: "{related_service.name}에서 {item}의 extra_hosts 항목 없이 {address}에 연결합니다."
+      why: 이 이름은 Docker Desktop에는 정의되어 있지만 Linux의 Docker Engine에는 없습니다.
+      fix: extra_hosts에서 {item} 이름을 host-gateway에 매핑합니다
+    scheme-unsupported:
+      title: 부트스트랩 주소에 프로토콜 접두사를 쓸 수 없습니다
+      message: 프로토콜 없는 host:port 형식만 허용되므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+      fix: 주소를 {working} 값으로 바꿉니다
+    scheme-missing:
+      title: Schema Registry URL에 스킴이 없습니다
+      message: URL에 http://가 없으므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+      fix: 주소를 {working} 값으로 바꿉니다
+    service-in-other-namespace:
+      title: 클라이언트가 다른 네임스페이스의 Service를 사용합니다
+      message: >-
+        Service가 다른 네임스페이스({qualified})에 있으므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+      fix: 호스트를 {qualified} 값으로 바꾸고 광고 리스너에도 네임스페이스를 포함합니다.
+    service-without-pods:
+      title: 클라이언트가 파드를 선택하지 않는 Service를 사용합니다
+      message: Service가 선택하는 파드가 없으므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+      fix: Service의 selector를 브로커 파드의 레이블로 설정합니다.
+    service-port-missing:
+      title: 클라이언트가 Service에 없는 포트를 사용합니다
+      message: Service에 이 포트가 없으므로 {related_service.name}에서 {server}({address})에 연결할 수 없습니다.
+      fix: Service에 있는 포트로 연결하거나 Service에 이 포트를 추가합니다.
+    protocol-mismatch:
+      title: 클라이언트의 보안 프로토콜이 맞지 않습니다
+      message: >-
+        {used} 프로토콜을 사용하지만 {listener.node.name}의 {listener.name} 리스너는
+        {listener.protocol} 프로토콜을 요구하므로 {related_service.name}에서
+        {server}({address})에 연결할 수 없습니다.
+      why: &ko-protocol-mismatch-why 클라이언트가 TLS 또는 SASL 핸드셰이크를 완료하지 못하므로 토픽에 접근할 수 없습니다.
+      fix: >-
+        클라이언트를 {listener.protocol}에 맞게 설정하거나 {used} 리스너{working == "" ? "" :
+        " (" + working + ")"}를 사용합니다
+    mechanism-mismatch:
+      title: 리스너가 클라이언트의 SASL 메커니즘을 제공하지 않습니다
+      message: >-
+        {related_service.name}에서 {used} 방식으로 인증하지만 {listener.node.name}의
+        {listener.name} 리스너는 {offered} 방식만 제공합니다.
+      why: *ko-protocol-mismatch-why
+      fix: 리스너가 제공하는 메커니즘({offered})과 그 로그인 모듈을 사용합니다
+    credentials-rejected:
+      title: 리스너가 클라이언트의 자격 증명을 거부합니다
+      message: >-
+        {related_service.name}에서 {user} 사용자로 인증하지만 {listener.node.name}의
+        {listener.name} 리스너에는 이름과 비밀번호가 일치하는 사용자가 없습니다.
+      why: *ko-protocol-mismatch-why
+      fix: 리스너 JAAS 설정의 user_NAME 옵션에 있는 이름과 비밀번호를 사용합니다
+    jaas-malformed:
+      title: 클라이언트의 JAAS 설정 형식이 잘못되었습니다
+      message: "{related_service.name}의 {item} 값은 올바른 JAAS 설정이 아닙니다."
+      why: *ko-protocol-mismatch-why
+      fix: 로그인 모듈 클래스, required 같은 플래그, 옵션을 적고 세미콜론 하나로 끝냅니다
+    truststore-missing:
+      title: 클라이언트에 사설 CA용 트러스트스토어가 없습니다
+      message: "{related_service.name}에 트러스트스토어가 없고, 공인 CA는 {item}의 인증서에 서명하지 않습니다."
+      why: *ko-protocol-mismatch-why
+      fix: 브로커의 CA가 든 트러스트스토어를 마운트하고 클라이언트의 ssl.truststore.location에 지정합니다
+    store-not-mounted:
+      title: 클라이언트의 키스토어나 트러스트스토어가 마운트되지 않았습니다
+      message: "{related_service.name}에서 사용하는 {item} 파일이 컨테이너에 마운트되어 있지 않습니다."
+      why: *ko-protocol-mismatch-why
+      fix: 파일을 {item}에 마운트합니다
+    store-is-directory:
+      title: 키스토어나 트러스트스토어 경로가 디렉터리입니다
+      message: "{related_service.name}에서 {item} 디렉터리를 키스토어나 트러스트스토어로 사용합니다."
+      why: *ko-protocol-mismatch-why
+      fix: 경로에 파일 이름을 덧붙입니다
+    not-base64:
+      title: Kafdrop 변수가 base64로 인코딩되지 않았습니다
+      message: "{related_service.name}의 {item} 값이 base64로 인코딩되어 있지 않습니다."
+      why: *ko-protocol-mismatch-why
+      fix: "{item} 변수를 `base64 -w0 FILE`의 출력으로 설정합니다"
+    connectors-unsecured:
+      title: 커넥터에 워커의 보안 설정이 없습니다
+      message: "{related_service.name}의 security.protocol={protocol} 설정이 워커에만 있고 커넥터에는 없습니다."
+      why: 커넥터는 이 설정을 상속하지 않습니다. PLAINTEXT로 연결하므로 레코드를 전송하지 못합니다.
+      fix: security.protocol과 TLS, SASL 설정을 producer.*와 consumer.*에도 적습니다
+    connector-localhost:
+      title: 커넥터가 자기 컨테이너의 localhost에 연결합니다
+      message: "{related_service.name} 커넥터의 {key} 값({address})이 Connect 컨테이너 자신을 가리킵니다."
+      fix: "{key}에 해당 서버를 실행하는 서비스나 호스트의 이름을 적습니다."
+    debezium-setting-renamed:
+      title: 커넥터가 Debezium 2에서 이름이 바뀐 설정을 사용합니다
+      message: "{related_service.name}의 커넥터가 Debezium 2에서 읽지 않는 {item} 설정을 사용합니다."
+      why: 스키마 이력을 저장할 브로커가 없으면 커넥터가 시작되지 않습니다.
+      fix: database.history.* 설정의 이름을 schema.history.internal.*로 바꿉니다.
+    variable-ignored:
+      title: 프로그램이 읽지 않는 변수에 주소가 있습니다
+      message: "{related_service.name}에서는 {item} 변수를 무시하고 {variable} 변수를 읽습니다."
+      why: 이 변수가 없으면 프로그램이 기본 주소를 사용하거나 해당 기능을 끕니다.
+      fix: 주소를 {variable}에 설정합니다
+    variable-missing:
+      title: ksqlDB에 관련 서비스의 주소가 없습니다
+      message: "{item} 변수가 없어 {related_service.name}에서 {other.name} 서비스를 사용할 수 없습니다."
+      why: 이 변수가 없으면 프로그램이 기본 주소를 사용하거나 해당 기능을 끕니다.
+      fix: "{item}={repaired} 변수를 설정합니다"
+    zookeeper-required:
+      title: CMAK에 필요한 ZooKeeper가 클러스터에 없습니다
+      message: "{related_service.name}에서 ZooKeeper 주소로 사용하는 {address} 주소는 브로커입니다."
+      why: CMAK은 ZooKeeper에서 클러스터 정보를 읽으며 KRaft를 지원하지 않습니다.
+      fix: CMAK을 Kafka UI처럼 브로커에 연결하는 콘솔로 교체합니다.
+    provider-tls:
+      title: 프로바이더의 TLS 설정이 포트와 맞지 않습니다
+      message: >-
+        {related_service.name}의 {address} 연결은 tls_enabled = {tls} 상태이지만 이
+        포트에는 {required} 값이 필요합니다.
+      why: *ko-protocol-mismatch-why
+      fix: tls_enabled = {required} 값을 설정하거나 설정에 맞는 포트를 사용합니다.
+    provider-mechanism:
+      title: 프로바이더의 SASL 메커니즘이 포트와 맞지 않습니다
+      message: "{related_service.name}의 sasl_mechanism이 {address}의 Amazon MSK 포트와 맞지 않습니다."
+      why: *ko-protocol-mismatch-why
+      fix:
+        summary: scram-sha512에는 9096, aws-iam에는 9098, SASL이 없으면 9094 포트를 사용합니다
+        note:
+          - 이 포트를 유지하려면 sasl_mechanism = "{required}" 값을 설정합니다.
 examples:
   - bad: compose
     name: an address in the source of a program
@@ -40,7 +470,7 @@ examples:
         CMD ["python", "orders.py"]
       orders/orders.py: |
         from kafka import KafkaProducer
-        # finding:
+        # finding: localhost
         producer = KafkaProducer(bootstrap_servers="localhost:9092")
   - bad: compose
     name: the host's name, which Linux does not give to containers
@@ -51,7 +481,7 @@ examples:
         orders:
           image: example/orders:1.0
           environment:
-            # finding:
+            # finding: docker-host-unmapped
             KAFKA_BROKERS: host.docker.internal:9092
   - bad: compose
     name: localhost is the client's own container
@@ -68,7 +498,7 @@ examples:
         orders:
           image: example/orders:1.0
           environment:
-            # finding:
+            # finding: localhost
             SPRING_KAFKA_BOOTSTRAP_SERVERS: localhost:9092
   - bad: compose
     name: Kafka runs on the host, beside Docker
@@ -78,7 +508,7 @@ examples:
         kafka-ui:
           image: provectuslabs/kafka-ui:v0.7.2
           environment:
-            # finding:
+            # finding: localhost
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: localhost:9092
   - bad: compose
     name: the registry isn't in the client's container either
@@ -99,7 +529,7 @@ examples:
           image: example/orders:1.0
           environment:
             KAFKA_BROKERS: kafka:9092
-            # finding:
+            # finding: localhost
             SCHEMA_REGISTRY_URL: http://localhost:18081
   - bad: compose
     name: a letter too few
@@ -113,7 +543,7 @@ examples:
         orders:
           image: example/orders:1.0
           environment:
-            # finding:
+            # finding: host-unknown
             KAFKA_BROKERS: kafa:9092
   - bad: compose
     name: names of containers mean nothing on the host's network
@@ -129,7 +559,7 @@ examples:
           image: example/orders:1.0
           network_mode: host
           environment:
-            # finding:
+            # finding: name-on-host-network
             KAFKA_BROKERS: kafka:9092
   - bad: compose
     name: the listener for the host redirects to localhost
@@ -147,7 +577,7 @@ examples:
           image: confluentinc/cp-schema-registry:7.6.1
           environment:
             SCHEMA_REGISTRY_HOST_NAME: registry
-            # finding:
+            # finding: redirected-to-localhost
             SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: PLAINTEXT://kafka:9092
   - bad: compose
     name: the published port instead of the one in the container
@@ -162,7 +592,7 @@ examples:
         orders:
           image: example/orders:1.0
           environment:
-            # finding:
+            # finding: port-closed
             KAFKA_BROKERS: kafka:19092
   - bad: compose
     name: a protocol for a program in Go
@@ -176,7 +606,7 @@ examples:
         console:
           image: redpandadata/console:v3.1.1
           environment:
-            # finding:
+            # finding: scheme-unsupported
             KAFKA_BROKERS: PLAINTEXT://kafka:9092
   - bad: compose
     name: ZooKeeper's address
@@ -192,7 +622,7 @@ examples:
           image: confluentinc/cp-schema-registry:7.6.1
           environment:
             SCHEMA_REGISTRY_HOST_NAME: registry
-            # finding:
+            # finding: wrong-service
             SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: zookeeper:2181
   - bad: compose
     name: a login without its semicolon
@@ -210,7 +640,7 @@ examples:
           environment:
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
             KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SASL_PLAINTEXT
-            # finding:
+            # finding: jaas-malformed
             KAFKA_CLUSTERS_0_PROPERTIES_SASL_JAAS_CONFIG: org.apache.kafka.common.security.plain.PlainLoginModule required username="ui" password="${PASSWORD}"
   - bad: compose
     name: a configuration inside a variable
@@ -233,7 +663,7 @@ examples:
                 connections:
                   local:
                     properties:
-                      # finding:
+                      # finding: redirected-to-localhost
                       bootstrap.servers: "kafka:9092"
   - bad: compose
     name: a client without TLS on a listener that needs it
@@ -254,7 +684,7 @@ examples:
         connect:
           image: confluentinc/cp-kafka-connect:7.6.1
           environment:
-            # finding:
+            # finding: protocol-mismatch
             CONNECT_BOOTSTRAP_SERVERS: kafka:9093
             CONNECT_GROUP_ID: connect
   - bad: compose
@@ -271,7 +701,7 @@ examples:
           image: confluentinc/cp-kafka-rest:7.6.1
           environment:
             KAFKA_REST_HOST_NAME: rest
-            # finding:
+            # finding: protocol-mismatch
             KAFKA_REST_BOOTSTRAP_SERVERS: kafka:9092
   - bad: compose
     name: connectors do not take over the worker's own protocol
@@ -292,8 +722,9 @@ examples:
         connect:
           image: confluentinc/cp-kafka-connect:7.6.1
           environment:
-            # finding:
+            # finding: truststore-missing
             CONNECT_BOOTSTRAP_SERVERS: kafka:9093
+            # finding: connectors-unsecured
             CONNECT_SECURITY_PROTOCOL: SSL
             CONNECT_GROUP_ID: connect
   - bad: connect-distributed.properties
@@ -302,7 +733,7 @@ examples:
     text: |
       bootstrap.servers=kafka-1.example.com:9093
       group.id=connect
-      # finding:
+      # finding: connectors-unsecured
       security.protocol=SSL
       ssl.truststore.location=/etc/kafka/trust.p12
   - bad: kubernetes
@@ -333,7 +764,7 @@ examples:
               - name: orders
                 image: example.net/orders:1
                 env:
-                  # finding:
+                  # finding: localhost
                   - {name: KAFKA_HOST, value: localhost}
                   - {name: KAFKA_PORT, value: "9092"}
   - bad: compose
@@ -356,7 +787,7 @@ examples:
         spring:
           kafka:
             producer:
-              # finding:
+              # finding: localhost
               bootstrap-servers: localhost:9092
   - bad: compose
     name: a connector looks for its database beside itself
@@ -381,7 +812,7 @@ examples:
         {"name": "orders", "config": {
           "connector.class": "io.debezium.connector.postgresql.PostgresConnector",
           "topic.prefix": "shop",
-          # finding:
+          # finding: connector-localhost
           "database.hostname": "localhost"
         }}
   - bad: compose
@@ -399,7 +830,7 @@ examples:
             KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
         topics:
           image: confluentinc/cp-kafka:7.6.1
-          # finding:
+          # finding: localhost
           command: kafka-topics --bootstrap-server localhost:9092 --create --topic orders
   - bad: main.tf
     name: a provider without TLS on a port that needs it
@@ -408,7 +839,7 @@ examples:
       provider "kafka" {
         bootstrap_servers = ["b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:9096"]
         sasl_mechanism    = "scram-sha512"
-        # finding:
+        # finding: provider-tls
         tls_enabled       = false
       }
       resource "kafka_topic" "orders" {
@@ -421,7 +852,7 @@ examples:
     by-hand: the port may be the wrong one as well
     text: |
       provider "kafka" {
-        # finding:
+        # finding: provider-tls
         bootstrap_servers = ["localhost:9092"]
       }
       resource "kafka_topic" "orders" {
@@ -447,7 +878,7 @@ examples:
           image: confluentinc/cp-kafka-rest:7.6.1
           environment:
             KAFKA_REST_BOOTSTRAP_SERVERS: kafka:9092
-            # finding:
+            # finding: port-closed
             KAFKA_REST_SCHEMA_REGISTRY_URL: http://registry:8085
   - bad: compose
     name: Kafka Connect instead of the REST Proxy
@@ -471,7 +902,7 @@ examples:
           image: landoop/kafka-topics-ui:0.9.4
           environment:
             PROXY: "true"
-            # finding:
+            # finding: wrong-service
             KAFKA_REST_PROXY_URL: http://connect:8083
   - bad: compose
     name: a registry without http://
@@ -491,7 +922,7 @@ examples:
           image: provectuslabs/kafka-ui:v0.7.2
           environment:
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
-            # finding:
+            # finding: scheme-missing
             KAFKA_CLUSTERS_0_SCHEMAREGISTRY: registry:8081
   - bad: compose
     name: a variable that the program does not read
@@ -507,7 +938,7 @@ examples:
           environment:
             KSQL_BOOTSTRAP_SERVERS: kafka:9092
             KSQL_LISTENERS: http://0.0.0.0:8088
-            # finding:
+            # finding: variable-ignored
             KSQL_SCHEMA_REGISTRY_URL: http://registry.example.com:8081
   - bad: compose
     name: ksqlDB is not told of Connect
@@ -524,7 +955,7 @@ examples:
             BOOTSTRAP_SERVERS: kafka:9092
             CONFIG_STORAGE_TOPIC: configs
             OFFSET_STORAGE_TOPIC: offsets
-        # finding:
+        # finding: variable-missing
         ksqldb:
           image: confluentinc/cp-ksqldb-server:7.6.1
           environment:
@@ -540,7 +971,7 @@ examples:
           environment:
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka.example.com:9093
             KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SSL
-            # finding:
+            # finding: store-not-mounted
             KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_LOCATION: /certs/trust.jks
   - bad: compose
     name: Kafdrop writes its files from base64
@@ -551,7 +982,7 @@ examples:
           image: obsidiandynamics/kafdrop:4.0.1
           environment:
             KAFKA_BROKERCONNECT: kafka.example.com:9093
-            # finding:
+            # finding: not-base64
             KAFKA_PROPERTIES: security.protocol=SSL
   - bad: compose
     name: a user interface without a login
@@ -567,7 +998,7 @@ examples:
         ui:
           image: provectuslabs/kafka-ui:v0.7.2
           environment:
-            # finding:
+            # finding: protocol-mismatch
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
   - bad: compose
     name: the broker is in Docker's own network, where containers have no names
@@ -583,7 +1014,7 @@ examples:
         ui:
           image: provectuslabs/kafka-ui:v0.7.2
           environment:
-            # finding:
+            # finding: other-network
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
   - bad: compose
     name: from the host, the broker sends a container back to itself
@@ -602,7 +1033,7 @@ examples:
           image: provectuslabs/kafka-ui:v0.7.2
           extra_hosts: ["host.docker.internal:host-gateway"]
           environment:
-            # finding:
+            # finding: redirected-to-localhost
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: host.docker.internal:9092
   - bad: compose
     name: certificates of an authority that the program does not know
@@ -612,7 +1043,7 @@ examples:
         ui:
           image: provectuslabs/kafka-ui:v0.7.2
           environment:
-            # finding:
+            # finding: truststore-missing
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka.corp.internal:9093
             KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SSL
   - bad: kubernetes
@@ -650,7 +1081,7 @@ examples:
               - name: console
                 image: ghcr.io/kafbat/kafka-ui:v1.3.0
                 env:
-                  # finding:
+                  # finding: service-in-other-namespace
                   - {name: KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS, value: "kafka:9092"}
   - bad: kubernetes
     name: a Service that selects other labels than the broker has
@@ -687,14 +1118,14 @@ examples:
           - name: orders
             image: example/orders:1.0
             env:
-              # finding:
+              # finding: service-without-pods
               - {name: KAFKA_BOOTSTRAP_SERVERS, value: "broker:9092"}
   - bad: main.tf
     name: a login on the port for clients without one
     by-hand: the provider has no command that changes its port
     text: |
       provider "kafka" {
-        # finding:
+        # finding: provider-mechanism
         bootstrap_servers = ["b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:9094"]
         sasl_mechanism    = "scram-sha512"
       }
@@ -737,7 +1168,7 @@ examples:
       orders/src/main/resources/application.yml: |
         spring:
           kafka:
-            # finding:
+            # finding: localhost
             bootstrap-servers: ${SERVERS:localhost:9092}
   - bad: compose
     name: a mounted configuration
@@ -766,20 +1197,20 @@ examples:
         exporters:
           kafka:
             brokers:
-              # finding:
+              # finding: localhost
               - localhost:9092
       pipeline/orders.conf: |
-        # finding:
+        # finding: localhost
         input { kafka { bootstrap_servers => "localhost:9092" } }
       filebeat.yml: |
         output.kafka:
           topic: logs
-          # finding:
+          # finding: localhost
           hosts: ["localhost:9092"]
       fluent.conf: |
         <match **>
           @type kafka2
-          # finding:
+          # finding: localhost
           brokers localhost:9092
         </match>
   - bad: compose
@@ -807,8 +1238,141 @@ examples:
             KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
             KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SASL_PLAINTEXT
             KAFKA_CLUSTERS_0_PROPERTIES_SASL_MECHANISM: PLAIN
-            # finding:
+            # finding: credentials-rejected
             KAFKA_CLUSTERS_0_PROPERTIES_SASL_JAAS_CONFIG: org.apache.kafka.common.security.plain.PlainLoginModule required username="ui" password="a-long-one";
+  - bad: compose
+    name: the port of the controller
+    text: |
+      services:
+        kafka:
+          image: apache/kafka:4.1.0
+          environment:
+            KAFKA_NODE_ID: 1
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+            KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+        orders:
+          image: example/orders:1.0
+          environment:
+            # finding: controller-listener
+            KAFKA_BROKERS: kafka:9093
+  - bad: compose
+    name: CMAK with KRaft
+    by-hand: the console must be replaced
+    text: |
+      services:
+        kafka:
+          image: apache/kafka:4.1.0
+          environment:
+            KAFKA_NODE_ID: 1
+            KAFKA_PROCESS_ROLES: broker,controller
+            KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+            KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+        cmak:
+          image: hlebalbau/kafka-manager:3.0.0.5
+          environment:
+            # finding: zookeeper-required
+            ZK_HOSTS: kafka:2181
+  - bad: compose
+    name: a hosts entry that hides the broker
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+        orders:
+          image: example/orders:1.0
+          # finding: host-mapped-to-loopback
+          extra_hosts: ["kafka:127.0.0.1"]
+          environment:
+            KAFKA_BROKERS: kafka:9092
+  - bad: compose
+    name: two independent security settings
+    by-hand: the file does not show the intended value
+    text: |
+      services:
+        kafka:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: SASL_SSL://kafka:9092
+            KAFKA_SASL_ENABLED_MECHANISMS: SCRAM-SHA-512
+        ui:
+          image: provectuslabs/kafka-ui:v0.7.2
+          volumes: ["/srv/certs:/certs"]
+          environment:
+            KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
+            KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL: SASL_SSL
+            # finding: mechanism-mismatch
+            KAFKA_CLUSTERS_0_PROPERTIES_SASL_MECHANISM: PLAIN
+            # finding: store-is-directory
+            KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_LOCATION: /certs
+  - bad: compose
+    name: a connector for Debezium 1
+    by-hand: the connector must be registered again
+    check: compose.yml
+    files:
+      compose.yml: |
+        services:
+          kafka:
+            image: confluentinc/cp-kafka:7.6.1
+            environment:
+              KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+              KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+          connect:
+            image: debezium/connect:2.7.0.Final
+            environment:
+              BOOTSTRAP_SERVERS: kafka:9092
+              CONFIG_STORAGE_TOPIC: configs
+              OFFSET_STORAGE_TOPIC: offsets
+      orders.json: |
+        {"name": "orders", "config": {
+          "connector.class": "io.debezium.connector.mysql.MySqlConnector",
+          # finding: debezium-setting-renamed
+          "database.history.kafka.bootstrap.servers": "kafka:9092"
+        }}
+  - bad: kubernetes
+    name: a port that the Service does not have
+    by-hand: the file does not show the intended value
+    text: |
+      apiVersion: v1
+      kind: Service
+      metadata: {name: broker}
+      spec: {selector: {app: kafka}, ports: [{port: 9092}]}
+      ---
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: kafka}
+      spec:
+        serviceName: kafka
+        selector: {matchLabels: {app: kafka}}
+        template:
+          metadata: {labels: {app: kafka}}
+          spec:
+            containers:
+              - name: kafka
+                image: confluentinc/cp-kafka:7.6.1
+                env:
+                  - {name: KAFKA_ZOOKEEPER_CONNECT, value: "zk.example.com:2181"}
+                  - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://broker:9092"}
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: orders}
+      spec:
+        containers:
+          - name: orders
+            image: example/orders:1.0
+            env:
+              # finding: service-port-missing
+              - {name: KAFKA_BOOTSTRAP_SERVERS, value: "broker:29092"}
   - good: compose
     name: a variable wins over the program's own settings
     check: compose.yml

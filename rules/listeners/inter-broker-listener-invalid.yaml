@@ -1,27 +1,115 @@
 id: inter-broker-listener-invalid
-title: The inter-broker listener does not work
+title: Inter-broker listener is invalid
 impact: broken
 severity: {production: critical, test: critical, development: critical}
 for: node
 when: node.software == "kafka"
-require: node.inter_broker_problem == ""
-message: "{node.inter_broker_consequence} {node.name}: {node.inter_broker_problem}"
+check: listeners.inter_broker.inter_broker_config
 yields-to: [image-refuses-to-start]
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_inter.broker.listener.name
   - https://kafka.apache.org/documentation/#brokerconfigs_security.inter.broker.protocol
-why: |
-  Brokers look up the inter-broker listener by name among their advertised listeners. If the
-  listener is missing, or if both its name and its protocol are set, the broker exits at startup.
-  If only the protocol is set, or neither, they use the listener that is called like the protocol.
-  If this listener has another protocol, no broker can replicate from it.
+why: >-
+  Brokers replicate through the inter-broker listener. Kafka exits at startup unless its settings
+  select exactly one advertised listener with a security protocol.
 fix:
-  summary: Set inter.broker.listener.name to the name of an advertised listener
+  summary: >-
+    Set inter.broker.listener.name to a broker listener that is advertised and has a security
+    protocol
   set:
-    inter.broker.listener.name: "{node.meant_inter_broker_listener}"
-    advertised.listeners: "{node.advertised_with_inter_broker_listener}"
-  unset: ["{node.needless_inter_broker_key}"]
+    inter.broker.listener.name: "{new_name}"
+    advertised.listeners: "{new_advertised}"
+  unset:
+    - '{node.is_broker ? "" : "inter.broker.listener.name"}'
   effect: restart
+  note:
+    - when: "!node.is_broker"
+      text: On a dedicated controller, remove the setting instead.
+problems:
+  name-and-protocol:
+    title: Inter-broker listener is selected twice
+    message: >-
+      Kafka cannot start on {node.name} because inter.broker.listener.name and
+      security.inter.broker.protocol are both set.
+    fix:
+      summary: Remove security.inter.broker.protocol
+      unset:
+        - security.inter.broker.protocol
+      effect: restart
+  name-missing:
+    title: Default inter-broker listener does not exist
+    message: >-
+      Kafka cannot start on {node.name} because inter.broker.listener.name defaults to {name}, which
+      is not in {key}.
+  name-empty:
+    title: Inter-broker listener name is empty
+    message: Kafka cannot start on {node.name} because inter.broker.listener.name is empty.
+  not-advertised:
+    title: Inter-broker listener is not advertised
+    message: Kafka cannot start on {node.name} because inter-broker listener {name} is not in {key}.
+  controller-listener:
+    title: Inter-broker listener is a controller listener
+    message: >-
+      Kafka cannot start on {node.name} because inter.broker.listener.name is {name}, which is a
+      controller listener.
+  protocol-missing:
+    title: Inter-broker listener has no security protocol
+    message: >-
+      Kafka cannot start on {node.name} because inter.broker.listener.name is {name}, which has no
+      security protocol.
+  protocol-mismatch:
+    title: Brokers connect to each other with the wrong protocol
+    message: >-
+      Brokers use the protocol {name} for listener {name} on {node.name}, but
+      listener.security.protocol.map maps it to {protocol}.
+    why: >-
+      Without inter.broker.listener.name, brokers use security.inter.broker.protocol as both the
+      listener name and the protocol. The handshake fails, and no partition is replicated.
+    fix:
+      summary: Select the listener with inter.broker.listener.name={name}, not by its protocol
+      set:
+        inter.broker.listener.name: "{name}"
+      unset:
+        - '{is_set(node["security.inter.broker.protocol"]) ? "security.inter.broker.protocol" : ""}'
+      effect: restart
+ko:
+  title: 브로커 간 리스너가 올바르지 않습니다
+  why: 브로커는 브로커 간 리스너로 복제합니다. 보안 프로토콜이 있는 광고된 리스너 하나가 정확히 지정되지 않으면 Kafka가 시작 중에 종료됩니다.
+  fix:
+    summary: inter.broker.listener.name을 보안 프로토콜이 있고 광고되는 브로커 리스너로 설정합니다
+    note:
+      - 전용 컨트롤러에서는 대신 이 설정을 제거합니다.
+  problems:
+    name-and-protocol:
+      title: 브로커 간 리스너가 이중으로 지정되었습니다
+      message: >-
+        inter.broker.listener.name과 security.inter.broker.protocol이 모두 설정되어
+        {node.name}에서 Kafka가 시작되지 않습니다.
+      fix: security.inter.broker.protocol을 제거합니다
+    name-missing:
+      title: 기본 브로커 간 리스너가 없습니다
+      message: inter.broker.listener.name의 기본값({name})이 {key}에 없어 {node.name}에서 Kafka가 시작되지 않습니다.
+    name-empty:
+      title: 브로커 간 리스너 이름이 비어 있습니다
+      message: inter.broker.listener.name이 비어 있어 {node.name}에서 Kafka가 시작되지 않습니다.
+    not-advertised:
+      title: 브로커 간 리스너가 광고되지 않습니다
+      message: 브로커 간 리스너({name})가 {key}에 없어 {node.name}에서 Kafka가 시작되지 않습니다.
+    controller-listener:
+      title: 브로커 간 리스너가 컨트롤러 리스너입니다
+      message: inter.broker.listener.name의 값({name})이 컨트롤러 리스너여서 {node.name}에서 Kafka가 시작되지 않습니다.
+    protocol-missing:
+      title: 브로커 간 리스너에 보안 프로토콜이 없습니다
+      message: inter.broker.listener.name의 값({name})에 보안 프로토콜이 없어 {node.name}에서 Kafka가 시작되지 않습니다.
+    protocol-mismatch:
+      title: 브로커가 서로 잘못된 프로토콜로 연결합니다
+      message: >-
+        브로커는 {node.name}의 {name} 리스너에 {name} 프로토콜로 연결하지만
+        listener.security.protocol.map의 프로토콜은 {protocol}입니다.
+      why: >-
+        inter.broker.listener.name이 없으면 브로커는 security.inter.broker.protocol을
+        리스너 이름이자 프로토콜로 사용합니다. 핸드셰이크가 실패하여 파티션이 복제되지 않습니다.
+      fix: 프로토콜 대신 inter.broker.listener.name={name} 설정으로 리스너를 지정합니다
 examples:
   - bad: server.properties
     name: name and protocol are both set
@@ -30,7 +118,7 @@ examples:
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=INTERNAL://kafka1:9092
       listener.security.protocol.map=INTERNAL:SSL
-      # finding:
+      # finding: name-and-protocol
       inter.broker.listener.name=INTERNAL
       security.inter.broker.protocol=SSL
   - bad: server.properties
@@ -38,7 +126,7 @@ examples:
     text: |
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
-      # finding:
+      # finding: name-missing
       listeners=SASL_SSL://kafka1:9093
       sasl.enabled.mechanisms=SCRAM-SHA-512
       sasl.mechanism.inter.broker.protocol=SCRAM-SHA-512
@@ -54,7 +142,7 @@ examples:
             KAFKA_LISTENERS: INTERNAL://:29092,CLIENTS://:9092
             KAFKA_ADVERTISED_LISTENERS: CLIENTS://kafka.example.com:9092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INTERNAL:PLAINTEXT,CLIENTS:PLAINTEXT
-            # finding:
+            # finding: not-advertised
             KAFKA_INTER_BROKER_LISTENER_NAME: INTERNAL
   - bad: compose
     name: a controller also needs a protocol for the listener name
@@ -70,7 +158,7 @@ examples:
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@controller:9093
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CONTROLLER:PLAINTEXT
-            # finding:
+            # finding: protocol-missing
             KAFKA_INTER_BROKER_LISTENER_NAME: BROKERS
   - bad: server.properties
     name: the listener that is called PLAINTEXT expects TLS
@@ -78,7 +166,7 @@ examples:
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=PLAINTEXT://kafka1:9092,CLIENTS://kafka1:9093
-      # finding:
+      # finding: protocol-mismatch
       listener.security.protocol.map=PLAINTEXT:SSL,CLIENTS:SSL
       ssl.keystore.location=/etc/kafka/kafka.p12
       ssl.truststore.location=/etc/kafka/ca.p12
@@ -88,7 +176,7 @@ examples:
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
       listeners=SSL://kafka1:9092
-      # finding:
+      # finding: protocol-mismatch
       listener.security.protocol.map=SSL:SASL_SSL
       security.inter.broker.protocol=SSL
       sasl.enabled.mechanisms=PLAIN
@@ -96,6 +184,25 @@ examples:
       listener.name.ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username="b" password="${PASSWORD}" user_b="${PASSWORD}";
       ssl.keystore.location=/etc/kafka/kafka.p12
       ssl.truststore.location=/etc/kafka/ca.p12
+  - bad: server.properties
+    name: an empty name
+    text: |
+      broker.id=1
+      zookeeper.connect=zk1:2181,zk2:2181,zk3:2181
+      listeners=PLAINTEXT://:9092
+      # finding: name-empty
+      inter.broker.listener.name=
+  - bad: server.properties
+    name: the controller listener
+    kafka-version: "4.1"
+    text: |
+      process.roles=broker,controller
+      node.id=1
+      controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
+      controller.listener.names=CONTROLLER
+      listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+      # finding: controller-listener
+      inter.broker.listener.name=CONTROLLER
   - good: server.properties
     name: the protocol is the listener name
     text: |

@@ -1,23 +1,42 @@
 id: ports-ignored-on-host-network
-title: Docker ignores the published ports of a container on the host network
+title: Published ports are ignored on the host network
 impact: broken
 severity: {production: low, test: low, development: low}
-escalate:
-  - when: host_container.moved_ports != ""
-    severity: {production: high, test: high, development: high}
 for: host-container
-require: host_container.ignored_ports == 0
-message: '{host_container.name} is on the host network, so its published ports have no effect{host_container.moved_ports == "" ? "" : ": nothing listens on port " + host_container.moved_ports}'
+check: listeners.ports.ignored_ports
 references:
   - https://docs.docker.com/engine/network/drivers/host/
   - https://docs.docker.com/desktop/features/networking/
-why: |
-  On the host network, Kafka listens directly on the machine, on the ports of its listeners, and
-  Docker discards the mappings. With Docker Desktop, that machine is a virtual one: clients on a
-  Mac or a Windows computer then find nothing on localhost.
-fix:
-  summary: Remove the ports, or remove network_mode so that they are published
-  by-hand: which of the two is meant is not in the file
+why: >-
+  On the host network, Docker discards port mappings and the program listens directly on the
+  machine. With Docker Desktop, that machine is a VM, so by default clients on macOS or Windows find
+  nothing on localhost.
+problems:
+  redundant:
+    title: Published ports have no effect
+    message: "{host_container.name} publishes ports, but is on the host network."
+    fix: Remove ports, or remove network_mode so that Docker publishes them.
+  remapped:
+    title: Remapped port is closed on the host network
+    severity: {production: high, test: high, development: high}
+    message: >-
+      {host_container.name} is on the host network, where nothing listens on its published port
+      {ports}.
+    fix: Remove network_mode, or remove ports and point clients at the container's own port.
+ko:
+  title: 호스트 네트워크에서는 게시된 포트가 무시됩니다
+  why: >-
+    호스트 네트워크에서는 Docker가 포트 매핑을 무시하고 프로그램이 호스트에서 직접 수신합니다. Docker Desktop에서는
+    그 호스트가 VM이므로 기본 설정에서는 macOS나 Windows의 클라이언트가 localhost로 연결할 수 없습니다.
+  problems:
+    redundant:
+      title: 게시된 포트가 효과가 없습니다
+      message: "{host_container.name} 서비스가 포트를 게시하지만 호스트 네트워크를 사용합니다."
+      fix: ports를 제거하거나, Docker가 포트를 게시하도록 network_mode를 제거합니다.
+    remapped:
+      title: 호스트 네트워크에서는 다른 번호로 매핑한 포트가 열리지 않습니다
+      message: "{host_container.name} 서비스가 호스트 네트워크를 사용하므로 게시된 {ports} 포트가 열리지 않습니다."
+      fix: network_mode를 제거하거나, ports를 제거하고 클라이언트가 컨테이너의 원래 포트를 사용하게 합니다.
 examples:
   - bad: compose
     text: |
@@ -26,7 +45,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           network_mode: host
           ports:
-            # finding:
+            # finding: redundant
             - "9092:9092"
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
@@ -39,7 +58,7 @@ examples:
           image: confluentinc/cp-kafka:7.6.1
           network_mode: host
           ports:
-            # finding:
+            # finding: remapped
             - "19092:9092"
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
@@ -58,7 +77,7 @@ examples:
           image: provectuslabs/kafka-ui:v0.7.2
           network_mode: host
           ports:
-            # finding:
+            # finding: remapped
             - "8090:8080"
           environment: {KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: "localhost:9092"}
   - good: compose
@@ -69,4 +88,5 @@ examples:
           network_mode: host
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_LISTENERS: PLAINTEXT://10.0.0.5:9092
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka.example.com:9092

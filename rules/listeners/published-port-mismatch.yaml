@@ -7,22 +7,56 @@ escalate:
     severity: {production: high, test: high, development: high}
 for: port
 when: port.is_of_known_image
-require: port.is_open
-message: "{port.service}: {port.silence}"
+check: listeners.ports.closed_port
 references:
   - https://docs.docker.com/reference/compose-file/services/#ports
   - https://kafka.apache.org/documentation/#brokerconfigs_listeners
-why: |
-  Docker publishes a port even if nothing in the container listens on it: connections to the host
-  are accepted and then closed. If clients use this port, none of them can connect.
-fix:
-  summary: "{port.opened_listeners != '' ? 'Bind the listener to all addresses of its container' : port.port_to_lead_to == '' ? 'Remove the port, or publish one that something listens on' : 'Map the published port to the one that the listener uses'}"
-  set:
-    listeners: "{port.opened_listeners}"
-  service:
-    ports:
-      "{port.published}": "{port.port_to_lead_to}"
-  effect: restart
+why: >-
+  The port is published even if nothing in the container accepts its connections. Clients that use
+  it are disconnected at once.
+problems:
+  no-listener:
+    title: Published port has no listener
+    message: "{port.service} publishes container port {port.target}, on which nothing listens."
+    fix:
+      summary: Map the published port to one that the container listens on, or remove it
+      service:
+        ports:
+          "{port.published}": "{port.port_to_lead_to}"
+      effect: restart
+      platforms:
+        helm, kubernetes:
+          summary: Set targetPort of the Service to a port that the container listens on
+          effect: now
+  bound-to-loopback:
+    title: Published listener is bound to loopback
+    message: >-
+      {port.service} publishes port {port.target}, but listener {port.listener.name} listens only on
+      {port.listener.host} inside the container.
+    fix:
+      summary: >-
+        Remove {port.listener.host} from this entry of listeners to bind all addresses of the
+        container
+      set:
+        listeners: "{port.opened_listeners}"
+      effect: restart
+ko:
+  title: 게시된 포트에서 수신하는 프로세스가 없습니다
+  why: 컨테이너에서 연결을 받는 프로세스가 없어도 포트는 게시됩니다. 이 포트를 사용하는 클라이언트는 연결이 바로 끊깁니다.
+  problems:
+    no-listener:
+      title: 게시된 포트에 리스너가 없습니다
+      message: "{port.service}에서 게시한 컨테이너의 {port.target} 포트에서 수신하는 프로세스가 없습니다."
+      fix:
+        summary: 게시된 포트를 컨테이너가 수신하는 포트에 매핑하거나 제거합니다
+        platforms:
+          helm, kubernetes: Service의 targetPort를 컨테이너가 수신하는 포트로 설정합니다
+    bound-to-loopback:
+      title: 게시된 리스너가 루프백에 바인딩됩니다
+      message: >-
+        {port.service}에서 {port.target} 포트를 게시하지만 {port.listener.name} 리스너는
+        컨테이너 안의 {port.listener.host}에서만 수신합니다.
+      fix: 컨테이너의 모든 주소에 바인딩하도록 listeners의 이 항목에서 {port.listener.host} 부분을 제거합니다
 examples:
   - bad: compose
     name: a published port does not lead to localhost in the container
@@ -38,7 +72,7 @@ examples:
             KAFKA_PROCESS_ROLES: broker,controller
             KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
             KAFKA_CONTROLLER_QUORUM_VOTERS: 1@localhost:9093
-            # finding:
+            # finding: bound-to-loopback
             KAFKA_LISTENERS: PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://localhost:9092
   - bad: compose
@@ -48,7 +82,7 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
           ports:
-            # finding:
+            # finding: no-listener
             - "127.0.0.1:9092:9092"
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
@@ -63,7 +97,7 @@ examples:
         zookeeper:
           image: confluentinc/cp-zookeeper:7.6.1
           ports:
-            # finding:
+            # finding: no-listener
             - "127.0.0.1:2181:2181"
           environment: {ZOOKEEPER_CLIENT_PORT: 32181}
         kafka:
@@ -79,7 +113,7 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
           ports:
-            # finding:
+            # finding: no-listener
             - "9999:9999"
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
@@ -98,7 +132,7 @@ examples:
         registry:
           image: confluentinc/cp-schema-registry:7.6.1
           ports:
-            # finding:
+            # finding: no-listener
             - "127.0.0.1:8085:8085"
           environment:
             SCHEMA_REGISTRY_HOST_NAME: registry
@@ -109,7 +143,7 @@ examples:
       services:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
-          ports: ["19092:9092", "9101:9101", "7071:7071"]
+          ports: ["127.0.0.1:19092:9092", "9101:9101", "7071:7071"]
           environment:
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
@@ -124,6 +158,7 @@ examples:
           network_mode: host
           ports: ["9999:9999"]
           environment:
+            KAFKA_LISTENERS: PLAINTEXT://10.0.0.5:9092
             KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   - good: compose

@@ -1,5 +1,5 @@
 id: security-group-open
-title: A firewall opens the brokers to every address
+title: Firewall opens the brokers to every address
 impact: exposure
 severity: {production: medium, test: low, development: off}
 escalate:
@@ -7,21 +7,31 @@ escalate:
     severity: {production: critical, test: high, development: high}
 for: ingress
 require: "!ingress.exposes_brokers && !(ingress.exposes_public_listeners && cluster.is_public)"
-message: "{ingress.name}: {ingress.shown_ports} open to {ingress.range}"
+message: "{ingress.name} allows traffic from {ingress.range} to port {ingress.port_range}."
 guide: "5"
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/port-info.html
   - https://docs.aws.amazon.com/msk/latest/developerguide/change-security-group.html
 peers: [prowler/ec2_securitygroup_allow_ingress_from_internet_to_tcp_port_kafka_9092]
-why: |
-  Every network connected to the VPC (peering, VPN, transit gateways) can reach the brokers, even if
-  the cluster is private. Ports 2181 and 2182 are those of ZooKeeper, which by default accepts
-  changes to the metadata without authentication.
+why: >-
+  Even a private cluster is then reachable from every connected network, through peering, VPNs or
+  transit gateways. If ports 2181 or 2182 are included, ZooKeeper by default accepts changes without
+  authentication.
 fix:
-  summary: Allow only the security group of the clients, or the address range that they are in
+  summary: Replace {ingress.range} with the clients' address range or security group
   effect: now
-  note: Add the rule for the clients before you remove the open one, so that no client is cut off.
-  by-hand: the address range of the clients is not in the file
+  note: >-
+    Allow the clients and the other nodes before you remove the open rule, so that none is
+    disconnected.
+ko:
+  title: 방화벽이 브로커를 모든 주소에 개방합니다
+  message: "{ingress.name} 규칙이 {ingress.range}에서 {ingress.port_range} 포트로 오는 트래픽을 허용합니다."
+  why: >-
+    프라이빗 클러스터라도 피어링, VPN, 전송 게이트웨이로 연결된 모든 네트워크에서 접근할 수 있습니다. 2181이나 2182
+    포트가 포함되면 ZooKeeper는 기본적으로 인증 없이 변경을 허용합니다.
+  fix:
+    summary: "{ingress.range} 대신 클라이언트의 주소 범위나 보안 그룹을 지정합니다"
+    note: 연결이 끊기지 않도록, 열린 규칙을 제거하기 전에 클라이언트와 다른 노드를 먼저 허용하십시오.
 examples:
   - bad: main.tf
     name: the ZooKeeper servers of MSK use the same security group

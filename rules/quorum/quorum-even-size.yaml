@@ -1,33 +1,73 @@
 id: quorum-even-size
-title: The quorum has an even number of voters
+title: Quorum has an even number of voters
 impact: outage
 severity: {production: medium, test: low, development: off}
 for: quorum
 when: quorum.size >= 4
 require: quorum.size % 2 == 1
-message: "{quorum.name} has {quorum.size} voters: it tolerates no more failures than a quorum of {quorum.size - 1}"
+message: >-
+  The quorum has {quorum.size} voters and tolerates no more failures than one with {quorum.size -
+  1}.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft_deployment
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_zkMulitServerSetup
 peers: [strimzi/KafkaKRaftControllerNodeCount]
-why: |
+why: >-
   Four voters need a majority of three, so they survive one failure, just like three voters. The
   extra voter adds work to every change but no fault tolerance.
 fix:
-  summary: Add or remove one voter, to have three or five
+  summary: Run three or five voters
   stages:
-    - >-
-      {quorum.kind == "zookeeper" ? "" : "Look up kraft.version with `kafka-features.sh
-      --bootstrap-server HOST:9092 describe`. If it is 0, upgrade Kafka to 4.1 or later, and run
-      `kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature kraft.version=1`. Then replace
-      controller.quorum.voters by controller.quorum.bootstrap.servers on every node."}
-    - >-
-      {quorum.kind == "zookeeper" ? "Remove one server from the lists of the others, and restart
-      these one at a time, the leader last." : "Remove one controller from the quorum with
-      `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 remove-controller --controller-id ID
-      --controller-directory-id DIRECTORY-ID`."}
+    - when: quorum.kind != "zookeeper"
+      text: >-
+        Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If it
+        is 0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server HOST:9092
+        upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
+        controller.quorum.bootstrap.servers on every node.
+    - when: quorum.kind != "zookeeper"
+      text: >-
+        Remove one controller from the quorum with `kafka-metadata-quorum.sh --bootstrap-server
+        HOST:9092 remove-controller --controller-id ID --controller-directory-id DIRECTORY-ID`.
+    - when: quorum.kind == "zookeeper"
+      text: >-
+        Remove one server from the lists of the others, and restart these one at a time, the leader
+        last.
     - Stop the removed node.
+  platforms:
+    strimzi:
+      stages: []
+      note:
+        - when: quorum.kind != "zookeeper"
+          text: >-
+            Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and
+            copy the topics to it with a KafkaMirrorMaker2.
+        - when: quorum.kind == "zookeeper"
+          text: Set spec.zookeeper.replicas in the Kafka resource.
+ko:
+  title: 쿼럼의 투표자 수가 짝수입니다
+  message: 쿼럼의 투표자가 {quorum.size}개이지만 견딜 수 있는 장애 수는 {quorum.size - 1}개일 때와 같습니다.
+  why: 투표자가 4개이면 과반수가 3이므로 3개일 때와 똑같이 장애 하나만 견딥니다. 추가 투표자는 변경마다 작업만 늘리고 내결함성은 높이지 않습니다.
+  fix:
+    summary: 투표자를 3개 또는 5개로 운영합니다
+    stages:
+      - >-
+        `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
+        kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고 `kafka-features.sh
+        --bootstrap-server HOST:9092 upgrade --feature kraft.version=1` 명령을
+        실행합니다. 그런 다음 모든 노드에서 controller.quorum.voters를
+        controller.quorum.bootstrap.servers로 바꿉니다.
+      - >-
+        `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
+        remove-controller --controller-id ID --controller-directory-id
+        DIRECTORY-ID` 명령으로 컨트롤러 한 대를 쿼럼에서 제거합니다.
+      - 다른 서버들의 목록에서 서버 한 대를 빼고, 리더를 마지막으로 하여 한 대씩 재시작합니다.
+      - 제거한 노드를 중지합니다.
+    platforms:
+      strimzi:
+        note:
+          - Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
+          - Kafka 리소스의 spec.zookeeper.replicas를 설정합니다.
 examples:
   - bad: server.properties
     text: |
@@ -41,13 +81,6 @@ examples:
       process.roles=broker
       node.id=10
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
-      controller.listener.names=CONTROLLER
-  - good: server.properties
-    name: two voters are too few, which quorum-too-small reports
-    text: |
-      process.roles=broker
-      node.id=10
-      controller.quorum.voters=1@c1:9093,2@c2:9093
       controller.listener.names=CONTROLLER
   - undecided: server.properties
     text: |

@@ -1,68 +1,201 @@
 id: quorum-too-small
-title: The quorum has fewer than three voters
+title: Quorum has fewer than three voters
 impact: outage
 severity: {production: critical, test: medium, development: off}
 escalate:
   - when: quorum.size == 2
     severity: {production: critical, test: high, development: off}
 for: quorum
-require: quorum.size >= 3
-message: '{quorum.name} has {quorum.size} {quorum.kind == "zookeeper" ? "server" : "voter"}{quorum.size == 1 ? ": if it fails" : "s: if one fails"}, Kafka can neither elect leaders nor change topics'
+check: quorum.fault_tolerance.minimum_size
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft_deployment
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#sc_zkMulitServerSetup
 peers: [conduktor/KRAFT-004, strimzi/KafkaKRaftControllerNodeCount]
-why: |
-  A majority of the voters must agree on every leader election, topic change and configuration
-  change. The majority of one is one and of two is two, so neither quorum survives the loss of a
-  voter.
-fix:
-  summary: Run three voters (five in large clusters), each in a zone of its own
-  stages:
-    - >-
-      {quorum.kind == "zookeeper" ? "" : "Look up kraft.version with `kafka-features.sh
-      --bootstrap-server HOST:9092 describe`. If it is 0, upgrade Kafka to 4.1 or later, and run
-      `kafka-features.sh --bootstrap-server HOST:9092 upgrade --feature kraft.version=1`. Then replace
-      controller.quorum.voters by controller.quorum.bootstrap.servers on every node."}
-    - >-
-      {quorum.kind == "zookeeper" ? "" : "Format a new controller with `kafka-storage.sh format
-      --cluster-id ID --no-initial-controllers --config FILE`, and start it. Wait until
-      `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication` shows no lag for
-      it."}
-    - >-
-      {quorum.kind == "zookeeper" ? "" : "Make it a voter with `kafka-metadata-quorum.sh
-      --bootstrap-server HOST:9092 --command-config FILE add-controller`, where FILE is its own
-      configuration. Then add the next controller in the same way."}
-    - >-
-      {quorum.kind == "zookeeper" && quorum.size == 1 ? "Add one new, empty server: list both servers
-      on both, and restart the old one. The server with the data then becomes the leader." : ""}
-    - >-
-      {quorum.kind == "zookeeper" ? "Add the third server to the list on all three, and restart them
-      one at a time, the leader last. Then put all three into zookeeper.connect of the brokers." : ""}
-  note: >-
-    Add voters one at a time: two empty ones would be a majority, and could elect a leader without your
-    topics.
+why: >-
+  Leader elections and topic changes need a majority of the voters. With one or two voters, a single
+  failure or restart leaves no majority.
+problems:
+  controllers:
+    title: Controller quorum has fewer than three voters
+    message: The controller quorum has {count} of the 3 voters that it needs to survive a failure.
+    fix:
+      summary: Run three controllers (five in large clusters), each in its own zone
+      settings: |
+        # For a new cluster only, on every node
+        controller.quorum.voters=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093
+      stages:
+        - >-
+          Look up kraft.version with `kafka-features.sh --bootstrap-server HOST:9092 describe`. If
+          it is 0, upgrade Kafka to 4.1 or later and run `kafka-features.sh --bootstrap-server
+          HOST:9092 upgrade --feature kraft.version=1`. Then replace controller.quorum.voters with
+          controller.quorum.bootstrap.servers on every node.
+        - >-
+          Format a new controller with `kafka-storage.sh format --cluster-id ID
+          --no-initial-controllers --config FILE` and start it. Wait until `kafka-metadata-quorum.sh
+          --bootstrap-server HOST:9092 describe --replication` shows no lag for it.
+        - >-
+          Make it a voter with `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
+          --command-config FILE add-controller`, where FILE is its own configuration. Then add the
+          next controller in the same way.
+      note: &controllers-note >-
+        Add voters one at a time: two empty ones would be a majority, and could elect a leader
+        without your topics.
+      platforms:
+        strimzi:
+          summary: In a new cluster, run three controllers in their own KafkaNodePool
+          code: |
+            spec:
+              replicas: 3
+              roles:
+                - controller
+          stages: []
+          note: >-
+            Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and
+            copy the topics to it with a KafkaMirrorMaker2.
+        helm:
+          code: |
+            controller:
+              replicaCount: 3
+          stages: []
+          note: >-
+            Do not change the controllers of a running cluster this way: new, empty controllers
+            could elect a leader without your topics. Create a new cluster, and copy the topics with
+            MirrorMaker 2.
+        cfk:
+          code: |
+            kind: KRaftController
+            spec:
+              replicas: 3
+          stages: []
+          note: >-
+            Do not change the controllers of a running cluster this way: new, empty controllers
+            could elect a leader without your topics. Create a new cluster, and copy the topics with
+            MirrorMaker 2.
+        koperator:
+          summary: In a new cluster, give three entries of spec.brokers the controller role
+          code: |
+            brokerConfig:
+              processRoles: [controller]
+          stages: []
+          note: >-
+            Do not change the controllers of a running cluster this way: new, empty controllers
+            could elect a leader without your topics. Create a new cluster, and copy the topics with
+            MirrorMaker 2.
+  zookeeper:
+    title: ZooKeeper ensemble has fewer than three servers
+    message: The ZooKeeper ensemble has {count} of the 3 servers that it needs to survive a failure.
+    fix:
+      summary: Run three ZooKeeper servers (five in large clusters), each in its own zone
+      stages:
+        - when: quorum.size == 1
+          text: >-
+            Add one new, empty server: list both servers on both, and restart the old one. The
+            server with the data then becomes the leader.
+        - >-
+          Add the third server to the list on all three, and restart them one at a time, the leader
+          last.
+        - List all three in the brokers' zookeeper.connect, and restart the brokers one at a time.
+      note: *controllers-note
+      platforms:
+        strimzi:
+          summary: Set spec.zookeeper.replicas to 3 in the Kafka resource
+          stages: []
+          note: The operator adds one server at a time.
+        helm:
+          code: |
+            zookeeper:
+              replicaCount: 3
+          stages: []
+        cfk:
+          code: |
+            kind: Zookeeper
+            spec:
+              replicas: 3
+          stages: []
+        vm:
+          code: |
+            server.1=HOST1:2888:3888
+            server.2=HOST2:2888:3888
+            server.3=HOST3:2888:3888
+ko:
+  title: 쿼럼의 투표자가 3개 미만입니다
+  why: 리더 선출과 토픽 변경에는 투표자 과반수가 필요합니다. 투표자가 1개나 2개이면 장애나 재시작 한 번으로 과반수를 잃습니다.
+  problems:
+    controllers:
+      title: 컨트롤러 쿼럼의 투표자가 3개 미만입니다
+      message: 컨트롤러 쿼럼이 장애를 견디려면 투표자 3개가 필요하지만 {count}개뿐입니다.
+      fix:
+        summary: 컨트롤러 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
+        stages:
+          - >-
+            `kafka-features.sh --bootstrap-server HOST:9092 describe` 명령으로
+            kraft.version을 확인합니다. 0이면 Kafka를 4.1 이상으로 업그레이드하고
+            `kafka-features.sh --bootstrap-server HOST:9092 upgrade
+            --feature kraft.version=1` 명령을 실행합니다. 그런 다음 모든 노드에서
+            controller.quorum.voters를 controller.quorum.bootstrap.servers로
+            바꿉니다.
+          - >-
+            `kafka-storage.sh format --cluster-id ID
+            --no-initial-controllers --config FILE` 명령으로 새 컨트롤러를 포맷하고 시작합니다.
+            `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe
+            --replication` 결과에서 지연이 없어질 때까지 기다립니다.
+          - >-
+            `kafka-metadata-quorum.sh --bootstrap-server HOST:9092
+            --command-config FILE add-controller` 명령으로 투표자에 추가합니다. FILE은 그
+            컨트롤러의 설정 파일입니다. 다음 컨트롤러도 같은 방법으로 추가합니다.
+        note: &ko-controllers-note 투표자는 한 번에 하나씩 추가하십시오. 비어 있는 투표자 둘이 과반수가 되어 토픽이 없는 리더를 선출할 수 있습니다.
+        platforms:
+          strimzi:
+            summary: 새 클러스터에서 컨트롤러 3대를 전용 KafkaNodePool로 실행합니다
+            note: Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
+          helm:
+            note: >-
+              운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
+              선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
+          cfk:
+            note: >-
+              운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
+              선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
+          koperator:
+            summary: 새 클러스터에서 spec.brokers의 항목 3개에 controller 역할을 지정합니다
+            note: >-
+              운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
+              선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.
+    zookeeper:
+      title: ZooKeeper 앙상블의 서버가 3대 미만입니다
+      message: ZooKeeper 앙상블이 장애를 견디려면 서버 3대가 필요하지만 {count}대뿐입니다.
+      fix:
+        summary: ZooKeeper 서버 3대(대규모 클러스터는 5대)를 서로 다른 영역에서 실행합니다
+        stages:
+          - 비어 있는 새 서버 한 대를 추가합니다. 두 서버 모두에 두 서버를 적고 기존 서버를 재시작하면 데이터가 있는 서버가 리더가 됩니다.
+          - 세 서버 모두의 목록에 세 번째 서버를 추가하고, 리더를 마지막으로 하여 한 대씩 재시작합니다.
+          - 브로커의 zookeeper.connect에 세 서버를 모두 적고 브로커를 한 대씩 재시작합니다.
+        note: *ko-controllers-note
+        platforms:
+          strimzi:
+            summary: Kafka 리소스의 spec.zookeeper.replicas를 3으로 설정합니다
+            note: 오퍼레이터가 서버를 한 대씩 추가합니다.
 examples:
   - bad: server.properties
     text: |
       process.roles=broker,controller
       node.id=1
-      # finding:
+      # finding: controllers
       controller.quorum.voters=1@kafka-1:9093
       listeners=PLAINTEXT://:9092,CONTROLLER://:9093
       controller.listener.names=CONTROLLER
   - bad: zoo.cfg
     name: ZooKeeper without server.N lines runs standalone
     text: |
-      # finding:
+      # finding: zookeeper
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
   - bad: compose
     text: |
       services:
-        # finding:
+        # finding: zookeeper
         zookeeper:
           image: confluentinc/cp-zookeeper:7.6.1
           environment: {ZOOKEEPER_CLIENT_PORT: 2181}
@@ -73,7 +206,7 @@ examples:
     name: one ZooKeeper service is one server, whatever its image is
     text: |
       services:
-        # finding:
+        # finding: zookeeper
         zookeeper:
           image: registry.example.com/platform/zookeeper:4.1
         kafka:
@@ -95,7 +228,7 @@ examples:
       clientPort=2181
       initLimit=5
       syncLimit=2
-      # finding:
+      # finding: zookeeper
       server.1=zk1:2888:3888
       server.2=zk2:2888:3888
       server.3=zk3:2888:3888:observer
@@ -116,7 +249,7 @@ examples:
       controller.listener.names=CONTROLLER
   - bad: snapshot.yaml
     name: the running quorum reports its own voters
-    finds: [controller quorum]
+    finds: ["controller quorum [controllers]"]
     text: |
       brokers: [{id: 1, host: kafka-1}]
       quorum: {leader: 101, epoch: 1, high_watermark: 9, voters: [{id: 101, log_end_offset: 9, lag: 0}]}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from kafkalint.checks import CheckResult
 from kafkalint.model import Cluster, Container, Mount, Node, Topic
 from kafkalint.values import Origin, Span, Value, absent, known, unknown
 
@@ -81,3 +82,9 @@ def contained(node: Node, *mounts: Mount, image_volumes: tuple[str, ...] = ()) -
         partial=node.partial,
         container=held,
     )
+
+
+def outcome(result: CheckResult) -> str:
+    """Return the problems of a check as "code item, …", or "?" if it has only an unknown value."""
+    problems = ", ".join(f"{problem.code} {problem.item}".strip() for problem in result.problems)
+    return problems or ("?" if result.unknown else "")

@@ -9,7 +9,7 @@ from kafkalint.checks.msk.access import scram_secret, wildcards
 from kafkalint.facts import load
 from kafkalint.facts.managed.cloud_access import (
     exposes_brokers,
-    shown_ports,
+    port_range,
 )
 from kafkalint.model.managed import Credential, Grant, Ingress
 from kafkalint.values import Origin, Value, absent, known, unknown
@@ -128,10 +128,10 @@ class TestFirewalls:
 
     @pytest.mark.parametrize(
         ("first", "last", "text"),
-        [(0, 65535, "all ports"), (9094, 9094, "port 9094"), (9092, 9098, "ports 9092 to 9098")],
+        [(0, 65535, "0-65535"), (9094, 9094, "9094"), (9092, 9098, "9092-9098")],
     )
     def test_words(self, first: int, last: int, text: str) -> None:
-        assert shown_ports(self.rule("0.0.0.0/0", first, last)) == text
+        assert port_range(self.rule("0.0.0.0/0", first, last)) == text
 
 
 class TestSecrets:

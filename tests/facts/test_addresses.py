@@ -4,17 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.listeners.advertised import advertised_addresses
 from kafkalint.facts import load
-from kafkalint.facts.listeners.advertised_addresses import (
-    advertised_problem,
-    is_advertised_locally,
-)
 from kafkalint.facts.listeners.published_ports import has_own_network
 from kafkalint.model import Cluster, Container, Node, Port, RelatedService, Running, Variable
 from kafkalint.record import replace
 from kafkalint.values import Origin, Provenance, Value, absent, known, unknown
 
-from .deployments import HERE, cluster, kafka, written
+from .deployments import HERE, cluster, kafka, outcome, written
 
 load()
 
@@ -62,8 +59,7 @@ def compose(*nodes: Node, related_services: tuple[RelatedService, ...] = ()) -> 
 
 
 def problem(node: Node) -> str:
-    found = advertised_problem(node)
-    return str(found.data) if found.is_known else "?"
+    return outcome(advertised_addresses(node))
 
 
 @pytest.mark.parametrize(
@@ -71,13 +67,13 @@ def problem(node: Node) -> str:
     [
         ({"listeners": "PLAINTEXT://:9092"}, ""),
         ({"listeners": "PLAINTEXT://kafka1:9092"}, ""),
-        ({"listeners": "PLAINTEXT://localhost:9092"}, "only localhost is advertised"),
-        ({"advertised.listeners": "PLAINTEXT://127.0.0.1:9092"}, "only 127.0.0.1 is advertised"),
-        ({"advertised.listeners": "PLAINTEXT://[::1]:9092"}, "only ::1 is advertised"),
+        ({"listeners": "PLAINTEXT://localhost:9092"}, "local-only"),
+        ({"advertised.listeners": "PLAINTEXT://127.0.0.1:9092"}, "local-only"),
+        ({"advertised.listeners": "PLAINTEXT://[::1]:9092"}, "local-only"),
         ({"advertised.listeners": "PLAINTEXT://${HOST}:9092"}, "?"),
-        ({"listeners": "PLAINTEXT://0.0.0.0:9092"}, "Kafka refuses"),
-        ({"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}, "Kafka refuses"),
-        ({"advertised.listeners": "PLAINTEXT://[::]:9092"}, "clients cannot connect to"),
+        ({"listeners": "PLAINTEXT://0.0.0.0:9092"}, "wildcard"),
+        ({"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}, "wildcard"),
+        ({"advertised.listeners": "PLAINTEXT://[::]:9092"}, "wildcard"),
         (
             {
                 "listeners": "PLAINTEXT://0.0.0.0:9092",
@@ -99,7 +95,7 @@ def test_one_file(settings: dict[str, str], said: str) -> None:
 def test_before_3_0_a_host_has_a_key_of_its_own() -> None:
     node = kafka(version="2.8", zookeeper__connect="zk:2181", advertised__host__name="localhost")
     cluster(node)
-    assert "only localhost is advertised" in problem(node)
+    assert "local-only" in problem(node)
     newer = kafka(version="3.6", zookeeper__connect="zk:2181", advertised__host__name="localhost")
     cluster(newer)
     assert problem(newer) == ""
@@ -125,19 +121,19 @@ def test_one_listener_on_localhost_beside_another_is_for_this_machine() -> None:
 def test_what_works_on_one_machine_alone_is_told_from_what_never_works() -> None:
     local = in_container("kafka", "A://:1", "A://localhost:1", ports=((1, 1),))
     compose(local)
-    assert is_advertised_locally(local)
+    assert problem(local) == "local-only A"
     refused = in_container("kafka", "A://:1", "A://0.0.0.0:1")
     compose(refused)
-    assert not is_advertised_locally(refused)
+    assert "local-only" not in problem(refused)
 
 
 def test_a_broker_on_localhost_needs_a_published_port() -> None:
     closed = in_container("kafka", "A://:1", "A://localhost:1")
     compose(closed)
-    assert "no port is published" in problem(closed)
+    assert "port-not-published" in problem(closed)
     shared = in_container("kafka", "A://:1", "A://localhost:1")
     compose(shared, related_services=(client("kafka:1", network="service:kafka"),))
-    assert "no port is published" not in problem(shared)
+    assert "port-not-published" not in problem(shared)
 
 
 def test_an_address_of_the_host_needs_a_port_that_is_open_there() -> None:
@@ -146,15 +142,15 @@ def test_an_address_of_the_host_needs_a_port_that_is_open_there() -> None:
     own = replace(node.container.ports[0], host_ip=known("127.0.0.1", HERE))
     node = replace(node, container=replace(node.container, ports=(own,)))
     compose(node)
-    assert "published only on 127.0.0.1" in problem(node)
+    assert "port-on-loopback" in problem(node)
 
 
 def test_brokers_with_networks_of_their_own_do_not_meet_on_localhost() -> None:
     one = in_container("kafka1", "A://:1", "A://localhost:1")
     two = in_container("kafka2", "A://:2", "A://localhost:2")
     compose(one, two)
-    assert "each broker connects to itself" in problem(one)
-    assert not is_advertised_locally(one)
+    assert "localhost-for-brokers" in problem(one)
+    assert "local-only" not in problem(one)
 
 
 @pytest.mark.parametrize("network", ["host", "service:kafka1", "container:box"])
@@ -162,7 +158,7 @@ def test_brokers_on_one_network_meet_on_localhost(network: str) -> None:
     one = in_container("kafka1", "A://:1", "A://localhost:1", network=network)
     two = in_container("kafka2", "A://:2", "A://localhost:2", network=network)
     compose(one, two)
-    assert is_advertised_locally(one)
+    assert problem(one) == "local-only A"
 
 
 def test_brokers_of_profiles_that_never_run_together() -> None:
@@ -186,13 +182,13 @@ def test_two_brokers_at_one_address(first: str, second: str, shared: bool) -> No
     one = in_container("kafka1", "A://:9092", f"A://{first}")
     two = in_container("kafka2", "A://:9092", f"A://{second}")
     compose(one, two)
-    assert ("and kafka2 advertise the same address" in problem(one)) is shared
+    assert ("address-shared" in problem(one)) is shared
 
 
 def test_the_same_localhost_on_machines_of_their_own() -> None:
     one, two = (kafka(name, advertised__listeners="PLAINTEXT://localhost:9092") for name in "ab")
     cluster(one, two)
-    assert "only localhost is advertised" in problem(one)
+    assert "local-only" in problem(one)
 
 
 def client(address: str, network: str = "") -> RelatedService:
@@ -216,7 +212,7 @@ def client(address: str, network: str = "") -> RelatedService:
 def test_neighbours_are_sent_to_themselves(address: str, network: str, lost: bool) -> None:
     node = in_container("kafka", "A://:9092", "A://localhost:9092")
     compose(node, related_services=(client(address, network),))
-    assert ("other containers (registry) are redirected" in problem(node)) is lost
+    assert ("localhost-for-containers" in problem(node)) is lost
 
 
 @pytest.mark.parametrize(
@@ -238,7 +234,7 @@ def test_another_port_than_the_published_one(
 ) -> None:
     node = in_container("kafka", "A://:9092", f"A://{advertised}", ports)
     compose(node)
-    assert ("is published as port 19092" in problem(node)) is wrong
+    assert ("port-mismatch" in problem(node)) is wrong
 
 
 def two_listeners(
@@ -257,11 +253,7 @@ def two_listeners(
 def test_clients_are_left_with_localhost_where_the_other_listener_is_the_brokers() -> None:
     one, two = two_listeners("kafka1", 100, "INTERNAL"), two_listeners("kafka2", 200, "INTERNAL")
     compose(one, two)
-    assert (
-        problem(one) == "listener A advertises localhost, "
-        "so clients on other machines try to connect to themselves"
-    )
-    assert is_advertised_locally(one)
+    assert problem(one) == "local-only A"
 
 
 @pytest.mark.parametrize(("called", "is_theirs"), [("BROKER", True), ("DOCKER", False)])
@@ -311,7 +303,7 @@ def test_a_default_is_there_to_be_overridden() -> None:
 def test_a_value_from_an_env_file_is_no_default() -> None:
     node = in_container("kafka", "A://:9092", default_of_a_variable(".env"), ports=((9092, 9092),))
     compose(node)
-    assert "only 127.0.0.1 is advertised" in problem(node)
+    assert "local-only" in problem(node)
 
 
 def test_a_network_that_is_not_known_may_be_the_machines() -> None:

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from kafkalint.checks.authorization import authorizer_class as authorization
+from kafkalint.checks.quorum import ids
 from kafkalint.facts import load
 from kafkalint.facts.listeners import resolved_listeners
-from kafkalint.facts.quorum import node_ids
 
 from .deployments import cluster, kafka
 
@@ -14,16 +14,16 @@ load()
 
 def test_ids_are_compared_with_equal_ones_alone(monkeypatch):
     compared = []
-    may_run_together = node_ids.may_run_together
+    may_run_together = ids.may_run_together
 
     def recorded(one, other):
         compared.append(one)
         return may_run_together(one, other)
 
-    monkeypatch.setattr(node_ids, "may_run_together", recorded)
+    monkeypatch.setattr(ids, "may_run_together", recorded)
     nodes = [kafka(node__id=str(number // 2), process__roles="broker") for number in range(200)]
     cluster(*nodes)
-    assert all("is also used by" in node_ids.id_problem(node).data for node in nodes)
+    assert all(ids.unique_node_id(node).codes == ["id-shared"] for node in nodes)
     assert len(compared) == len(nodes)
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.facts import load
 from kafkalint.facts.listeners.published_ports import exposure, is_bound_to_loopback
-from kafkalint.facts.listeners.refused_entries import malformed_mapping
 from kafkalint.facts.listeners.resolved_listeners import Endpoint, endpoints, listeners
 from kafkalint.model import Container, Listener, Node, Port
 from kafkalint.record import replace
@@ -100,7 +100,7 @@ def test_a_map_with_names_that_are_put_together_elsewhere() -> None:
     mapping = "{{ names | join(':SSL,') }}:SSL,A:SASL_SSL"
     node = zk_broker(listeners="A://:1,B://:2", listener__security__protocol__map=mapping)
     cluster(node)
-    assert malformed_mapping(node).data == ""
+    assert listener_config(node).codes == []
     assert [each.protocol.or_else("?") for each in listeners(node)] == ["SASL_SSL", "?"]
 
 

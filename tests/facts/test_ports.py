@@ -117,15 +117,15 @@ def test_udp_is_not_ours() -> None:
 @pytest.mark.parametrize(
     ("settings", "number", "said"),
     [
-        ({"clientPort": "2181"}, 2181, "ZooKeeper's client port"),
+        ({"clientPort": "2181"}, 2181, "zookeeper-client"),
         ({"clientPort": "32181"}, 2181, ""),
-        ({"server.1": "zk:2888:3888;2182"}, 2182, "ZooKeeper's client port"),
-        ({"server.1": "zk:2888:3888;0.0.0.0:2182"}, 2182, "ZooKeeper's client port"),
-        ({"server.1": "zk:2888:3888:participant;2181"}, 3888, "ZooKeeper's peer port"),
+        ({"server.1": "zk:2888:3888;2182"}, 2182, "zookeeper-client"),
+        ({"server.1": "zk:2888:3888;0.0.0.0:2182"}, 2182, "zookeeper-client"),
+        ({"server.1": "zk:2888:3888:participant;2181"}, 3888, "zookeeper-peer"),
         (
             {"clientPort": "2181", "server.1": "zk:2888:3888"},
             2888,
-            "ZooKeeper's peer port",
+            "zookeeper-peer",
         ),
         ({"clientPort": "2181"}, 7070, ""),
     ],
@@ -136,21 +136,21 @@ def test_ports_of_zookeeper(settings: dict[str, str], number: int, said: str) ->
 
 
 def test_controllers_are_controlled_through_their_listener() -> None:
-    assert admin_interface(only(broker(port(9093)))).data == "the controller listener"
+    assert admin_interface(only(broker(port(9093)))).data == "controller"
     assert admin_interface(only(broker(port(9092)))).data == ""
 
 
 @pytest.mark.parametrize(
     ("repository", "role", "number", "said"),
     [
-        ("confluentinc/cp-kafka-connect", "connect", 8083, "Kafka Connect's API"),
+        ("confluentinc/cp-kafka-connect", "connect", 8083, "connect"),
         ("confluentinc/cp-kafka-connect", "connect", 9404, ""),
-        ("confluentinc/cp-schema-registry", "schema-registry", 8081, "the Schema Registry's API"),
-        ("apicurio/apicurio-registry", "schema-registry", 8080, "the Schema Registry's API"),
-        ("confluentinc/cp-kafka-rest", "rest-proxy", 8082, "the REST Proxy"),
-        ("confluentinc/ksqldb-server", "ksqldb", 8088, "ksqlDB's API"),
-        ("provectuslabs/kafka-ui", "ui", 8080, "the web console"),
-        ("obsidiandynamics/kafdrop", "ui", 9000, "the web console"),
+        ("confluentinc/cp-schema-registry", "schema-registry", 8081, "schema-registry"),
+        ("apicurio/apicurio-registry", "schema-registry", 8080, "schema-registry"),
+        ("confluentinc/cp-kafka-rest", "rest-proxy", 8082, "rest-proxy"),
+        ("confluentinc/ksqldb-server", "ksqldb", 8088, "ksqldb"),
+        ("provectuslabs/kafka-ui", "ui", 8080, "console"),
+        ("obsidiandynamics/kafdrop", "ui", 9000, "console"),
         ("conduktor/conduktor-console", "ui", 8080, ""),
         ("danielqsj/kafka-exporter", "exporter", 9308, ""),
     ],
@@ -162,7 +162,7 @@ def test_what_runs_beside(repository: str, role: str, number: int, said: str) ->
 def test_an_api_listens_where_its_settings_say() -> None:
     connect = related_service("confluentinc/cp-kafka-connect", "connect", port(9083))
     connect.settings["listeners"] = written("http://0.0.0.0:9083,https://0.0.0.0:9443")
-    assert admin_interface(only(connect)).data == "Kafka Connect's API"
+    assert admin_interface(only(connect)).data == "connect"
     connect.settings["listeners"] = written("http://0.0.0.0:${PORT}")
     assert admin_interface(only(connect)).is_unknown
     connect.settings["listeners"] = written("http://0.0.0.0:8083")

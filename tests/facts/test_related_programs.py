@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.containers.connect_plugins import plugin_path
-from kafkalint.containers.client_secrets import faults, is_unsecured
+from kafkalint.containers.client_secrets import client_settings, is_unsecured
 from kafkalint.facts import load
 from kafkalint.model import Container, Image, Mount, RelatedService, Variable
 
@@ -35,20 +35,20 @@ def container(image: str, variables: dict[str, str], *mounts: str) -> Container:
     [
         ("/certs/trust.jks", "/tmp/certs:/certs", ""),
         ("/certs/trust.jks", "/tmp/trust:/certs/trust.jks", ""),
-        ("/certs/trust.jks", "/tmp/certs:/others", "is not mounted into its container"),
-        ("/certs", "/tmp/certs:/certs", "is a folder"),
+        ("/certs/trust.jks", "/tmp/certs:/others", "store-not-mounted"),
+        ("/certs", "/tmp/certs:/certs", "store-is-directory"),
         ("/etc/ssl/certs/java/cacerts", "/tmp/certs:/certs", ""),
         ("trust.jks", "/tmp/certs:/certs", ""),
         ("${STORE}", "/tmp/certs:/certs", ""),
     ],
 )
 def test_a_truststore_has_to_be_there(path: str, mount: str, fault: str) -> None:
-    found = faults(container("provectuslabs/kafka-ui:v0.7.2", {STORE: path}, mount))
-    assert [text for text, _ in found] == ([f"{path} {fault}"] if fault else [])
+    found = client_settings(container("provectuslabs/kafka-ui:v0.7.2", {STORE: path}, mount))
+    assert [(problem.code, problem.item) for problem in found] == ([(fault, path)] if fault else [])
 
 
 def test_images_of_ones_own_may_have_the_truststore() -> None:
-    assert not list(faults(container("example/orders:1.0", {STORE: "/certs/trust.jks"})))
+    assert not list(client_settings(container("example/orders:1.0", {STORE: "/certs/trust.jks"})))
 
 
 @pytest.mark.parametrize(

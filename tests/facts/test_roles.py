@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.facts import load
 from kafkalint.facts.nodes.node_roles import is_broker, is_controller, roles
-from kafkalint.facts.quorum.voter_settings import quorum_problem
 from kafkalint.model import Node
 
-from .deployments import cluster, kafka
+from .deployments import cluster, kafka, outcome
 
 load()
 
@@ -26,7 +26,7 @@ def test_a_voter_whom_clients_are_told_of_is_both() -> None:
     node = of_unknown_image(1, controller__quorum__voters=VOTERS, **told)
     cluster(node, of_unknown_image(2, controller__quorum__voters=VOTERS))
     assert roles(node).data == ("broker", "controller")
-    assert quorum_problem(node).data == ""
+    assert outcome(quorum_config(node)) == ""
 
 
 def test_a_voter_alone_in_its_cluster_is_both() -> None:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.checks.listeners.inter_broker import inter_broker_config
+from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.facts import load
-from kafkalint.facts.listeners.inter_broker_listener import inter_broker_problem
-from kafkalint.facts.listeners.refused_listeners import listener_problem
 from kafkalint.model import Container, Image, Node
 from kafkalint.values import known, unknown
 
-from .deployments import HERE, cluster, kafka, written, zookeeper
+from .deployments import HERE, cluster, kafka, outcome, written, zookeeper
 
 load()
 
@@ -45,43 +45,41 @@ def with_setting(node: Node, key: str, text: str) -> Node:
         ("PLAINTEXT://kafka_1:9092", ""),
         ("PLAINTEXT://[2001:db8::1]:9092", ""),
         ("PLAINTEXT://${HOST}:9092", ""),
-        ("kafka:9092", "kafka:9092 in listeners is not NAME://host:port"),
-        ("PLAINTEXT://kafka", "PLAINTEXT://kafka in listeners is not NAME://host:port"),
-        ("PLAINTEXT://:9092,PLAINTEXT://:9093", "listeners has 2 listeners called PLAINTEXT"),
-        ("PLAINTEXT://:9092,SSL://:9092", "PLAINTEXT and SSL listen on the same port 9092"),
+        ("kafka:9092", "endpoint-malformed listeners"),
+        ("PLAINTEXT://kafka", "endpoint-malformed listeners"),
+        ("PLAINTEXT://:9092,PLAINTEXT://:9093", "name-duplicate PLAINTEXT"),
+        ("PLAINTEXT://:9092,SSL://:9092", "port-duplicate 9092"),
         ("PLAINTEXT://:0,SSL://:0", ""),
         ("PLAINTEXT://192.0.2.1:9092,SSL://[2001:db8::1]:9092", ""),
         (
             "PLAINTEXT://192.0.2.1:9092,SSL://192.0.2.2:9092",
-            "PLAINTEXT and SSL listen on the same port 9092",
+            "port-duplicate 9092",
         ),
         (
             "CLIENTS://:9092",
-            "listener CLIENTS has no security protocol in listener.security.protocol.map",
+            "protocol-missing CLIENTS",
         ),
     ],
 )
 def test_listeners_by_themselves(listeners: str, problem: str) -> None:
-    assert listener_problem(broker(listeners=listeners)).data == problem
+    assert outcome(listener_config(broker(listeners=listeners))) == problem
 
 
 def test_a_protocol_is_one_of_four() -> None:
     node = broker(listeners="A://:9092", **{MAP: "A:TLS"})
-    found = listener_problem(node)
-    assert found.data == (
-        "listener.security.protocol.map maps A to TLS, which is not a security protocol"
-    )
+    (found,) = listener_config(node).problems
+    assert (found.code, found.item, found.values) == ("protocol-invalid", "A", {"protocol": "TLS"})
     assert found.origins == node.settings["listener.security.protocol.map"].origins
 
 
 def test_what_is_advertised_is_listened_on() -> None:
     node = broker(listeners="SSL://:9092", advertised__listeners="PLAINTEXT://kafka:9092")
-    assert listener_problem(node).data == "PLAINTEXT is advertised, but not in listeners"
+    assert outcome(listener_config(node)) == "listener-not-opened PLAINTEXT"
 
 
 def test_a_file_without_listeners_is_a_part_of_something() -> None:
     node = broker(advertised__listeners="PLAINTEXT://kafka:9092,SSL://kafka:9093")
-    assert listener_problem(node).is_unknown
+    assert outcome(listener_config(node)) == "?"
 
 
 @pytest.mark.parametrize(
@@ -94,42 +92,42 @@ def test_a_file_without_listeners_is_a_part_of_something() -> None:
             "broker",
             "PLAINTEXT://:9092",
             "",
-            "controller.listener.names is not set, but KRaft requires it",
+            "controller-names-missing",
         ),
         (
             "broker",
             "PLAINTEXT://:9092,CONTROLLER://:9093",
             "CONTROLLER",
-            "a dedicated broker must not open controller listener CONTROLLER",
+            "controller-listener-on-broker CONTROLLER",
         ),
         (
             "broker,controller",
             "PLAINTEXT://:9092",
             "CONTROLLER",
-            "CONTROLLER is in controller.listener.names, but not in listeners",
+            "controller-listener-missing CONTROLLER",
         ),
         (
             "controller",
             "CONTROLLER://:9093,PLAINTEXT://:9092",
             "CONTROLLER",
-            "a dedicated controller opens PLAINTEXT, which is not in controller.listener.names",
+            "broker-listener-on-controller PLAINTEXT",
         ),
         (
             "broker,controller",
             "CONTROLLER://:9093",
             "CONTROLLER",
-            "all listeners are controller listeners, so the broker has none",
+            "broker-listener-missing",
         ),
     ],
 )
 def test_controller_listeners_fit_the_roles(
     roles: str, listeners: str, names: str, problem: str
 ) -> None:
-    assert listener_problem(kraft(roles, listeners, names)).data == problem
+    assert outcome(listener_config(kraft(roles, listeners, names))) == problem
 
 
 def test_controller_names_are_checked_since_3_1() -> None:
-    assert listener_problem(kraft("broker", "PLAINTEXT://:9092", "", "3.0")).data == ""
+    assert outcome(listener_config(kraft("broker", "PLAINTEXT://:9092", "", "3.0"))) == ""
 
 
 @pytest.mark.parametrize(
@@ -138,8 +136,8 @@ def test_controller_names_are_checked_since_3_1() -> None:
 def test_controllers_are_advertised_since_3_9(version: str, refused: bool) -> None:
     node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093", version=version)
     text = "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
-    found = listener_problem(with_setting(node, "advertised.listeners", text))
-    assert ("controller listener CONTROLLER" in found.data) is refused
+    found = listener_config(with_setting(node, "advertised.listeners", text))
+    assert ("controller-listener-advertised" in found.codes) is refused
 
 
 @pytest.mark.parametrize(
@@ -147,20 +145,20 @@ def test_controllers_are_advertised_since_3_9(version: str, refused: bool) -> No
 )
 def test_a_controller_alone_advertises_nothing_up_to_3_8(version: str, refused: bool) -> None:
     node = kraft("controller", "CONTROLLER://:9093", version=version)
-    found = listener_problem(with_setting(node, "advertised.listeners", "CONTROLLER://c:9093"))
-    assert bool(found.data) is refused
+    found = listener_config(with_setting(node, "advertised.listeners", "CONTROLLER://c:9093"))
+    assert ("controller-advertises" in found.codes) is refused
 
 
 def test_zookeeper_mode_refuses_controller_names_unless_it_migrates() -> None:
     node = broker(listeners="PLAINTEXT://:9092", controller__listener__names="CONTROLLER")
-    assert "not allowed in ZooKeeper mode" in listener_problem(node).data
+    assert "controller-names-with-zookeeper" in outcome(listener_config(node))
     migrating = broker(
         listeners="PLAINTEXT://:9092",
         controller__listener__names="CONTROLLER",
         zookeeper__metadata__migration__enable="true",
         **{MAP: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"},
     )
-    assert listener_problem(migrating).data == ""
+    assert outcome(listener_config(migrating)) == ""
 
 
 def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Node:
@@ -195,7 +193,7 @@ def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Nod
 )
 def test_3_9_0_refuses_a_wildcard(family: str, tag: str, host: str, refused: bool) -> None:
     node = in_image(family, tag, f"PLAINTEXT://:9092,CONTROLLER://{host}:9093")
-    assert ("3.9.0 refuses" in listener_problem(node).data) is refused
+    assert ("controller-binds-wildcard" in outcome(listener_config(node))) is refused
 
 
 def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:
@@ -203,19 +201,19 @@ def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:
     node = in_image(
         "apache-kafka", "3.9.0", listeners, "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
     )
-    assert listener_problem(node).data == ""
+    assert outcome(listener_config(node)) == ""
 
 
 def test_zookeeper_servers_have_no_listeners() -> None:
     node = zookeeper(clientPort="2181")
     cluster(node)
-    assert listener_problem(node).data == inter_broker_problem(node).data == ""
+    assert outcome(listener_config(node)) == outcome(inter_broker_config(node)) == ""
 
 
 def test_listeners_that_are_filled_in_elsewhere() -> None:
     node = broker(listeners="${LISTENERS}")
-    assert listener_problem(node).is_unknown
-    assert inter_broker_problem(node).is_unknown
+    assert outcome(listener_config(node)) == "?"
+    assert outcome(inter_broker_config(node)) == "?"
 
 
 @pytest.mark.parametrize(
@@ -225,8 +223,7 @@ def test_listeners_that_are_filled_in_elsewhere() -> None:
         ({"listeners": "SSL://:9092", "security__inter__broker__protocol": "SSL"}, ""),
         (
             {"listeners": "SSL://:9092"},
-            "inter.broker.listener.name is not set and defaults to PLAINTEXT, "
-            "which is not in listeners",
+            "name-missing",
         ),
         (
             {
@@ -234,15 +231,15 @@ def test_listeners_that_are_filled_in_elsewhere() -> None:
                 "inter__broker__listener__name": "PLAINTEXT",
                 "security__inter__broker__protocol": "PLAINTEXT",
             },
-            "inter.broker.listener.name and security.inter.broker.protocol must not both be set",
+            "name-and-protocol",
         ),
         (
             {"listeners": "PLAINTEXT://:9092", "inter__broker__listener__name": "INTERNAL"},
-            "inter.broker.listener.name is INTERNAL, which has no security protocol",
+            "protocol-missing",
         ),
         (
             {"listeners": "PLAINTEXT://:9092", "inter__broker__listener__name": "SSL"},
-            "inter-broker listener SSL is not in listeners",
+            "not-advertised",
         ),
         (
             {
@@ -251,32 +248,31 @@ def test_listeners_that_are_filled_in_elsewhere() -> None:
                 MAP: "A:SSL,B:SSL",
                 "inter__broker__listener__name": "b",
             },
-            "inter-broker listener B is not in advertised.listeners",
+            "not-advertised",
         ),
         (
             {"listeners": "PLAINTEXT://:9092", MAP: "PLAINTEXT:SSL"},
-            "inter.broker.listener.name is not set, so brokers speak PLAINTEXT to the listener"
-            " PLAINTEXT, but listener.security.protocol.map gives it SSL",
+            "protocol-mismatch",
         ),
     ],
 )
 def test_inter_broker_listener(settings: dict[str, str], problem: str) -> None:
-    assert inter_broker_problem(broker(**settings)).data == problem
+    assert outcome(inter_broker_config(broker(**settings))) == problem
 
 
 def test_a_combined_node_does_not_replicate_over_the_controller_listener() -> None:
     node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093")
     with_setting(node, "inter.broker.listener.name", "CONTROLLER")
-    assert "inter-broker listener CONTROLLER" in inter_broker_problem(node).data
+    assert "not-advertised" in outcome(inter_broker_config(node))
 
 
 def test_one_of_two_ways_may_be_left_out_by_a_template() -> None:
     node = broker(listeners="SSL://:9092", security__inter__broker__protocol="SSL")
     node.settings["inter.broker.listener.name"] = unknown("a condition decides it", HERE)
-    assert inter_broker_problem(node).is_unknown
+    assert outcome(inter_broker_config(node)) == "?"
 
 
 def test_a_key_that_is_not_set_in_a_partial_file() -> None:
     node = kafka(partial="an overlay", listeners="SSL://:9092")
     cluster(node)
-    assert inter_broker_problem(node).is_unknown
+    assert outcome(inter_broker_config(node)) == "?"

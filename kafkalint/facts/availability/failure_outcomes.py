@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import NamedTuple
 
-from kafkalint.facts import Problems, fact, once, problem
+from kafkalint.facts import fact, once
 from kafkalint.facts.availability import failure_formulas as failure
 from kafkalint.facts.availability.racks import (
     are_spread,
@@ -18,7 +18,6 @@ from kafkalint.facts.availability.racks import (
     possible_zones,
     room_by_zone,
     zone,
-    zone_count,
     zone_of_host,
 )
 from kafkalint.facts.health.partition_state import racks, worst_rack
@@ -42,11 +41,7 @@ from kafkalint.facts.topics.topic_list import (
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import versions
 from kafkalint.model import Cluster, Node, Quorum, Topic
-from kafkalint.regex import regex
 from kafkalint.values import Undecided, Value, all_of, all_origins, derive, known, unknown
-
-_OF_POD = regex(r"[\w-]+-\d+\.[\w-]+(?:\.[\w-]+(?:\.svc(?:\.cluster\.local)?)?)?\.?")
-_OF_SERVICE = regex(r"[a-z][\w-]*")
 
 
 @fact
@@ -227,44 +222,6 @@ def survives_zone_loss(quorum: Quorum) -> Value[bool]:
     if len(confined.or_else(())) in (1, 2):
         return confined.with_data(False)
     return votes_by_zone(quorum).map(lambda zones: failure.quorum_survives_each([*zones.values()]))
-
-
-def _absent_voters(quorum: Quorum) -> Problems:
-    """Any voter, where those that nothing here can be are a minority that leaves none to lose."""
-    members = [node.container for node in quorum.cluster.nodes if node.container]
-    names = {name.lower() for each in members for name in (*each.names, *(each.resolves or ()))}
-    gone = [voter for voter in quorum.voters if voter.host.lower() not in names]
-    total, here = quorum.size.or_else(0), len(quorum.voters) - len(gone)
-    has_pods = any(node.pod for node in quorum.cluster.nodes)
-    in_sight = members and all(each.resolves is not None for each in members)
-    form = _OF_POD if has_pods else _OF_SERVICE
-    are_ours = (has_pods or in_sight) and all(form.fullmatch(voter.host) for voter in gone)
-    if gone and are_ours and here == failure.majority(total):
-        hosts = ", ".join(voter.host for voter in gone)
-        text = f"any one voter: these files lack {len(gone)} of its {total} voters ({hosts})"
-        yield known(text, *(voter.origin for voter in gone))
-
-
-@problem
-def shared_failure_domain(quorum: Quorum) -> Problems:
-    """The machine or zone whose loss leaves no majority: "machine c1 (2 of 3 voters)"; else ""."""
-    yield from _absent_voters(quorum)
-    by_host = votes_by_host(quorum)
-    yield _majority_holder("machine", by_host) if by_host.is_known else by_host.with_data(None)
-    survives = survives_zone_loss(quorum)
-    if survives.or_else(True) or zone_count(quorum.cluster).or_else(0) == 1:
-        return  # a cluster in one zone has a finding of its own
-    by_zone = votes_by_zone(quorum)
-    yield _majority_holder("zone", by_zone) if by_zone.is_known else survives.with_data("one zone")
-
-
-def _majority_holder(kind: str, votes: Value[dict[str, int]]) -> Value[str]:
-    total = sum(votes.data.values())
-    name, most = max(votes.data.items(), key=lambda item: item[1], default=("", 0))
-    text = (
-        "" if failure.quorum_continues(total, most) else f"{kind} {name} ({most} of {total} voters)"
-    )
-    return known(text, *votes.origins)
 
 
 def is_concentrated(quorum: Quorum) -> bool:

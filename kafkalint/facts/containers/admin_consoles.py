@@ -50,15 +50,14 @@ def _interface(
     name = family.name if family else ""
     if role not in INTERFACES["apis"]:
         is_open = role == "ui" and name in INTERFACES["open_consoles"]
-        return known("the web console" if is_open else "", *number.origins)
+        return known("console" if is_open else "", *number.origins)
     if not number.is_known:
         return unknown(number.reason or "the port is not known", *number.origins)
-    api = INTERFACES["apis"][role][0]
     ports = listening_ports(related_service)
     if ports is None:
         return unknown("its listeners have no value in these files", *number.origins)
     return known(
-        api if number.data in (ports or {usual_port(related_service)}) else "", *number.origins
+        role if number.data in (ports or {usual_port(related_service)}) else "", *number.origins
     )
 
 

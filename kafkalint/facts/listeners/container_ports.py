@@ -61,16 +61,6 @@ def is_open(port: PublishedPort) -> Value[bool]:
     return answer.at(tuple(dict.fromkeys(origins)) or (port.anchor,))
 
 
-@fact
-def silence(port: PublishedPort) -> str:
-    """Why nothing answers on a port that is not open."""
-    own = listener(port)
-    if own is not None and is_bound_to_loopback(own).or_else(False):
-        text = f"{own.name} listens only on {own.host.data} inside the container"
-        return f"{text}, so published port {port.target.data} does not reach it"
-    return f"nothing in the container listens on published port {port.target.data}"
-
-
 def listens_on(node: Node, number: int) -> Value[bool]:
     """Whether something in the node's container listens on a port."""
     container, image = node.container, node.container.image if node.container else None

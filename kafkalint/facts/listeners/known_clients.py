@@ -9,7 +9,7 @@ from kafkalint.facts.nodes.node_roles import brokers, runs
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.hosts import is_address, is_loopback, is_private_address
 from kafkalint.regex import regex
-from kafkalint.values import Value, known
+from kafkalint.values import Value
 
 _OF_MACHINE = regex(r"ec2-[\d-]+\.|[\w.-]+\.cloudapp\.")
 """Public names that clouds give to machines."""
@@ -17,7 +17,7 @@ _OF_MACHINE = regex(r"ec2-[\d-]+\.|[\w.-]+\.cloudapp\.")
 
 @once
 def redirected_client(node: Node) -> tuple[Listener, str, Value[str]] | None:
-    """A listener, the host that clients know it by, and why they get no further; None if they do.
+    """Return a listener that misdirects remote clients, their bootstrap host and its setting.
 
     Only one listener of the cluster may answer on their port: else they may mean another one.
     """
@@ -29,11 +29,8 @@ def redirected_client(node: Node) -> tuple[Listener, str, Value[str]] | None:
         for listener in (each for each in answering if each.node is node):
             shown = listener.advertised_host
             is_named = bool(shown.data) and host.startswith(f"{shown.data}.".lower())
-            end = _wrong_end(listener, host) if is_named or len(answering) == 1 else ""
-            if end:
-                text = f"clients that connect to {sought.data} ({sought.origins[0].path}) are"
-                text = f"{text} redirected to {end}"
-                return listener, host, known(text, *shown.origins, *sought.origins)
+            if (is_named or len(answering) == 1) and _is_unreachable(listener, host):
+                return listener, host, sought
     return None
 
 
@@ -49,30 +46,22 @@ def _ports(listener: Listener) -> set[str]:
     return {str(p.published.data) for p in container.ports if p.target.or_else(0) == bound}
 
 
-def _wrong_end(listener: Listener, host: str) -> str:
-    """Where a client elsewhere is sent that can't reach it there; "" if it can, or may."""
-    if not listener.advertised_host.is_known:
-        return ""
-    shown = str(listener.advertised_host.data).lower()
-    is_machine = is_address(host) or _OF_MACHINE.match(host) is not None
-    if is_loopback(shown):
-        return f"{shown}, which is their own machine" if is_machine else ""
-    if not shown:
-        end = "the host name of the broker's machine, as advertised.listeners is not set"
-        return end if is_machine and listener.node.container is None else ""
-    if "." not in shown:
-        return f"{shown}, a name without its domain" if host.startswith(f"{shown}.") else ""
-    is_outside = is_machine and not is_private_address(host)
-    return f"{shown}, a private address" if is_outside and is_private_address(shown) else ""
-
-
-def redirection_of_clients(node: Node) -> Value[str]:
-    """Why clients that a file names cannot use what the broker advertises; "" if they can."""
-    redirect = redirected_client(node)
-    return redirect[2] if redirect else known("", node.anchor)
-
-
 @fact
 def redirects_known_clients(node: Node) -> bool:
-    """Whether there are such clients."""
+    """Whether a remote client in these files cannot reach the address that it advertises."""
     return redirected_client(node) is not None
+
+
+def _is_unreachable(listener: Listener, host: str) -> bool:
+    """Return whether a client that bootstraps from `host` cannot reach the advertised host."""
+    if not listener.advertised_host.is_known:
+        return False
+    advertised = str(listener.advertised_host.data).lower()
+    is_machine = is_address(host) or _OF_MACHINE.match(host) is not None
+    if is_loopback(advertised):
+        return is_machine
+    if not advertised:
+        return is_machine and listener.node.container is None
+    if "." not in advertised:
+        return host.startswith(f"{advertised}.")
+    return is_machine and not is_private_address(host) and is_private_address(advertised)

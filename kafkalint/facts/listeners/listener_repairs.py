@@ -8,47 +8,38 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from kafkalint.facts import fact
-from kafkalint.facts.listeners.advertised_addresses import (
-    META_ADDRESSES,
-    SWARM_REPLACES,
-    advertised_problem,
-)
-from kafkalint.facts.listeners.advertised_ports import advertised_listeners, is_overridable
+from kafkalint.facts.listeners.advertised_ports import is_overridable
 from kafkalint.facts.listeners.bound_addresses import is_foreign
-from kafkalint.facts.listeners.controller_listeners import ADVERTISED
-from kafkalint.facts.listeners.host_listeners import host_name, split_advertised, split_listeners
-from kafkalint.facts.listeners.inter_broker_listener import has_other_protocol, inter_broker_problem
-from kafkalint.facts.listeners.known_clients import redirected_client
+from kafkalint.facts.listeners.controller_listeners import rejected_wildcards
+from kafkalint.facts.listeners.mapped_listeners import mapped_names
 from kafkalint.facts.listeners.published_ports import (
     PublishedPort,
     admin_interface,
+    has_own_network,
     is_on_host_network,
     listener,
     published_ports,
 )
-from kafkalint.facts.listeners.refused_listeners import listener_problem, mapped_names
 from kafkalint.facts.listeners.resolved_listeners import (
     controller_listener_names,
     endpoints,
-    inter_broker_listener,
     listeners,
     listeners_by_own_vote,
     ports_of_own_vote,
 )
 from kafkalint.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
-from kafkalint.facts.nodes.node_roles import brokers, is_broker, is_controller
+from kafkalint.facts.nodes.node_roles import brokers, is_controller
 from kafkalint.facts.settings.effective_settings import is_set
 from kafkalint.model import Cluster, Container, Node
 from kafkalint.model.hosts import is_loopback
 
-_NAME = "inter.broker.listener.name"
-_PROTOCOL = "security.inter.broker.protocol"
 _USUAL_PORT = "9093"
 """Of controllers, in Kafka's own files."""
 _BY_NAME = ("SASL_SSL", "SASL_PLAINTEXT", "SSL", "PLAINTEXT")
 
 
-def _written(node: Node, key: str) -> str:
+def written_text(node: Node, key: str) -> str:
+    """Return the text that the files set for `key`, or "" if it is not set or unknown."""
     value = node.settings.get(key)
     return (value.or_else("") or "") if value is not None and is_set(node, key) else ""
 
@@ -56,19 +47,19 @@ def _written(node: Node, key: str) -> str:
 @fact
 def repaired_listeners(node: Node) -> str:
     """`listeners` with the controller's own, and without what a broker or Kafka refuses."""
-    problem, names = listener_problem(node).or_else(""), controller_listener_names(node)
-    written = _written(node, "listeners")
-    if not problem or not names.is_known or not written:
+    names = controller_listener_names(node)
+    written = written_text(node, "listeners")
+    if not names.is_known or not written:
         return ""
     kept = []
     for entry in written.split(","):
         name = entry.partition("://")[0].strip().upper()
         if name in names.data and not is_controller(node).or_else(True):
             continue
-        is_refused = name in names.data and "refuses 0.0.0.0" in problem
+        is_refused = name in rejected_wildcards(node)
         entry = entry.replace("://0.0.0.0:", "://:") if is_refused else entry
         foreign = [point for point in endpoints(entry) if is_foreign(node, point)]
-        is_bound = "cannot bind" in problem and foreign
+        is_bound = has_own_network(node.container) and foreign
         kept.append(entry.replace(f"://{foreign[0].host}:", "://:") if is_bound else entry)
     opened = {point.name: point.port for point in endpoints(written)}
     missing = [name for name in names.data if name not in opened]
@@ -81,7 +72,7 @@ def repaired_listeners(node: Node) -> str:
 @fact
 def repaired_protocol_map(node: Node) -> str:
     """listener.security.protocol.map with SASL-SSL as SASL_SSL, and with all listeners."""
-    written = _written(node, KEY)
+    written = written_text(node, KEY)
     mapped = list(mapped_names(node))
     missing = [name for name, value in mapped if value.is_known and not value.data]
     if missing and not written:
@@ -118,101 +109,6 @@ def missing_controller_names(node: Node) -> str:
     if names is not None:
         return ",".join(names.data)
     return next((each.name for each in listeners(node) if each.name == "CONTROLLER"), "")
-
-
-@fact
-def needless_inter_broker_key(node: Node) -> str:
-    """What Kafka refuses and nothing needs: the protocol beside a name, a name on a controller."""
-    is_named = _written(node, _NAME) or meant_inter_broker_listener(node)
-    if is_named and _written(node, _PROTOCOL):
-        return _PROTOCOL
-    is_alone = is_broker(node).or_else(True) is False
-    return _NAME if is_alone and inter_broker_problem(node).or_else("") else ""
-
-
-@fact
-def meant_inter_broker_listener(node: Node) -> str:
-    """The listener that brokers use by its protocol's name, if it has another protocol.
-
-    Else the broker's only listener where the one that is chosen, or the default, does not exist.
-    """
-    if has_other_protocol(node).data:
-        return str(inter_broker_listener(node).data)
-    own = [each.name for each in listeners(node) if not each.is_controller.or_else(True)]
-    if (
-        is_set(node, _PROTOCOL)
-        or _written(node, _NAME) in own
-        or not is_broker(node).or_else(False)
-    ):
-        return ""
-    is_refused = bool(inter_broker_problem(node).or_else(""))
-    return own[0] if is_refused and len(own) == 1 and own[0] != "?" else ""
-
-
-@fact
-def advertised_with_inter_broker_listener(node: Node) -> str:
-    """advertised.listeners with the inter-broker listener, by the name of the container."""
-    written, name = _written(node, ADVERTISED), _written(node, _NAME).strip().upper()
-    host = host_name(node)
-    if not written or not host or not inter_broker_problem(node).or_else(""):
-        return ""
-    if name in {point.name for point in endpoints(written)}:
-        return ""
-    own = [each for each in listeners(node) if each.name == name]
-    ports = [each.port.or_else(None) for each in own if not each.is_controller.or_else(True)]
-    return f"{written},{name}://{host}:{ports[0]}" if ports and ports[0] else ""
-
-
-@fact
-def repaired_advertised_listeners(node: Node) -> str:
-    """advertised.listeners with the ports that Docker publishes, and without 0.0.0.0."""
-    if in_two := split_advertised(node):
-        return in_two
-    written, problem = _written(node, ADVERTISED), advertised_problem(node).or_else("") or ""
-    lost, host = (redirected_client(node) or (None, ""))[:2] if problem else (None, "")
-    own = {listener.name: listener for listener in advertised_listeners(node)}
-    if lost and not written and len(own) == 1 and _written(node, "listeners"):
-        return f"{lost.name}://{host}:{lost.port.data}"
-    if not written or not problem:
-        return ""
-    is_shared = "the same address" in problem
-    ports = node.container.ports if node.container else ()
-    entries = []
-    for entry in written.split(","):
-        point = next(iter(endpoints(entry)), None)
-        listener = own.get(point.name) if point else None
-        if point is None or listener is None:
-            entries.append(entry)
-            continue
-        is_unknown = f"advertises {point.host.lower()}, and no" in problem and host_name(node)
-        is_replaced = not point.host and SWARM_REPLACES in problem and host_name(node)
-        if point.host.strip("[]") in META_ADDRESSES or is_unknown or is_replaced:
-            entry = entry.replace(f"://{point.host}:", f"://{host_name(node)}:")
-        if listener is lost:
-            entry = entry.replace(f"://{point.host}:", f"://{host}:")
-        bound = listener.port.or_else(None)
-        public = [p.published.or_else(None) for p in ports if p.target.or_else(0) == bound]
-        if len(public) == 1 and public[0] and (is_shared or is_loopback(point.host)):
-            entry = f"{entry.rpartition(':')[0]}:{public[0]}"
-        entries.append(entry)
-    return ",".join(entries) if entries != written.split(",") else ""
-
-
-@fact
-def listeners_beside_repaired_advertised(node: Node) -> str:
-    """`listeners` as it has to be beside `repaired_advertised_listeners`.
-
-    Without 0.0.0.0, which is also advertised where nothing else is; and written out where an
-    image works it out from advertised.listeners, since brokers keep their ports.
-    """
-    if in_two := split_listeners(node):
-        return in_two
-    written = _written(node, "listeners")
-    if not written and repaired_advertised_listeners(node) and node.container is not None:
-        return ",".join(f"{each.name}://:{each.port.or_else('')}" for each in listeners(node))
-    if _written(node, ADVERTISED) or not advertised_problem(node).or_else(""):
-        return ""
-    return written.replace("://0.0.0.0:", "://:") if "://0.0.0.0:" in written else ""
 
 
 _LOOPBACK = "127.0.0.1"
@@ -268,7 +164,7 @@ def _is_here(host: str, inside: set[str]) -> bool:
 @fact
 def opened_listeners(port: PublishedPort) -> str:
     """`listeners` without the address of the container itself; "" where that is not at fault."""
-    own, written = listener(port), _written(port.node, "listeners") if port.node else ""
+    own, written = listener(port), written_text(port.node, "listeners") if port.node else ""
     if own is None or not is_loopback(own.host.or_else("") or ""):
         return ""
     opened = written.replace(f"{own.name}://{own.host.data}:", f"{own.name}://:")

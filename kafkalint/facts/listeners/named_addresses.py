@@ -11,7 +11,7 @@ from kafkalint.kafka.images import recognise
 from kafkalint.model import Container
 from kafkalint.model.hosts import SERVERS, is_loopback
 from kafkalint.regex import regex
-from kafkalint.values import Value, known, unknown
+from kafkalint.values import Value, absent, known
 
 _NAMES_KAFKA = regex(r"(?i)kafka|broker|bootstrap")
 _NAMES_ANOTHER = regex(
@@ -73,20 +73,21 @@ def _own_port(name: str, ports: Mapping[str, str]) -> str:
     return next((ports[each] for each in names if each in ports), "")
 
 
-def lost_service(address: Address, container: Container) -> Value[str]:
-    """Why a Service of Kubernetes does not lead to a server; "" if it does, unknown without one."""
-    ports = container.service_ports.get(address.host)
-    if ports is not None and ports.is_absent and ports.reason:
-        text = (
-            f"Service {address.host} is in namespace {ports.reason}, which the address must include"
-        )
-        return known(f"{text}: {address.host}.{ports.reason}", *ports.origins)
-    if ports is None or ports.is_absent:
-        return unknown(f"{address.host} is no Service in these files")
-    name = address.host.partition(".")[0]
+def service_defect(address: Address, container: Container | None) -> Value[str]:
+    """Return the reason why a Kubernetes Service does not lead to a server.
+
+    Returns:
+        "service-in-other-namespace", "service-without-pods", "service-port-missing" or "localhost";
+        absent if the address works or is not a Service in these files.
+    """
+    ports = container.service_ports.get(address.host) if container else None
+    if ports is None:
+        return absent()
+    if ports.is_absent:
+        return known("service-in-other-namespace", *ports.origins) if ports.reason else absent()
     if is_loopback(address.host):
-        return known(f"{address.host} is its own pod, where there is no broker")
+        return known("localhost")
     if not ports.data:
-        return known(f"Service {name} selects none of the pods", *ports.origins)
+        return known("service-without-pods", *ports.origins)
     is_open = whole_number(address.port) in ports.data
-    return known("" if is_open else f"Service {name} has no port {address.port}", *ports.origins)
+    return absent() if is_open else known("service-port-missing", *ports.origins)

@@ -91,9 +91,9 @@ def _host_ports(node: Node) -> Iterator[PublishedPort]:
 
 
 @fact
-def verb(port: PublishedPort) -> str:
-    """What the container does with it: "publishes", or in the host's network "listens on"."""
-    return "listens on" if is_on_host_network(port.container) else "publishes"
+def uses_host_network(port: PublishedPort) -> bool:
+    """Whether the container opens it directly on the host, without publishing it."""
+    return is_on_host_network(port.container)
 
 
 class HostContainer(Entity):
@@ -110,21 +110,6 @@ def host_containers(cluster: Cluster) -> Iterable[HostContainer]:
         container = owner.container
         if isinstance(container, Container) and is_on_host_network(container):
             yield HostContainer(owner.name, owner.anchor, container)
-
-
-@fact
-def ignored_ports(host_container: HostContainer) -> Value[int]:
-    """How many ports it publishes in vain."""
-    ports, mode = host_container.container.ports, host_container.container.network_mode
-    return known(len(ports), *(port.origin for port in ports), *mode.origins)
-
-
-@fact
-def moved_ports(host_container: HostContainer) -> str:
-    """The ports that it publishes under another number; "" without one."""
-    ports = host_container.container.ports
-    moved = [each for each in ports if each.published.or_else(0) not in (0, each.target.or_else(0))]
-    return ", ".join(str(port.published.data) for port in moved)
 
 
 @fact
@@ -195,7 +180,10 @@ def is_secured(port: PublishedPort) -> Value[bool]:
 
 @fact
 def admin_interface(port: PublishedPort) -> Value[str]:
-    """The administrative interface on this port, "ZooKeeper's client port"; "" if there is none."""
+    """The kind of administrative interface on this port; "" if there is none.
+
+    One of "zookeeper-client", "zookeeper-peer", "controller", "console", or the role of a service.
+    """
     if port.related_service is not None:
         return admin_interface_of(port.related_service, port.container, port.target)
     node, number = port.node, port.target
@@ -205,11 +193,11 @@ def admin_interface(port: PublishedPort) -> Value[str]:
         return _of_zookeeper(node, number)
     own = listener(port)
     if own is not None and own.is_controller.or_else(False):
-        return known("the controller listener", port.port.origin)
+        return known("controller", port.port.origin)
     connect = node.settings.get("zookeeper.connect")  # some images run both in one container
     host, _, client = (connect.or_else("") if connect else "").partition("/")[0].rpartition(":")
     if is_loopback(host) and number.is_known and client == str(number.data):
-        return known("ZooKeeper's client port", port.port.origin)
+        return known("zookeeper-client", port.port.origin)
     return known("", port.anchor)
 
 
@@ -227,17 +215,17 @@ def _of_zookeeper(node: Node, number: Value[int]) -> Value[str]:
     text = str(number.data)
     client = node.settings.get("clientPort")
     if client is not None and client.is_known and client.data.strip() == text:
-        return known("ZooKeeper's client port", *number.origins)
+        return known("zookeeper-client", *number.origins)
     if client is None and text in _ports_of_clients(node.cluster):
-        return known("ZooKeeper's client port", *number.origins)
+        return known("zookeeper-client", *number.origins)
     for key, value in node.settings.items():
         if not key.startswith("server.") or not value.is_known:
             continue
         peers, _, own = value.data.partition(";")
         if own.rpartition(":")[2].strip() == text:
-            return known("ZooKeeper's client port", *number.origins)
+            return known("zookeeper-client", *number.origins)
         if text in peers.split(":")[1:3]:
-            return known("ZooKeeper's peer port", *number.origins)
+            return known("zookeeper-peer", *number.origins)
     return known("", *number.origins)
 
 

@@ -49,12 +49,10 @@ def exposes_public_listeners(ingress: Ingress) -> Value[bool]:
 
 
 @fact
-def shown_ports(ingress: Ingress) -> str:
-    """The opened ports: "port 9094", "ports 9092 to 9098", "all ports"."""
+def port_range(ingress: Ingress) -> str:
+    """The opened ports: "9094" or "9092-9098"."""
     first, last = ingress.from_port.or_else(0), ingress.to_port.or_else(_LAST_PORT)
-    if first <= 1 and last >= _LAST_PORT:
-        return "all ports"
-    return f"port {first}" if first == last else f"ports {first} to {last}"
+    return str(first) if first == last else f"{first}-{last}"
 
 
 _LAST_PORT = 65535

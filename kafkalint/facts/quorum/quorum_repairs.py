@@ -10,9 +10,8 @@ from kafkalint.containers.addresses import voters as voters_in
 from kafkalint.facts import fact, once
 from kafkalint.facts.listeners.host_listeners import host_name
 from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import controllers, is_controller
+from kafkalint.facts.nodes.node_roles import controllers, is_controller, is_kraft
 from kafkalint.facts.quorum.node_ids import node_id
-from kafkalint.facts.quorum.voter_settings import quorum_problem
 from kafkalint.facts.settings.effective_settings import is_set
 from kafkalint.model import Cluster, Node
 from kafkalint.values import absent
@@ -47,7 +46,7 @@ def missing_node_id(node: Node) -> str:
 
 
 @fact
-def repaired_voters(node: Node) -> str:
+def reachable_voters(node: Node) -> str:
     """controller.quorum.voters with the address that each controller really has.
 
     Never other controllers than before: those without data could elect a leader without topics.
@@ -55,7 +54,15 @@ def repaired_voters(node: Node) -> str:
     written = node.settings.get(QUORUM_KEYS[0], absent()).or_else("") or ""
     present, known = voters_in(written), _addresses(node.cluster)
     is_same = {str(each.id) for each in present} == known.keys()
-    if not known or not (is_same or not present) or not quorum_problem(node).or_else(""):
+    if not known or not (is_same or not present):
         return ""
     voters = ",".join(f"{number}@{address}" for number, address in known.items())
     return voters if voters != written else ""
+
+
+@fact
+def repaired_voters(node: Node) -> str:
+    """controller.quorum.voters for a node that has no quorum settings; "" for any other node."""
+    values = (node.settings[key] for key in QUORUM_KEYS if key in node.settings)
+    is_configured = node.partial or any(value.or_else("?") for value in values)
+    return "" if is_configured or not is_kraft(node).or_else(True) else reachable_voters(node)

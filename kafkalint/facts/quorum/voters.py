@@ -184,3 +184,9 @@ def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
     if reason:
         size = unknown(reason, *connect.origins)
     return _quorum(cluster, "zookeeper", size, voters)
+
+
+@fact
+def has_quorum_settings(node: Node) -> bool:
+    """Whether voters or bootstrap servers are set, in KRaft or ZooKeeper mode."""
+    return node.software == "kafka" and any(key in node.settings for key in QUORUM_KEYS)

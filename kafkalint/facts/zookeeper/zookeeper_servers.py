@@ -8,7 +8,7 @@ from __future__ import annotations
 from kafkalint.containers.addresses import Address, servers
 from kafkalint.facts import Problems, fact, problem
 from kafkalint.facts.listeners.container_ports import listens_on
-from kafkalint.facts.listeners.named_addresses import lost_service
+from kafkalint.facts.listeners.named_addresses import service_defect
 from kafkalint.facts.listeners.published_ports import has_own_network
 from kafkalint.facts.nodes.node_roles import brokers, is_kraft, is_zookeeper_mode, zookeepers
 from kafkalint.facts.settings.effective_settings import effective, is_set, text_of
@@ -214,9 +214,8 @@ def unreached(address: Address, node: Node) -> Value[str]:
         if listens_on(node, port).or_else(True):
             return unknown("the container may run ZooKeeper as well")
         return known(f"{address.host} is the broker's own container")
-    lost = lost_service(address, node.container) if node.container else absent()
-    if lost.or_else(""):
-        return lost
+    if (defect := service_defect(address, node.container)).is_known:
+        return defect.with_data(f"Service {address.host} does not lead to ZooKeeper")
     own_hosts = node.container.other_hosts if node.container else ()
     for server in zookeepers(node.cluster):
         names = server.container.names if server.container else ()

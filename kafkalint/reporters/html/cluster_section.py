@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.checklist import Status
 from kafkalint.facts.authentication.listener_authentication import requires_authentication
 from kafkalint.facts.availability.racks import zone
-from kafkalint.facts.listeners.client_connections import connection_problem, reached_listeners
+from kafkalint.facts.listeners.client_connections import reached_listeners
 from kafkalint.facts.listeners.published_ports import exposure
 from kafkalint.facts.listeners.resolved_listeners import listeners
 from kafkalint.facts.nodes.node_roles import copies, roles
@@ -55,7 +55,7 @@ def sections(report: Report) -> Iterator[Printed]:
             "tally": _readiness.tally(report, cluster),
             "checklist": _readiness.rows(own, cluster),
             "zones": _zones(cluster, problems),
-            "clients": [*_clients(cluster)],
+            "clients": [*_clients(cluster, own.active)],
             "losses": [*_effects_of_losses(cluster)],
             "broken": [entry for entry in all_entries if entry.is_broken],
             "problems": [entry for entry in all_entries if not entry.is_broken],
@@ -126,11 +126,16 @@ def _door(listener: Listener, clients: Sequence[str]) -> Printed:
     }
 
 
-def _clients(cluster: Cluster) -> Iterator[Printed]:
+def _clients(cluster: Cluster, findings: Sequence[Finding]) -> Iterator[Printed]:
     """The services beside the brokers, and why one cannot connect."""
+    messages = {
+        scope["related_service"].name: finding.message
+        for finding in reversed(findings)
+        if finding.rule.id == "client-cannot-connect"
+        for scope in finding.subjects
+    }
     for service in cluster.related_services:
-        problem = str(connection_problem(service).or_else(""))
-        problem = problem.removeprefix("Kafka").lstrip(": ").removeprefix("at ")
+        problem = messages.get(service.name, "")
         role = service.role.replace("-", " ")
         reached = listed([listener.name for listener in reached_listeners(service)])
         role = _ROLES.get(role, role)

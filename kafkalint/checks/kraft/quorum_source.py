@@ -1,0 +1,21 @@
+"""Checks the choice between a static and a dynamic quorum (KIP-853)."""
+
+from __future__ import annotations
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.containers.addresses import QUORUM_KEYS
+from kafkalint.kafka import versions
+from kafkalint.model import Node
+from kafkalint.values import absent, all_origins
+
+
+@check
+def quorum_source(node: Node) -> Problems:
+    """Yield a problem if bootstrap servers are set together with voters, or before Kafka 3.9."""
+    voters, servers = (node.settings.get(key, absent()) for key in QUORUM_KEYS)
+    if not (servers.get() or "").strip():
+        return
+    if (voters.get() or "").strip():
+        yield Problem("both-set", all_origins((voters, servers)))
+    elif not versions.at_least(node.version, "3.9").need():
+        yield Problem("dynamic-unsupported", servers.origins)

@@ -1,0 +1,1 @@
+"""Checks of listeners, their ports and their clients."""

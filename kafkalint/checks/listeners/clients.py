@@ -1,0 +1,258 @@
+"""Connections of services beside the brokers, followed to the address that a listener advertises.
+
+A client asks its bootstrap address for the cluster's metadata, and then connects to what the
+listener that answered advertises. Both addresses have to work from the client's container.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain
+from re import Match
+
+from kafkalint.checks import Problem, Problems, check
+from kafkalint.checks.listeners.client_security import (
+    own_setting,
+    provider_settings,
+    rejected_authentication,
+)
+from kafkalint.checks.listeners.precedence import first_per_item
+from kafkalint.checks.listeners.service_urls import address_problem, service_urls
+from kafkalint.containers import client_secrets
+from kafkalint.containers.addresses import Address, places, servers
+from kafkalint.containers.related_services import unsecured_connectors
+from kafkalint.facts.listeners.advertised_addresses import redirects_containers
+from kafkalint.facts.listeners.advertised_ports import advertised_listeners, is_overridable
+from kafkalint.facts.listeners.client_connections import (
+    broker_called,
+    broker_on_host_port,
+    container_names,
+    listeners_at,
+)
+from kafkalint.facts.listeners.container_ports import listens_on
+from kafkalint.facts.listeners.named_addresses import (
+    SCHEME,
+    named_addresses,
+    service_defect,
+    starts_broker,
+)
+from kafkalint.facts.listeners.published_ports import has_own_network, is_on_host_network
+from kafkalint.facts.listeners.resolved_listeners import listeners
+from kafkalint.facts.listeners.security_protocols import PROTOCOLS
+from kafkalint.facts.nodes.node_roles import is_broker
+from kafkalint.formats.numbers import whole_number
+from kafkalint.model import Container, Listener, Node, RelatedService, Variable
+from kafkalint.model.hosts import DOCKER_HOST, is_loopback, misspelt
+from kafkalint.values import Provenance, Value, all_origins, known, unknown
+
+_OF_CONFLUENT = frozenset(
+    "CONNECT_BOOTSTRAP_SERVERS KAFKA_REST_BOOTSTRAP_SERVERS KSQL_BOOTSTRAP_SERVERS"
+    " SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS".split()
+)
+"""Variables of programs that use PLAINTEXT unless another variable names a protocol."""
+_IN_GO = ("redpandadata/console", "cloudhut/kowl", "danielqsj/kafka-exporter", "kminion")
+
+
+_Connection = Problem | Value[None] | None
+"""The result of connecting: a problem, an unknown value, or None if the connection works."""
+
+
+@check
+def client_connections(client: RelatedService) -> Problems:
+    """Yield the problems of a client's settings, and the root problem of each of its addresses."""
+    container = client.container
+    if "tls_enabled" in client.settings:
+        yield from provider_settings(client)
+        return
+    if isinstance(container, Container):
+        yield from client_secrets.client_settings(container)
+        if starts_broker(container):
+            return
+        urls = service_urls(client, container) if _has_known_network(client, container) else ()
+        yield from first_per_item(chain(_bootstrap_addresses(client, container), urls))
+    if protocol := unsecured_connectors(client):
+        yield Problem("connectors-unsecured", protocol.origins, protocol=protocol.data)
+
+
+def _has_known_network(client: RelatedService, container: Container) -> bool:
+    is_known = has_own_network(container) or is_on_host_network(container)
+    return is_known and client.cluster.platform in ("compose", "swarm")
+
+
+def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterator[Problem]:
+    for name, value, match, listed in named_addresses(container):
+        variable, written, addresses = Variable(name, value), match["servers"], servers(listed)[0]
+        homes = [container.sent_home.get(address.host) for address in addresses]
+        defects = [service_defect(address, container) for address in addresses]
+        is_described = client.cluster.nodes or all(
+            is_loopback(address.host) for address in addresses
+        )
+        if has_own_network(container) and homes and all(homes) and (home := homes[0]):
+            yield address_problem(
+                Problem("host-mapped-to-loopback", all_origins((home, value))), variable, written
+            )
+        elif any(address.host in {*container.other_hosts} - DOCKER_HOST for address in addresses):
+            continue
+        elif listed != written and _takes_no_scheme(container):
+            yield address_problem(
+                Problem("scheme-unsupported", value.origins), variable, written, listed
+            )
+        elif is_described and all(defect.is_known for defect in defects):
+            code, host = defects[0].data, addresses[0].host
+            values = (
+                {"qualified": f"{host}.{container.service_ports[host].reason}"}
+                if code == "service-in-other-namespace"
+                else {}
+            )
+            yield address_problem(
+                Problem(code, all_origins((value, *defects)), "", **values), variable, written
+            )
+        elif _has_known_network(client, container):
+            yield from _docker_connection(client, container, variable, match, addresses)
+
+
+def _docker_connection(
+    client: RelatedService,
+    container: Container,
+    variable: Variable,
+    match: Match[str],
+    addresses: list[Address],
+) -> Iterator[Problem]:
+    value, written, prefix = variable.value, match["servers"], variable.name[: match.start()]
+    if value.provenance is Provenance.SUPPLIED and any(
+        _is_unknown_to(client, address.host) for address in addresses
+    ):
+        return  # a default that the environment may replace
+    protocol = _protocol(variable.name, prefix, container)
+    results = [_connect(address, client, protocol) for address in addresses]
+    failures = [result for result in results if isinstance(result, Problem)]
+    if len(failures) == len(results):
+        origins = (
+            *places(value, match, "servers"),
+            *(origin for failure in failures for origin in failure.origins),
+        )
+        working = next(_working_addresses(client, addresses[0], protocol), "")
+        if working and (scheme := SCHEME.match(written)):
+            working = scheme[0] + working
+        yield address_problem(
+            Problem(failures[0].code, origins, "", **failures[0].values), variable, written, working
+        )
+        return
+    for listener in listeners_at(addresses, client.cluster):
+        yield from rejected_authentication(container, prefix, listener)
+    for address in addresses if has_own_network(container) else ():
+        if address.host in DOCKER_HOST - {*container.other_hosts}:
+            yield Problem("docker-host-unmapped", value.origins, address.host, address=written)
+
+
+def _connect(address: Address, client: RelatedService, protocol: Value[str]) -> _Connection:
+    cluster, host = client.cluster, address.host
+    is_on_host = isinstance(client.container, Container) and is_on_host_network(client.container)
+    if is_loopback(host) or host in DOCKER_HOST:
+        node, port = broker_on_host_port(address.port, cluster)
+        if is_loopback(host) and not is_on_host and (node or not cluster.nodes):
+            return Problem("localhost")
+    else:
+        node, port = broker_called(host, cluster), whole_number(address.port)
+        if node is None:
+            return _missing_broker(host, client)
+        if is_on_host:
+            return Problem("name-on-host-network", host=host)
+        if _is_unknown_to(client, host):
+            return Problem("other-network", broker=node)
+    if node is None or port is None:
+        return unknown(f"nothing here is published as {host}:{address.port}")
+    for listener in listeners(node):
+        if listener.port.or_else(None) == port:
+            return _use_listener(listener, protocol, is_on_host)
+    is_open = listens_on(node, port)
+    return (
+        unknown(is_open.reason)
+        if is_open.or_else(True)
+        else Problem("port-closed", is_open.origins)
+    )
+
+
+def _missing_broker(host: str, client: RelatedService) -> _Connection:
+    nodes = client.cluster.nodes
+    if any(node.software == "zookeeper" and host in container_names(node) for node in nodes):
+        return Problem("wrong-service", actual="ZooKeeper")
+    names = [name for node in nodes if node.container for name in node.container.names]
+    if misspelt(host, names) or (names and _is_unknown_to(client, host)):
+        return Problem("host-unknown")
+    return unknown(f"{host} is not described here")
+
+
+def _use_listener(listener: Listener, protocol: Value[str], is_on_host: bool) -> Problem | None:
+    node, host, required = listener.node, listener.advertised_host, listener.protocol
+    if listener.is_controller.or_else(False):
+        return Problem("controller-listener", listener.port.origins, listener=listener)
+    if protocol.or_else("") in PROTOCOLS and required.or_else(protocol.data) != protocol.data:
+        return Problem(
+            "protocol-mismatch",
+            all_origins((protocol, required)),
+            listener=listener,
+            used=protocol.data,
+        )
+    names = container_names(node)
+    if is_on_host and str(host.or_else("")).lower() in names:
+        return Problem("name-on-host-network", host.origins, host=host.data)
+    if is_on_host or not is_loopback(host.or_else("")):
+        return None
+    has_alternative = any(own.advertised_host.or_else("") in names for own in listeners(node))
+    if (is_overridable(host) and not has_alternative) or redirects_containers(node):
+        return None  # the listener must change, not the client
+    return Problem("redirected-to-localhost", host.origins, listener=listener)
+
+
+def _takes_no_scheme(container: Container) -> bool:
+    """Java's clients skip a protocol before the host; those in Go look it up as a host."""
+    return container.image is not None and container.image.repository.endswith(_IN_GO)
+
+
+def _protocol(name: str, prefix: str, container: Container) -> Value[str]:
+    """The protocol of the connection whose address is in the variable; unknown where a file says.
+
+    Confluent's images write the whole configuration from their variables.
+    """
+    if prefix and (written := own_setting(container, prefix, "SECURITY_PROTOCOL")):
+        return written.map(lambda text: text.strip().upper())
+    image = container.image
+    is_confluents = image is not None and image.repository.startswith("confluentinc/cp-")
+    is_own_start = container.command.is_absent and container.entrypoint.is_absent
+    if client_secrets.is_unsecured(container):
+        return known("PLAINTEXT")
+    if name not in _OF_CONFLUENT or not (is_confluents and is_own_start):
+        return unknown("its protocol may be set in a file")
+    if any("security.protocol" in str(v.value.or_else("")) for v in container.variables):
+        return unknown("a Java option sets its protocol")
+    return known("PLAINTEXT")
+
+
+def _is_unknown_to(client: RelatedService, host: str) -> bool:
+    """Whether it is no container's name for the client; names with dots may be in the DNS."""
+    container = client.container
+    resolves = container.resolves if isinstance(container, Container) else None
+    return resolves is not None and "." not in host and host not in resolves
+
+
+def _working_addresses(
+    client: RelatedService, meant: Address, protocol: Value[str]
+) -> Iterator[str]:
+    """Addresses that work from the client's container, those of the node that was meant first."""
+    preferred = broker_on_host_port(meant.port, client.cluster)[0]
+
+    def is_other(node: Node) -> bool:
+        return node is not preferred and meant.host not in container_names(node)
+
+    for node in sorted(client.cluster.nodes, key=is_other):
+        for listener in advertised_listeners(node) if is_broker(node).or_else(False) else ():
+            if listener.protocol.or_else("") != protocol.or_else(listener.protocol.data):
+                continue
+            shown = f"{listener.advertised_host.data}:{listener.advertised_port.data}"
+            for text in (
+                shown,
+                *(f"{name}:{listener.port.data}" for name in container_names(node)[:1]),
+            ):
+                if _connect(servers(text)[0][0], client, protocol) is None:
+                    yield text

@@ -1,0 +1,20 @@
+"""Selection of the root cause among several problems of one listener or address."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from kafkalint.checks import Problem, Problems
+from kafkalint.values import Value
+
+
+def first_per_item(results: Iterable[Problem | Value[Any]]) -> Problems:
+    """Yield the first problem of each item, and all unknown values."""
+    seen: set[str] = set()
+    for result in results:
+        if not isinstance(result, Problem):
+            yield result
+        elif result.item not in seen:
+            seen.add(result.item)
+            yield result

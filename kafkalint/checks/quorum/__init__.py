@@ -1,0 +1,1 @@
+"""Checks of the quorum, and of node and cluster IDs."""
