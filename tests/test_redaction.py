@@ -1032,7 +1032,7 @@ def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
     for name in reporters.names():
         reporters.load(name).write(report, shown, Style(full=True))
 
-    assert "MSK refuses the name" in shown.getvalue()
+    assert "msk-cluster-name-invalid" in shown.getvalue()
     assert "Winter" not in shown.getvalue()
 
 
