@@ -103,8 +103,8 @@ class Managed(Record):
     deletion_protection: Value[bool] = absent()
     fixed: dict[str, tuple[str, ...]] = field(default_factory=dict)
     """Arguments that the platform replaces the cluster for; references begin with "$"."""
-    configured_settings: dict[str, Value[str]] = field(default_factory=dict)
-    """The settings in its configuration, including those that the platform overrides."""
+    overridden_settings: dict[str, Value[str]] = field(default_factory=dict)
+    """The settings in its configuration for which the platform uses a fixed value."""
     open_ports: Value[tuple[tuple[int, int], ...]] = absent()
     """The first and the last port of every ingress rule, whatever its source."""
     grants: tuple[Grant, ...] = ()

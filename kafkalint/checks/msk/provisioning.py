@@ -115,9 +115,9 @@ def express_arguments(cluster: Cluster) -> Problems:
             yield Problem("version-too-old", version.origins, version=version, minimum=minimum)
     for argument, origins in managed.storage_arguments.items():
         yield Problem("storage-configured", origins, argument)
-    for key, value in managed.configured_settings.items():
-        fixed = platform.fixed.get(key)
-        if fixed is not None and value.or_else(fixed).strip().lower() != fixed.lower():
+    for key, value in managed.overridden_settings.items():
+        fixed = platform.fixed[key]
+        if value.or_else(fixed).strip().lower() != fixed.lower():
             yield Problem("setting-fixed", value.origins, key, value=value, fixed=fixed)
 
 

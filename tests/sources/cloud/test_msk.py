@@ -165,7 +165,7 @@ class TestSettings:
         cluster = msk("min.insync.replicas=1", broker_node_group_info=[group])
         assert cluster.nodes[0].settings["min.insync.replicas"].data == "2"
         assert cluster.managed is not None
-        assert "min.insync.replicas" in cluster.managed.configured_settings
+        assert "min.insync.replicas" in cluster.managed.overridden_settings
 
     def test_a_configuration_that_is_not_here_leaves_its_keys_open(self) -> None:
         cluster = msk(configuration_info=[{"arn": var("arn"), "revision": 1}])

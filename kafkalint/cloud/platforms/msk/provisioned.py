@@ -76,7 +76,9 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         tiered_storage=known(False, resource.anchor) if tiered.is_absent else tiered,
         deletion_protection=_kafka.protection(resource),
         fixed=dict(_fixed(resource)),
-        configured_settings=chosen.written,
+        overridden_settings={
+            key: value for key, value in chosen.written.items() if key in platform.fixed
+        },
         open_ports=network.open_ports(stack, resource, _GROUP, "security_groups"),
         **parts.access,
     )
