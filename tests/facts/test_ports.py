@@ -14,7 +14,6 @@ from kafkalint.facts.listeners.published_ports import (
     is_public,
     is_reachable_from_network,
     is_secured,
-    published_as,
 )
 from kafkalint.model import Node, Port, RelatedService
 from kafkalint.values import absent, known
@@ -71,10 +70,10 @@ def test_addresses_of_the_machine(host_ip: str, public: bool, leaves: bool) -> N
 def test_names_of_a_port() -> None:
     found = only(broker(port(9092, 19092)))
     assert found.described == "port 19092 of kafka"
-    assert published_as(found) == "port 19092"
+    assert found.name == "19092"
     picked = Port(known(9092, HERE), absent(HERE), known("", HERE), HERE)
     found = only(broker(picked))
-    assert published_as(found) == "a random port"
+    assert found.name == "9092"
 
 
 @pytest.mark.parametrize(

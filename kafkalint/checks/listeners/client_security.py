@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from kafkalint.checks import Problem
 from kafkalint.containers.addresses import servers
-from kafkalint.facts.authentication.sasl import login, mechanisms, unknown_user
+from kafkalint.facts.authentication.sasl import login, mechanisms, rejected_user
 from kafkalint.formats.placeholders import placeholder
 from kafkalint.kafka import jaas
 from kafkalint.model import Container, Listener, RelatedService
@@ -49,14 +49,13 @@ def rejected_authentication(
         )
     elif used.data == "PLAIN" and written and written.is_known:
         accepted, modules = login(listener, "PLAIN"), jaas.modules(written.data)
-        if accepted.or_else(()) and unknown_user(modules, accepted.data):
-            users = [module.options.get("username", "") for module in modules]
+        if accepted.or_else(()) and (rejected := rejected_user(modules, accepted.data)):
             yield Problem(
                 "credentials-rejected",
                 all_origins((written, accepted)),
                 prefix,
                 listener=listener,
-                user=users,
+                user=rejected[0],
             )
 
 

@@ -85,22 +85,6 @@ def lists_users_in_jaas(listener: Listener) -> Value[bool]:
     )
 
 
-def unknown_user(client: Iterable[LoginModule], server: Iterable[LoginModule]) -> str:
-    """Why a server with the users of PLAIN in its login refuses a client's; "" if it may not."""
-    users = {key: text for module in server for key, text in module.options.items()}
-    for module in client:
-        name, password = (module.options.get(key, "") for key in ("username", "password"))
-        expected = users.get(f"user_{name}")
-        if (
-            name
-            and expected != password
-            and not any(map(placeholder, (name, password, *users.values())))
-        ):
-            fault = "has a different password for user" if expected else "does not know user"
-            return f"{fault} {name}"
-    return ""
-
-
 def rejected_user(
     client: Iterable[LoginModule], server: Iterable[LoginModule]
 ) -> tuple[str, bool] | None:

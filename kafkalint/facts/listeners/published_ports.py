@@ -128,13 +128,6 @@ def is_reachable_from_network(port: PublishedPort) -> Value[bool]:
 
 
 @fact
-def published_as(port: PublishedPort) -> str:
-    """The port on the host, "port 9092"."""
-    number = port.published
-    return f"port {number.data}" if number.is_known else "a random port"
-
-
-@fact
 def listener(port: PublishedPort) -> Listener | None:
     """The node's listener on this port."""
     number = port.target.or_else(0)
