@@ -189,14 +189,6 @@ def suitable_authorizer(node: Node) -> Value[str]:
 
 
 @fact
-def authorizer_for_nodes(cluster: Cluster) -> str:
-    """The same for the cluster, in words where its mode is unknown."""
-    classes = {suitable_authorizer(node).or_else("") for node in brokers(cluster)}
-    either = f"{STANDARD} in KRaft mode, and {ACL} with ZooKeeper"
-    return str(*classes) if len(classes) == 1 and "" not in classes else either
-
-
-@fact
 def brokers_are_anonymous(cluster: Cluster) -> bool:
     """Whether brokers may be User:ANONYMOUS to each other or to the controllers."""
     nodes = [node for node in cluster.nodes if node.software == "kafka"]
@@ -220,15 +212,6 @@ def _accepts_anonymous_brokers(node: Node) -> Value[bool]:
             )
         ]
     return any_of(is_open)
-
-
-@fact
-def broker_principals(cluster: Cluster) -> str:
-    """The principals of the brokers for fixes, in words where they are unknown."""
-    principals = [broker_principal(node) for node in brokers(cluster)]
-    if principals and all(principal.is_known for principal in principals):
-        return ", ".join(dict.fromkeys(principal.data for principal in principals))
-    return "the principal that the brokers log in as (with TLS, the subject of their certificate)"
 
 
 @fact

@@ -237,41 +237,6 @@ def has_logging_settings(node: Node) -> bool:
     return bool(container and (not container.log_driver.is_absent or container.log_options))
 
 
-@fact
-def log_rotation(node: Node) -> Value[bool]:
-    """Whether its log has a size limit or is delivered; unknown if Docker's daemon decides."""
-    container = node.container
-    delivered = platform_duties.of(node.cluster).logs_delivered
-    if not delivered.is_absent:
-        return delivered if delivered.origins else delivered.at((node.anchor,))
-    if container is None:
-        return absent(node.anchor)
-    if container.log_driver.is_absent and not container.log_options:
-        return unknown(
-            "the logging settings of the Docker daemon are not in these files", node.anchor
-        )
-    if (
-        not container.log_driver.is_absent
-        and container.log_driver.or_else("json-file") != "json-file"
-    ):
-        return container.log_driver.map(lambda driver: driver != "none")
-    if container.log_driver.is_unknown:
-        return unknown(container.log_driver.reason, *container.log_driver.origins)
-    size = container.log_options.get("max-size")
-    origins = container.log_driver.origins or all_origins(container.log_options.values())
-    return known(size is not None, *origins)
-
-
-@fact
-def log_problem(node: Node) -> str:
-    """The problem of a log without rotation or destination."""
-    if node.container is None:
-        return "log delivery is off, so there are no application logs to investigate a failure"
-    if node.container.log_driver.or_else("") == "none":
-        return 'the log driver "none" discards all logs'
-    return "the container log has no size limit (max-size) and can fill the disk"
-
-
 def published(container: Container | None, number: int) -> Value[bool]:
     """Whether the container's port `number` is published beyond this machine."""
     for port in container.ports if container else ():
