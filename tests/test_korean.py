@@ -90,12 +90,13 @@ def test_rule_without_translation_is_reported_in_english(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     like = (CHECKOUT / "rules/storage/log-dirs-in-tmp.yaml").read_text(encoding="utf-8")
+    like = like[: like.index("\nko:")] + like[like.index("\nexamples:") :]
     (folder / "rules").mkdir()
     (folder / "rules/own-rule.yaml").write_text(like.replace("log-dirs-in-tmp", "own-rule"))
     rules = catalogue.load(["rules"], ["own-rule"])
 
     run(["check", "--lang", "ko", "--rules", "rules", "--select", "own-rule", "server.properties"])
-    assert "system can delete" in " ".join(capsys.readouterr().out.split())
+    assert "is in /tmp" in " ".join(capsys.readouterr().out.split())
     run(["explain", "--lang", "ko", "--rules", "rules", "own-rule"])
     assert rules[0].title in capsys.readouterr().out
 

@@ -4,7 +4,7 @@ impact: upkeep
 severity: {production: low, test: low, development: off}
 for: broker
 require: broker["auto.create.topics.enable"] == false
-message: "{broker.name} has auto.create.topics.enable=true."
+message: auto.create.topics.enable is true on {broker.name}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_auto.create.topics.enable
 peers: [conduktor/OPS-008, axonops/config.topics.auto_create, superstream/auto-topic-creation]

@@ -5,7 +5,7 @@ severity: {production: low, test: off, development: off}
 for: broker
 when: has(broker.disk_bytes) && broker.disk_bytes >= 1099511627776
 require: broker["num.recovery.threads.per.data.dir"] >= 2
-message: "{broker.name} has at least 1 TiB of disks and num.recovery.threads.per.data.dir=1."
+message: num.recovery.threads.per.data.dir is 1 on {broker.name}, with at least 1 TiB of disks.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_num.recovery.threads.per.data.dir
 why: >-

@@ -23,7 +23,7 @@ why: >-
   The node comes back empty, a broker without its records and offsets, and a controller or
   ZooKeeper server without the cluster's metadata. Data without another replica is lost.
 fix:
-  summary: Copy the data out of the container, and then keep it at a fixed path on a named volume
+  summary: Copy the data out of the container, and then keep it on a named volume
   set:
     log.dirs: "{directory.kept_path}"
   service:
@@ -154,7 +154,7 @@ ko:
     노드가 빈 상태로 다시 시작됩니다. 브로커는 레코드와 오프셋을, 컨트롤러와 ZooKeeper 서버는 클러스터
     메타데이터를 잃습니다. 다른 복제본이 없는 데이터는 유실됩니다.
   fix:
-    summary: 컨테이너에서 데이터를 복사해 둔 뒤, 이름 있는 볼륨의 고정된 경로에 보관합니다
+    summary: 컨테이너에서 데이터를 복사해 둔 뒤, 이름 있는 볼륨에 보관합니다
     note:
       - >-
         `tmpfs`에서도 이 경로를 제거합니다. 메모리의 데이터는 컨테이너가 멈추면 사라지므로 노드를 한 대씩

@@ -8,7 +8,7 @@ escalate:
 for: broker
 when: '(!has(cluster.managed) || cluster.platform == "msk") && broker["log.message.timestamp.type"] == "CreateTime" && "delete" in broker["log.cleanup.policy"]'
 require: broker.refuses_future_records
-message: "{broker.name} accepts records with timestamps more than a year in the future."
+message: Timestamps more than a year in the future are accepted on {broker.name}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.message.timestamp.after.max.ms
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-937%3A+Improve+Message+Timestamp+Validation

@@ -5,7 +5,7 @@ severity: {production: high, test: medium, development: low}
 for: broker
 when: is_set(broker["log.cleaner.enable"])
 require: broker["log.cleaner.enable"]
-message: "{broker.name} has log.cleaner.enable=false."
+message: log.cleaner.enable=false is set on {broker.name}.
 references:
   - https://kafka.apache.org/documentation/#brokerconfigs_log.cleaner.enable
   - https://kafka.apache.org/documentation/#compaction

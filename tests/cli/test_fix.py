@@ -204,5 +204,5 @@ services:
     run(["fix", "--unsafe", "--env", "production", "--select", select])
 
     err = capsys.readouterr().err
-    assert err.count("The new volume starts empty") == 1
+    assert err.count("The new location starts empty") == 1
     assert err.count("Add new listeners") == 1

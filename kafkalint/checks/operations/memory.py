@@ -21,6 +21,7 @@ _TOOL = regex(
 )
 _HEAP_OF_TOOL = 256 << 20
 """-Xmx256M of kafka-run-class.sh, if KAFKA_HEAP_OPTS does not give it the broker's own."""
+_PRODUCTION_HEAP = 4 << 30
 _MIN_FREE_HEAP_BYTES = 32 << 20
 _MIN_REQUESTS_IN_HEAP = 5
 _DEFAULT_IO_THREADS = 8
@@ -72,7 +73,7 @@ def _heap_problems(node: Node, heap: Value[int]) -> Problems:
 
 def _problem(code: str, node: Node, *causes: Value[Any], **values: Any) -> Problem:
     """Return a problem with the heap and limit to set, which all problems of a broker share."""
-    heap, target = heap_bytes(node).or_else(DEFAULT_HEAP), _suitable_heap(node)
+    heap, target = heap_bytes(node).or_else(_PRODUCTION_HEAP), _suitable_heap(node)
     keeps_limit = target != heap and _fits(target + _HEAP_OF_TOOL, memory_limit(node))
     limit = ""
     if node.container is not None and heap_bytes(node).is_known and not keeps_limit:
@@ -101,10 +102,10 @@ def _raised_io_threads(node: Node) -> Value[int]:
 
 
 def _suitable_heap(node: Node) -> int:
-    heap: int = heap_bytes(node).or_else(DEFAULT_HEAP)
+    heap: int = heap_bytes(node).or_else(_PRODUCTION_HEAP)
     expects_load = _raised_io_threads(node).is_known or node.cluster.platform == "vm"
     if heap <= DEFAULT_HEAP and expects_load:
-        return 4 << 30
+        return _PRODUCTION_HEAP
     if heap < SMALLEST_HEAP:
         return DEFAULT_HEAP
     return heap if heap <= LARGEST_HEAP else 6 << 30

@@ -55,9 +55,9 @@ def test_new_claim_holds_the_data_and_starts_empty(
 
     (finding, *_) = check({"kafka.yaml": manifest}, "data-not-persistent").findings
 
-    assert ("Set log.dirs to its mountPath" in finding.fix) is moves
+    assert ("Set log.dirs to the mountPath" in finding.fix) is moves
     assert "--cascade=orphan" in finding.fix
-    assert "First copy data that has no other replica" in finding.fix
+    assert "1. Copy data that has no other replica" in finding.fix
 
 
 def test_pods_of_a_deployment_share_their_claim(check: Callable[..., Report]) -> None:
