@@ -55,13 +55,16 @@ OF_SOMETHING_ELSE = {
         r".*(?:its voter entry has port|voter \S+ has no address)",
         "the config classes take it, and the quorum does not elect or the server exits",
     ),
-    "sasl-mechanism-mismatch": (
-        r".*(?:sasl\.mechanism\.controller\.protocol|cannot store SCRAM credentials"
-        r"|cannot log in to each other)",
-        "the node starts, and its peers turn it away",
-    ),
 }
 """Findings of these rules that are right and speak of no start, and why."""
+
+REJECTED_BY_PEERS = {
+    ("controller-scram", ""),
+    ("scram-unsupported", ""),
+    ("broker-user-rejected", ""),
+    ("mechanism-not-enabled", "sasl.mechanism.controller.protocol"),
+}
+"""Codes and items of SASL problems with which a node starts, but its peers reject it."""
 
 NOT_CLAIMED = (
     (
@@ -80,6 +83,7 @@ def claims(report: Report) -> list[str]:
         f"{finding.rule.id}: {finding.message}"
         for finding in report.findings
         if finding.severity is Severity.CRITICAL
+        and (finding.code, finding.item) not in REJECTED_BY_PEERS
         and not re.match(OF_SOMETHING_ELSE.get(finding.rule.id, (r"(?!)", ""))[0], finding.message)
     ]
 

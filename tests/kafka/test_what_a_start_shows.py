@@ -5,7 +5,6 @@ Each configuration is really started, and what kafkalint says of it has to come 
 
 from __future__ import annotations
 
-import re
 import socket
 import ssl
 from collections.abc import Iterator, Mapping
@@ -65,12 +64,11 @@ OPEN = {AUTHORIZER: STANDARD, "super.users": "User:ANONYMOUS"}
 
 
 class Start(NamedTuple):
-    """Settings on top of the plain ones, and the rule (and its words) that may speak of them."""
+    """Settings on top of the plain ones, and the rule or problem that may report them."""
 
     name: str
     settings: Mapping[str, str]
     rule: str
-    words: str = ""
     waits: bool = False  # it does not end, and does not come up either
 
 
@@ -104,18 +102,16 @@ KRAFT = [
         {AUTHORIZER: "kafka.security.auth.SimpleAclAuthorizer"},
         "authorizer-misplaced",
     ),
-    Start("a super user", {**OPEN, "super.users": "admin"}, "super-users-unsafe", "does not start"),
+    Start("a super user", {**OPEN, "super.users": "admin"}, "super-users-unsafe/type-missing"),
     Start(
         "super users",
         {**OPEN, "super.users": "User:ANONYMOUS;User:admin"},
-        "super-users-unsafe",
-        "does not start",
+        "super-users-unsafe/type-missing",
     ),
     Start(
         "super users with a comma",
         {**OPEN, "super.users": "User:ANONYMOUS;User:admin,User:anna"},
-        "super-users-unsafe",
-        "does not start",
+        "super-users-unsafe/type-missing",
     ),
     Start(
         "a voter at another port",
@@ -172,7 +168,7 @@ class Starts(Hosting):
         """What the rule says of the node that was written."""
         options = audit.Options(kafka_version=self.kafka.release.minor, select=(start.rule,))
         report = audit.audit_paths([str(self.folder / "server.properties")], options)
-        return [f.message for f in report.findings if re.search(start.words, f.message)]
+        return [f.message for f in report.findings]
 
 
 @pytest.fixture(scope="module")
