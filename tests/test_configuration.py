@@ -146,7 +146,7 @@ class TestKeys:
         assert rule not in severities(report())
         (folder / ".kafkalint.yaml").write_text("zones: {a: [kafka-1], b: [kafka-2, '*-3']}\n")
         (finding,) = (each for each in report()["findings"] if each["rule"] == rule)
-        assert finding["message"].endswith("no majority after losing zone b (2 of 3 voters)")
+        assert finding["message"].endswith("2 of 3 voters in zone b.")
 
     @pytest.mark.parametrize("place", ["ops/alerts", "ops/alerts/kafka.yml"])
     def test_alerts_watch_clusters_elsewhere(

@@ -186,6 +186,7 @@ examples:
       ssl.truststore.location=/etc/kafka/ca.p12
   - bad: server.properties
     name: an empty name
+    by-hand: the empty value is not replaced automatically
     text: |
       broker.id=1
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181

@@ -38,8 +38,13 @@ problems:
         Remove {port.listener.host} from this entry of listeners to bind all addresses of the
         container
       set:
-        listeners: "{port.opened_listeners}"
+        listeners: '{port.is_reachable_from_network && !port.is_secured ? "" : port.opened_listeners}'
       effect: restart
+      note:
+        - when: port.is_reachable_from_network && !port.is_secured
+          text: >-
+            Other machines can then use the listener. Restrict the published port first, or enable
+            TLS and authentication.
 ko:
   title: 게시된 포트에서 수신하는 프로세스가 없습니다
   why: 컨테이너에서 연결을 받는 프로세스가 없어도 포트는 게시됩니다. 이 포트를 사용하는 클라이언트는 연결이 바로 끊깁니다.
@@ -56,7 +61,10 @@ ko:
       message: >-
         {port.service}에서 {port.target} 포트를 게시하지만 {port.listener.name} 리스너는
         컨테이너 안의 {port.listener.host}에서만 수신합니다.
-      fix: 컨테이너의 모든 주소에 바인딩하도록 listeners의 이 항목에서 {port.listener.host} 부분을 제거합니다
+      fix:
+        summary: 컨테이너의 모든 주소에 바인딩하도록 listeners의 이 항목에서 {port.listener.host} 부분을 제거합니다
+        note:
+          - 이후 다른 서버도 리스너를 사용할 수 있습니다. 먼저 게시된 포트를 제한하거나 TLS와 인증을 활성화하십시오.
 examples:
   - bad: compose
     name: a published port does not lead to localhost in the container

@@ -25,7 +25,7 @@ from harness.ports import free_port
 from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
 from startups import PLAIN, Case, cases
 
-from kafkalint.findings import Report, Severity
+from kafkalint.findings import Finding, Report, Severity
 from kafkalint.pipeline import audit
 from kafkalint.rules import catalogue
 
@@ -42,21 +42,6 @@ RULES = frozenset(
 )
 """Rules that may say so; those that are not there are not asked."""
 
-OF_SOMETHING_ELSE = {
-    "advertised-listener-unusable": (
-        r"(?!.*Kafka refuses)",
-        "an address that leads nowhere is no reason not to start, but for 0.0.0.0",
-    ),
-    "inter-broker-listener-invalid": (
-        r"Brokers cannot connect",
-        "the node starts, and its peers cannot replicate from it",
-    ),
-    "quorum-config-invalid": (
-        r".*(?:its voter entry has port|voter \S+ has no address)",
-        "the config classes take it, and the quorum does not elect or the server exits",
-    ),
-}
-"""Findings of these rules that are right and speak of no start, and why."""
 
 REJECTED_BY_PEERS = {
     ("controller-scram", ""),
@@ -65,6 +50,18 @@ REJECTED_BY_PEERS = {
     ("mechanism-not-enabled", "sasl.mechanism.controller.protocol"),
 }
 """Codes and items of SASL problems with which a node starts, but its peers reject it."""
+
+FAIL_AFTER_STARTUP = {
+    "inter-broker-listener-invalid": {"protocol-mismatch"},
+    "quorum-config-invalid": {"port-mismatch", "voter-wildcard"},
+    "sasl-mechanism-mismatch": {
+        "controller-scram",
+        "scram-unsupported",
+        "scram-user-missing",
+        "broker-user-rejected",
+    },
+}
+"""Problem codes that Kafka's config classes accept: the node fails only when it connects."""
 
 NOT_CLAIMED = (
     (
@@ -77,6 +74,16 @@ NOT_CLAIMED = (
 """What kafkalint leaves to others: until the named rule is there, Kafka's words, and why."""
 
 
+def prevents_startup(finding: Finding) -> bool:
+    if finding.rule.id == "advertised-listener-unusable":
+        return finding.code == "wildcard" and any(
+            scope["listener"].advertised_host.data == "0.0.0.0" for scope in finding.subjects
+        )
+    if finding.code == "mechanism-not-enabled":
+        return finding.item != "sasl.mechanism.controller.protocol"
+    return finding.code not in FAIL_AFTER_STARTUP.get(finding.rule.id, ())
+
+
 def claims(report: Report) -> list[str]:
     """The findings that say that the node does not start."""
     return [
@@ -84,7 +91,7 @@ def claims(report: Report) -> list[str]:
         for finding in report.findings
         if finding.severity is Severity.CRITICAL
         and (finding.code, finding.item) not in REJECTED_BY_PEERS
-        and not re.match(OF_SOMETHING_ELSE.get(finding.rule.id, (r"(?!)", ""))[0], finding.message)
+        and prevents_startup(finding)
     ]
 
 

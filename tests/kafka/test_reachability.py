@@ -100,7 +100,7 @@ CASES = {
         protocol="SSL",
         rule="client-cannot-connect",
         error="SSL handshake failed",
-        cause="needs PLAINTEXT, but the client uses SSL",
+        cause="needs PLAINTEXT",
     ),
 }
 

@@ -53,7 +53,7 @@ def written(files: dict[str, str], form: str = "text", **style: bool) -> str:
 
 
 def headings(text: str) -> list[str]:
-    return re.findall(r"^\w+\[([a-z-]+)\]", text, re.M)
+    return re.findall(r"^\w+\[([a-z-]+)[/\]]", text, re.M)
 
 
 def test_one_cluster_fits_about_45_lines_of_80_columns_and_nothing_is_cut() -> None:

@@ -52,6 +52,7 @@ def inter_broker_config(node: Node) -> Problems:
             result = Problem(
                 result.code,
                 result.origins,
+                result.item,
                 **result.values,
                 new_name=_only_listener(node),
                 new_advertised=_extended_advertised(node),

@@ -105,7 +105,7 @@ def test_a_service_of_one_pod_publishes_that_one(check: Callable[..., Report]) -
 
     (finding,) = check({"kafka.yaml": stateful_set() + one}, "broker-port-exposed").findings
 
-    assert "kafka-1 publishes" in finding.message
+    assert "kafka-1 exposes" in finding.message
 
 
 @pytest.mark.parametrize(
