@@ -57,7 +57,6 @@ FAIL_AFTER_STARTUP = {
     "sasl-mechanism-mismatch": {
         "controller-scram",
         "scram-unsupported",
-        "scram-user-missing",
         "broker-user-rejected",
     },
 }
