@@ -297,7 +297,7 @@ examples:
       controller.quorum.voters=1@c1:9093,2@c2:9093,3@c3:9093
       controller.listener.names=CONTROLLER
       # finding: empty
-      ssl.cipher.suites=TLS_AES_128_GCM_SHA256,
+      log.dirs=
       # finding: not-class-name
       authorizer.class.name=StandardAuthorizer
       # finding: entry-missing
