@@ -1,11 +1,13 @@
 id: change-never-applied
-title: A change in the file is not active on the broker
+title: Change in the files is not applied to the cluster
 impact: broken
 severity: {production: medium, test: medium, development: low}
 for: difference
-when: "difference.how == \"never applied\""
+when: difference.how == "never-applied"
 require: difference.is_consistent
-message: "{difference.name} is {difference.written} in the files but still {difference.running} in the cluster{difference.cause}"
+message: >-
+  {difference.name} is {difference.written} in the files but still {difference.running} in
+  the cluster.
 references:
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-226+-+Dynamic+Broker+Configuration
   - https://kafka.apache.org/documentation/#dynamicbrokerconfigs
@@ -13,8 +15,54 @@ why: |
   A broker reads its file only when it starts. A change without a restart is not active now, and
   takes effect unexpectedly at the next restart.
 fix:
-  summary: "{difference.remedy}"
+  summary: Apply the change to the cluster, or correct the files
   command: "{difference.alteration}"
+  note:
+    - when: difference.tool == "terraform"
+      text: To update the cluster, apply the Terraform configuration.
+    - when: difference.tool == "strimzi"
+      text: To update the cluster, apply the manifest.
+    - when: difference.tool == "stack"
+      text: To update the cluster, deploy the stack.
+    - when: difference.tool == "process"
+      text: Restart one broker at a time to load the changed file.
+    - when: difference.tool == "container"
+      text: Recreate one broker container at a time. A restart keeps the old environment.
+    - when: difference.kind == "broker-count"
+      text: >-
+        Apply the resources, and check their status for the reason why the operator has not
+        scaled the cluster.
+    - when: difference.kind == "stored-min-isr"
+      text: >-
+        With eligible leader replicas, Kafka stores min.insync.replicas in the cluster, and
+        a restart does not change it.
+    - when: difference.kind == "partitions"
+      text: >-
+        Kafka can add partitions but not remove them, and recreating the topic loses its records.
+        If the topic has more partitions than the files, correct the files.
+    - when: difference.kind == "replicas"
+      text: To change the replication factor, use kafka-reassign-partitions.sh.
+    - when: difference.source == "default"
+      text: The running value is the brokers' default.
+ko:
+  title: 파일의 변경이 클러스터에 적용되지 않았습니다
+  message: >-
+    {difference.name} 값이 파일에서는 {difference.written}이지만 클러스터에서는 아직 {difference.running}입니다.
+  why: 브로커는 시작할 때만 설정 파일을 읽습니다. 재시작하지 않은 변경은 지금 적용되지 않으며, 다음에 재시작할 때 예기치 않게 적용됩니다.
+  fix:
+    summary: 변경을 클러스터에 적용하거나 파일을 고칩니다
+    note:
+      - 클러스터에 반영하려면 Terraform 구성을 적용하십시오.
+      - 클러스터에 반영하려면 매니페스트를 적용하십시오.
+      - 클러스터에 반영하려면 스택을 배포하십시오.
+      - 바뀐 파일을 읽도록 브로커를 한 대씩 재시작하십시오.
+      - 브로커 컨테이너를 하나씩 다시 만드십시오. 재시작만 하면 이전 환경 변수가 유지됩니다.
+      - 리소스를 적용하고, 오퍼레이터가 브로커 수를 바꾸지 않은 이유를 status에서 확인하십시오.
+      - >-
+        ELR(eligible leader replicas)을 사용하면 min.insync.replicas가 클러스터에 저장되어 재시작해도 바뀌지 않습니다.
+      - 파티션은 늘릴 수만 있고 토픽을 다시 만들면 레코드를 잃습니다. 토픽의 파티션이 파일보다 많다면 파일을 고치십시오.
+      - 복제 계수를 바꾸려면 kafka-reassign-partitions.sh를 사용하십시오.
+      - 현재 값은 브로커의 기본값입니다.
 examples:
   - bad: snapshot.yaml
     files:

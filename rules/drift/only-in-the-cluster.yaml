@@ -1,11 +1,12 @@
 id: only-in-the-cluster
-title: The cluster has something that no file describes
+title: Resource or setting is missing from the files
 impact: upkeep
 severity: {production: low, test: low, development: off}
 for: difference
-when: "difference.how == \"only in the cluster\""
+when: difference.how == "only-in-the-cluster"
 require: difference.is_consistent
-message: "{difference.name} is in the cluster but not in the files{difference.running_value}"
+message: >-
+  {difference.name}{difference.running_value} is in the cluster but not in the files.
 references:
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-226+-+Dynamic+Broker+Configuration
   - https://kafka.apache.org/documentation/#dynamicbrokerconfigs
@@ -13,8 +14,24 @@ why: |
   What the files do not contain has not been reviewed, and is lost when the cluster is rebuilt from
   them.
 fix:
-  summary: "{difference.remedy}"
-  by-hand: which side is right is a decision
+  summary: Add {difference.name} to the files
+  note:
+    - when: difference.kind == "broker-setting"
+      text: If the setting is not needed, restart the broker without it instead.
+    - when: difference.kind == "node"
+      text: If the broker is not needed, move its replicas and decommission it instead.
+    - when: difference.kind in ["topic", "acl"]
+      text: If no client needs it, delete it from the cluster instead.
+ko:
+  title: 리소스나 설정이 파일에 없습니다
+  message: "{difference.name}{difference.running_value} 항목이 클러스터에는 있지만 파일에는 없습니다."
+  why: 파일에 없는 항목은 검토를 거치지 않은 것이며, 파일로 클러스터를 다시 만들면 사라집니다.
+  fix:
+    summary: "{difference.name} 항목을 파일에 추가합니다"
+    note:
+      - 필요 없는 설정이면 그 설정 없이 브로커를 재시작하십시오.
+      - 필요 없는 브로커라면 복제본을 옮긴 뒤 제거하십시오.
+      - 어떤 클라이언트에도 필요 없다면 클러스터에서 삭제하십시오.
 examples:
   - bad: snapshot.yaml
     finds: [broker 1 · log.retention.hours]

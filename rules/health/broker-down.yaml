@@ -7,8 +7,7 @@ escalate:
     severity: {production: low, test: low, development: off}
 for: broker
 when: broker.is_observed
-require: broker.is_up
-message: "{broker.down_summary}"
+check: health.brokers.broker_state
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#replication
@@ -19,16 +18,54 @@ why: |
   offline or block acks=all writes. A broker that was removed for good is still counted until its
   replicas are moved and it is unregistered.
 fix:
-  summary: '{is_absent(broker.unneeded_id) ? "Start the broker again" : "Start the broker again, or unregister it if it is gone for good"}'
-  command: kafka-cluster.sh unregister --id {broker.unneeded_id}
-  unsafe: true
-  note: |
-    A broker that is gone for good keeps its replicas until kafka-reassign-partitions.sh moves them to
-    others. Unregister it only after that.
+  summary: Start {broker.name} again
+  note: >-
+    If a broker was removed permanently, move its replicas with kafka-reassign-partitions.sh
+    before you unregister it.
+problems:
+  with-replicas:
+    title: Broker is down
+    message: >-
+      {broker.name} is down, leaving {count} partition(s) short of a replica, mainly in {topics}.
+  whole-rack:
+    title: All brokers of a rack are down
+    message: >-
+      Rack {rack} ({names}) is down, leaving {count} partition(s) short of a replica, mainly
+      in {topics}.
+    fix: Restore the hosts and network of rack {rack}, then start its brokers
+  without-replicas:
+    title: Broker without replicas is down
+    message: "{broker.name} is down, with no replicas assigned."
+    why: A removed broker stays registered and can block upgrades of metadata.version.
+    fix:
+      summary: Start the broker again, or unregister it if it was removed permanently
+      command: kafka-cluster.sh unregister --id {broker.unneeded_id}
+      unsafe: true
+ko:
+  title: 브로커가 다운되었습니다
+  why: >-
+    이 브로커에 복제본이 있는 파티션은 복제본이 하나 부족한 상태이며, 장애가 한 번 더 나면 오프라인이 되거나 acks=all 쓰기가 막힐 수 있습니다. 영구히
+    제거한 브로커도 복제본을 옮기고 등록을 해제할 때까지는 계속 집계됩니다.
+  fix:
+    summary: 브로커({broker.name})를 다시 시작합니다
+    note: 영구히 제거한 브로커라면 kafka-reassign-partitions.sh로 복제본을 옮긴 뒤에 등록을 해제하십시오.
+  problems:
+    with-replicas:
+      title: 브로커가 다운되었습니다
+      message: "{broker.name} 다운으로 파티션 {count}개의 복제본이 부족합니다(주요 토픽: {topics})."
+    whole-rack:
+      title: 랙의 모든 브로커가 다운되었습니다
+      message: "{rack} 랙({names}) 다운으로 파티션 {count}개의 복제본이 부족합니다(주요 토픽: {topics})."
+      fix: "{rack} 랙의 호스트와 네트워크를 복구한 뒤 브로커를 시작합니다"
+    without-replicas:
+      title: 복제본이 없는 브로커가 다운되었습니다
+      message: 할당된 복제본이 없는 브로커({broker.name})가 다운되었습니다.
+      why: 제거한 브로커도 등록된 채로 남아 metadata.version 업그레이드를 막을 수 있습니다.
+      fix: 브로커를 다시 시작하거나, 영구히 제거했다면 등록을 해제합니다
 examples:
   - bad: snapshot.yaml
     name: partitions refer to a broker that is not registered
-    finds: [broker 3]
+    finds: ["broker 3 [with-replicas]"]
     text: |
       brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}]
       topics:
@@ -36,9 +73,20 @@ examples:
           partitions: [{id: 0, leader: 1, replicas: [1, 2, 3], isr: [1, 2], offline: [3]}]
   - bad: snapshot.yaml
     name: registered but fenced
-    finds: [broker 2]
+    finds: ["broker 2 [without-replicas]"]
     text: |
       brokers: [{id: 1, host: kafka-1, fenced: false}, {id: 2, host: kafka-2, fenced: true}]
+  - bad: snapshot.yaml
+    name: both brokers of a rack
+    finds: ["broker 2 [whole-rack]"]
+    text: |
+      brokers:
+        - {id: 1, host: kafka-1, rack: a, fenced: false}
+        - {id: 2, host: kafka-2, rack: b, fenced: true}
+        - {id: 3, host: kafka-3, rack: b, fenced: true}
+      topics:
+        - name: orders
+          partitions: [{id: 0, leader: 1, replicas: [1, 2, 3], isr: [1]}]
   - good: snapshot.yaml
     name: all brokers of the partitions are up
     text: |

@@ -1,11 +1,12 @@
 id: consumer-group-behind
-title: A consumer group does not keep up
+title: Consumer group is lagging
 impact: broken
 severity: {production: high, test: medium, development: off}
 for: group
 when: "!group.is_empty"
 require: "!group.is_far_behind"
-message: "group {group.name} is {group.total_lag} records behind, most of them in {group.worst_topic}"
+message: >-
+  Consumer group {group.name} is {group.total_lag} records behind, mainly in {group.worst_topic}.
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_consumer_lag
@@ -15,9 +16,17 @@ why: |
   If retention deletes records before the group has read them, the group misses them without an
   error. Until then, all systems downstream work with old data.
 fix:
-  summary: Find the partitions that are behind; then repair their consumers, or add some
+  summary: Find the lagging partitions, then fix their consumers or add more
   command: kafka-consumer-groups.sh --describe --group {group.name}
-  note: More consumers than partitions do not help.
+  note: Consumers beyond the number of partitions stay idle.
+ko:
+  title: 컨슈머 그룹이 처리 속도를 따라가지 못합니다
+  message: >-
+    {group.name} 그룹이 레코드 {group.total_lag}개만큼 뒤처져 있습니다(주요 토픽: {group.worst_topic}).
+  why: 그룹이 읽기 전에 보존 기간이 지나면 메시지가 오류 없이 삭제됩니다. 그전까지 후속 시스템은 모두 오래된 데이터로 동작합니다.
+  fix:
+    summary: 지연된 파티션을 찾아 해당 컨슈머를 고치거나 컨슈머를 늘립니다
+    note: 파티션 수를 넘는 컨슈머는 유휴 상태로 남습니다.
 examples:
   - bad: snapshot.yaml
     finds: [group billing]

@@ -4,7 +4,7 @@ impact: broken
 severity: {production: medium, test: low, development: low}
 for: observer
 require: observer.is_also_broker
-message: "controller {observer.name} is an observer, not a voter: it adds no fault tolerance to the quorum"
+message: Controller {observer.name} is an observer of the quorum, not a voter.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft_reconfig
@@ -13,12 +13,21 @@ why: |
   In a dynamic quorum, a new controller stays an observer until it is added as a voter. If only one
   of three controllers votes, losing it stops the cluster.
 fix:
-  summary: Add the controller to the voters, from its own machine and with its own properties file
-  note: |
-    `kafka-metadata-quorum.sh add-controller` takes that file as --command-config and reads the ID, the
-    listeners and the metadata directory from it. Wait until the controller has caught up, and add one
-    at a time.
-  by-hand: the command needs the controller's own machine and file
+  summary: >-
+    Run `kafka-metadata-quorum.sh add-controller` on the controller's host, with its properties
+    file as --command-config
+  note: Wait until the controller has caught up, and add one controller at a time.
+ko:
+  title: 컨트롤러가 투표권 없는 observer입니다
+  message: "{observer.name} 컨트롤러는 쿼럼의 투표자가 아닌 옵저버입니다."
+  why: >-
+    동적 쿼럼에서 새 컨트롤러는 voter로 추가할 때까지 observer로 남습니다. 컨트롤러 세 대 중 한 대만 voter라면, 그 한 대를 잃는 순간 클러스터가
+    멈춥니다.
+  fix:
+    summary: >-
+      컨트롤러의 호스트에서 그 설정 파일을 --command-config로 지정해 `kafka-metadata-quorum.sh add-controller`를
+      실행합니다
+    note: 컨트롤러가 따라잡을 때까지 기다린 뒤 한 번에 하나씩 추가하십시오.
 examples:
   - bad: snapshot.yaml
     finds: [observer 102]

@@ -8,7 +8,8 @@ escalate:
 for: directory
 when: cluster.is_running && directory.has_known_size && !directory.is_offline
 require: directory.free_percent >= 15
-message: "{directory.path} on {directory.node.name} has {directory.free_percent}% free space ({directory.free_space}): the broker stops when the disk is full"
+message: >-
+  {directory.path} on {directory.node.name} has {directory.free_percent}% free space ({directory.free_space}).
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#monitoring
@@ -18,11 +19,26 @@ why: |
   A full disk takes the log directory offline, and with it every replica there. Other brokers with
   the same topics and the same retention usually follow soon.
 fix:
-  summary: Enlarge the disk, move replicas to other brokers, or shorten the retention of the largest topics
-  note: |
-    {directory.largest_topics == '' ? '' : 'Largest topics here: ' + directory.largest_topics + '. '}A shorter
-    retention deletes records, about five minutes later. Never delete files in a log directory by hand.
-  by-hand: a larger disk is needed, or a decision on which records may go
+  summary: >-
+    Enlarge the disk, move replicas to other brokers, or shorten the retention of the largest
+    topics
+  note:
+    - when: size(directory.largest_topics) > 0
+      text: The largest topics on this disk are {directory.largest_topics}.
+    - >-
+      Shorter retention deletes records within about five minutes. Never delete files in a
+      log directory manually.
+ko:
+  title: 디스크가 거의 찼습니다
+  message: >-
+    {directory.node.name}의 {directory.path} 여유 공간이 {directory.free_percent}%({directory.free_space})입니다.
+  why: >-
+    디스크가 가득 차면 로그 디렉터리와 그 안의 모든 복제본이 오프라인이 됩니다. 토픽과 보존 기간이 같은 다른 브로커도 대개 곧 같은 상태가 됩니다.
+  fix:
+    summary: 디스크를 늘리거나, 복제본을 다른 브로커로 옮기거나, 큰 토픽의 보존 기간을 줄입니다
+    note:
+      - 이 디스크에서 가장 큰 토픽은 {directory.largest_topics}입니다.
+      - 보존 기간을 줄이면 약 5분 안에 레코드가 삭제됩니다. 로그 디렉터리의 파일은 절대 직접 삭제하지 마십시오.
 examples:
   - bad: snapshot.yaml
     finds: ["broker 1 · /var/lib/kafka/data"]

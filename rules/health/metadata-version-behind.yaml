@@ -5,7 +5,8 @@ severity: {production: low, test: low, development: off}
 for: cluster
 when: cluster.is_running && has(cluster.metadata_level) && has(cluster.metadata_level_possible)
 require: cluster.metadata_level >= cluster.metadata_level_possible
-message: "metadata.version is at level {cluster.metadata_level} but the nodes support {cluster.metadata_level_possible}: the last upgrade was not finalized, and new features stay disabled"
+message: >-
+  metadata.version is at level {cluster.metadata_level}, but the nodes support level {cluster.metadata_level_possible}.
 references:
   - https://kafka.apache.org/documentation/#upgrade
   - https://cwiki.apache.org/confluence/display/KAFKA/KIP-584%3A+Versioning+scheme+for+features
@@ -13,10 +14,22 @@ why: |
   Features such as eligible leader replicas and new group protocols stay disabled until
   metadata.version is raised after an upgrade. A level that is too old also blocks later upgrades.
 fix:
-  summary: Finalize the upgrade when you no longer need to go back to the older release
-  command: kafka-features.sh upgrade --feature metadata.version={cluster.metadata_level_possible}
+  summary: Finalize the upgrade once you no longer need to roll back
+  command: >-
+    kafka-features.sh upgrade --feature metadata.version={cluster.metadata_level_possible}
   unsafe: true
-  note: There may be no way back from this.
+  note: This may be irreversible.
+ko:
+  title: 메타데이터 버전이 노드가 지원하는 버전보다 낮습니다
+  message: >-
+    metadata.version 레벨은 {cluster.metadata_level}이지만 노드는 {cluster.metadata_level_possible}까지
+    지원합니다.
+  why: >-
+    업그레이드한 뒤 metadata.version을 올려야 ELR(eligible leader replicas)이나 새 그룹 프로토콜 같은 기능이 활성화됩니다.
+    버전이 너무 낮으면 다음 업그레이드도 할 수 없습니다.
+  fix:
+    summary: 롤백할 필요가 없어지면 업그레이드를 확정합니다
+    note: 되돌리지 못할 수 있습니다.
 examples:
   - bad: snapshot.yaml
     finds: [cluster MkU3OEVBNTcwNTJENDM2Qg]

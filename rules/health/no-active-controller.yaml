@@ -1,11 +1,11 @@
 id: no-active-controller
-title: No controller answers, so no leader can be elected
+title: Cluster has no active controller
 impact: broken
 severity: {production: critical, test: critical, development: high}
 for: cluster
 when: cluster.is_running
 require: cluster.has_active_controller
-message: "no controller responds: partition leaders cannot be elected, and topics and settings cannot be changed{cluster.voters_lost}"
+message: No controller of the cluster responds.
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft
@@ -16,10 +16,24 @@ why: |
   their leader is lost, and the lists of live brokers and in-sync replicas no longer change: they
   still name brokers that are gone.
 fix:
-  summary: Start the controllers that are down; a majority of the voters has to run
-  note: |
-    Do not format the storage of a controller again: its metadata log may be the only complete one.
-  by-hand: the controllers have to be started on their machines
+  summary: >-
+    Start the controllers that are down, so that a majority of the voters is running
+  note:
+    - when: size(cluster.voters_down) > 0
+      text: 'These voters are down: {cluster.voters_down}.'
+    - >-
+      Do not reformat a controller's storage. Its metadata log may be the only complete copy.
+ko:
+  title: 클러스터에 활성 컨트롤러가 없습니다
+  message: 클러스터의 어떤 컨트롤러도 응답하지 않습니다.
+  why: >-
+    voter의 과반수가 없으면 컨트롤러 쿼럼에 리더가 없습니다. 리더를 잃은 파티션은 오프라인으로 남고, 살아 있는 브로커와 ISR 목록도 갱신되지 않아 이미
+    내려간 브로커가 그대로 표시됩니다.
+  fix:
+    summary: 투표자의 과반수가 실행되도록 다운된 컨트롤러를 시작합니다
+    note:
+      - 다운된 투표자는 {cluster.voters_down}입니다.
+      - 컨트롤러의 스토리지를 다시 포맷하지 마십시오. 그 메타데이터 로그가 유일하게 온전한 사본일 수 있습니다.
 examples:
   - bad: snapshot.yaml
     name: two of three combined nodes are gone

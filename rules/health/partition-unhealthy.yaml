@@ -7,8 +7,7 @@ escalate:
     severity: {production: critical, test: high, development: medium}
 for: partition-problem
 when: cluster.is_running
-require: size(partition_problem.topics_affected) == 0
-message: "{partition_problem.summary}"
+check: health.partitions.partition_health
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#monitoring
@@ -19,13 +18,51 @@ why: |
   min.insync.replicas rejects acks=all writes. A replica that does not keep up brings both one
   failure closer. Problems that disappear within seconds, as during a restart, are not reported.
 fix:
-  summary: Bring back the replicas on {join(partition_problem.missing_brokers, ", ")}
+  summary: Restore the replicas on {partition_problem.missing_brokers}
   command: kafka-topics.sh --describe {partition_problem.listing_option}
-  note: Start a broker that is down, and repair its disk. If it runs, its log tells why it does not keep up.
+  note: >-
+    Start brokers that are down, and repair failed disks. If a broker is running, check its
+    log for replication errors.
+problems:
+  offline:
+    title: Partitions are offline
+    message: The cluster has {count} offline partition(s), including {topics}.
+    why: A partition without a reachable leader can be neither read nor written.
+  under-min-isr:
+    title: Partitions reject acks=all writes
+    message: >-
+      The cluster has {count} partition(s) below min.insync.replicas, including {topics}.
+    why: Writes with acks=all fail until enough replicas are in sync again.
+  under-replicated:
+    title: Partitions are under-replicated
+    message: The cluster has {count} under-replicated partition(s), including {topics}.
+    why: >-
+      A lagging replica cannot become the leader, so the partition tolerates fewer failures.
+ko:
+  title: 파티션이 오프라인이거나 ISR이 부족합니다
+  why: >-
+    리더가 없는 파티션은 읽을 수도 쓸 수도 없습니다. ISR이 min.insync.replicas보다 적은 파티션은 acks=all 쓰기를 거부합니다. 복제본
+    하나가 뒤처져 있으면 다음 장애 때 이런 상태가 될 수 있습니다. 재시작할 때처럼 몇 초 안에 사라지는 문제는 보고하지 않습니다.
+  fix:
+    summary: "{partition_problem.missing_brokers}의 복제본을 복구합니다"
+    note: 다운된 브로커를 시작하고 고장 난 디스크를 수리하십시오. 실행 중인 브로커는 로그에서 복제 오류를 확인하십시오.
+  problems:
+    offline:
+      title: 파티션이 오프라인입니다
+      message: "{topics} 등 파티션 {count}개가 오프라인입니다."
+      why: 리더에 연결할 수 없는 파티션은 읽을 수도 쓸 수도 없습니다.
+    under-min-isr:
+      title: 파티션이 acks=all 쓰기를 거부합니다
+      message: "{topics} 등 파티션 {count}개의 동기화된 복제본 수가 min.insync.replicas보다 적습니다."
+      why: 복제본이 충분히 동기화될 때까지 acks=all 쓰기가 실패합니다.
+    under-replicated:
+      title: 파티션의 복제본이 부족합니다
+      message: "{topics} 등 파티션 {count}개에 뒤처진 복제본이 있습니다."
+      why: 뒤처진 복제본은 리더가 될 수 없어 파티션이 견딜 수 있는 장애 수가 줄어듭니다.
 examples:
   - bad: snapshot.yaml
     name: one partition is offline, another rejects writes
-    finds: [topic orders, topic orders]
+    finds: ["topic orders [offline]", "topic orders [under-min-isr]"]
     text: |
       brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}, {id: 3, host: kafka-3}]
       topics:
@@ -60,18 +97,9 @@ examples:
           partitions: [{id: 0, leader: 1, replicas: [1, 2, 3], isr: [1, 2]}]
       reassignments: [{topic: orders, partition: 0, replicas: [1, 2, 3], adding: [3]}]
       second_look: {seconds: 2, partitions: [{topic: orders, partition: 0, leader: 1, isr: [1, 2]}]}
-  - good: snapshot.yaml
-    name: replicas on a broker that is down are reported with the broker
-    text: |
-      brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}]
-      topics:
-        - name: orders
-          configs: {min.insync.replicas: {value: "2", source: DYNAMIC_TOPIC_CONFIG}}
-          partitions: [{id: 0, leader: 1, replicas: [1, 2, 3], isr: [1, 2], offline: [3]}]
-      second_look: {seconds: 2, partitions: [{topic: orders, partition: 0, leader: 1, isr: [1, 2]}]}
   - bad: snapshot.yaml
     name: a lagging replica with unknown min.insync.replicas
-    finds: [topic orders]
+    finds: ["topic orders [under-replicated]"]
     text: |
       brokers: [{id: 1, host: kafka-1}, {id: 2, host: kafka-2}]
       topics:

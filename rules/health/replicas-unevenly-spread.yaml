@@ -5,7 +5,8 @@ severity: {production: low, test: off, development: off}
 for: broker
 when: broker.is_observed && broker.is_up && cluster.mean_replicas >= 20
 require: broker.has_fair_share
-message: "{broker.name} has {broker.replica_count} replicas, while the average is {cluster.mean_replicas}: some brokers carry more load than others"
+message: >-
+  {broker.name} has {broker.replica_count} replicas, while the average is {cluster.mean_replicas}.
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#basic_ops_cluster_expansion
@@ -15,8 +16,16 @@ why: |
   their load and their full disks.
 fix:
   summary: Move replicas with kafka-reassign-partitions.sh or Cruise Control
-  note: Limit the rate with --throttle, since the copies compete with clients for disks and network.
-  by-hand: the plan depends on the load of each broker
+  note: >-
+    Limit the rate with --throttle, because replication competes with clients for disk and
+    network.
+ko:
+  title: 복제본이 브로커에 고르게 분산되어 있지 않습니다
+  message: "{broker.name}의 복제본은 {broker.replica_count}개이고 평균은 {cluster.mean_replicas}개입니다."
+  why: Kafka는 이미 배치한 복제본을 스스로 옮기지 않습니다. 새 브로커는 비어 있고, 기존 브로커의 부하와 디스크 사용량은 줄지 않습니다.
+  fix:
+    summary: kafka-reassign-partitions.sh나 Cruise Control로 복제본을 옮깁니다
+    note: 복제가 클라이언트와 디스크 및 네트워크를 함께 쓰므로 --throttle로 속도를 제한하십시오.
 examples:
   - bad: snapshot.yaml
     name: a new broker without replicas

@@ -8,7 +8,8 @@ escalate:
 for: cluster
 when: cluster.is_running
 require: size(cluster.leftover_throttles) == 0
-message: "replication is throttled on {join(cluster.leftover_throttles, ', ')}, although no reassignment is running: replicas catch up slowly or never"
+message: >-
+  Replication is throttled on {cluster.leftover_throttles}, although no reassignment is running.
 references:
   - https://kafka.apache.org/documentation/#rep-throttle
 why: |
@@ -18,6 +19,13 @@ fix:
   summary: Remove the throttle
   command: "{cluster.throttle_removal}"
   effect: now
+ko:
+  title: 파티션 재할당 때 건 복제 속도 제한이 남아 있습니다
+  message: 진행 중인 재할당이 없는데도 {cluster.leftover_throttles}의 복제 속도가 제한되어 있습니다.
+  why: >-
+    kafka-reassign-partitions.sh는 재할당이 끝난 뒤 --verify로 실행해야만 속도 제한을 해제합니다. 그전까지는 내려갔던 복제본이
+    제한된 속도로만 따라잡거나 영영 따라잡지 못합니다.
+  fix: 복제 속도 제한을 제거합니다
 examples:
   - bad: snapshot.yaml
     finds: ["broker 1 · leader.replication.throttled.rate"]

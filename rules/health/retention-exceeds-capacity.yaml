@@ -8,8 +8,7 @@ escalate:
     impact: data-loss
 for: broker
 when: has(broker.disk_bytes) && has(broker.needed_bytes)
-require: broker.disk_bytes >= broker.needed_bytes
-message: "{broker.name}: {broker.capacity_problem}"
+check: health.capacity.disk_capacity
 guide: "7"
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_retention.bytes
@@ -18,11 +17,49 @@ why: |
   segment that Kafka writes to comes on top: up to 100 MB in each of the 50 partitions of
   __consumer_offsets, and 1 GiB elsewhere. If a disk fills up before Kafka deletes anything, its log
   directory goes offline: the broker takes no more records, and those of its producers are lost.
-fix:
-  summary: |
-    Enlarge the disks, spread the partitions over more brokers, or {broker.capacity_problem.contains("without a size limit") ? "limit the size of each partition with retention.bytes" : "lower retention.bytes of the largest topics (offsets.topic.segment.bytes for __consumer_offsets)"}
-  note: A lower retention.bytes deletes the oldest records beyond it, about five minutes later.
-  by-hand: a larger disk is needed, or a decision on which records may go
+problems:
+  size-limits-too-high:
+    title: Partitions can grow larger than the disks
+    message: >-
+      Partition data on {broker.name} can grow to {needed}, but the disks hold only {disk}.
+    fix:
+      summary: Enlarge the disks, add brokers, or lower retention.bytes of the largest topics
+      note:
+        - >-
+          For compacted topics, lower segment.bytes (offsets.topic.segment.bytes for __consumer_offsets).
+        - >-
+          Kafka deletes the oldest records beyond retention.bytes within about five minutes.
+  no-size-limit:
+    title: Disks are too small for the retention time
+    message: >-
+      With {hours} hours of retention and no size limit, the disks of {broker.name} ({disk})
+      fill up if writes exceed {rate}/s.
+    fix:
+      summary: >-
+        Enlarge the disks, add brokers, or limit the size of each partition with retention.bytes
+      note: >-
+        Kafka deletes the oldest records beyond retention.bytes within about five minutes.
+ko:
+  title: 보존 설정이 허용하는 데이터가 디스크 용량보다 많습니다
+  why: >-
+    retention.bytes는 파티션마다 적용됩니다. 모든 파티션이 쓸 수 있는 양의 합계가 디스크보다 크면, 데이터가 삭제되기 전에 디스크가 가득 차서
+    로그 디렉터리가 오프라인이 됩니다.
+  problems:
+    size-limits-too-high:
+      title: 파티션이 디스크보다 커질 수 있습니다
+      message: "{broker.name}의 파티션 데이터는 {needed}까지 커질 수 있지만 디스크는 {disk}뿐입니다."
+      fix:
+        summary: 디스크나 브로커를 늘리거나 큰 토픽의 retention.bytes를 낮춥니다
+        note:
+          - 컴팩션 토픽은 segment.bytes(__consumer_offsets는 offsets.topic.segment.bytes)를 낮추십시오.
+          - retention.bytes를 넘는 오래된 레코드는 약 5분 안에 삭제됩니다.
+    no-size-limit:
+      title: 보존 기간에 비해 디스크가 너무 작습니다
+      message: >-
+        크기 제한 없이 {hours}시간 동안 보존하므로 쓰기가 {rate}/s를 넘으면 {broker.name}의 디스크({disk})가 가득 찹니다.
+      fix:
+        summary: 디스크나 브로커를 늘리거나 retention.bytes로 파티션 크기를 제한합니다
+        note: retention.bytes를 넘는 오래된 레코드는 약 5분 안에 삭제됩니다.
 examples:
   - bad: manifest.yaml
     name: a volume that __consumer_offsets and one segment fill
@@ -54,10 +91,10 @@ examples:
               accessModes: [ReadWriteOnce]
               resources:
                 requests:
-                  # finding:
+                  # finding: no-size-limit
                   storage: 5Gi
   - bad: snapshot.yaml
-    finds: ["broker 1 · /var/lib/kafka/data"]
+    finds: ["broker 1 · /var/lib/kafka/data [size-limits-too-high]"]
     text: |
       brokers:
         - id: 1
@@ -112,7 +149,7 @@ examples:
           version: 3.9.0
           replicas: 3
           listeners: []
-          # finding:
+          # finding: size-limits-too-high
           storage: {type: persistent-claim, size: 100Gi}
         zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}
       ---

@@ -5,7 +5,7 @@ severity: {production: high, test: low, development: off}
 for: cluster
 when: size(cluster.brokers) > 0 && cluster.is_zookeeper_mode
 require: "!cluster.has_plaintext_zookeeper_traffic"
-message: "ZooKeeper traffic is unencrypted: ACLs and SCRAM credentials can be read and modified on the network"
+message: The brokers connect to ZooKeeper without TLS.
 guide: "6"
 references:
   - https://kafka.apache.org/39/documentation.html#zk_authz
@@ -15,12 +15,34 @@ why: |
   Kafka stores ACLs, SCRAM credentials and topic settings in ZooKeeper. An attacker who can modify
   this traffic controls the cluster.
 fix:
-  summary: Move the connections to a TLS port
+  summary: Connect the brokers to ZooKeeper's TLS port (Kafka 2.5 or later)
+  settings: |
+    zookeeper.ssl.client.enable=true
+    zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+    zookeeper.ssl.truststore.location=<truststore>
   stages:
-    - Give every ZooKeeper server a certificate and a secureClientPort beside its current port, and restart one server at a time.
-    - Let the brokers connect to the new port, with zookeeper.ssl.client.enable=true, zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty and a truststore. Restart one broker at a time.
-    - Close the port without TLS once nothing connects to it.
-  note: Until all connections use TLS, let only the brokers reach ZooKeeper. TLS to ZooKeeper needs Kafka 2.5 or later.
+    - >-
+      Give every ZooKeeper server a certificate, NettyServerCnxnFactory and a secureClientPort
+      in addition to its current port. Restart one server at a time.
+    - >-
+      Apply the settings above, and use the new port in zookeeper.connect. Restart one broker
+      at a time.
+    - Close the plaintext port once no client uses it.
+  note: Until then, allow only the brokers to reach ZooKeeper.
+ko:
+  title: 브로커와 ZooKeeper 사이의 통신이 TLS를 사용하지 않습니다
+  message: 브로커가 TLS 없이 ZooKeeper에 연결합니다.
+  why: >-
+    Kafka는 ACL, SCRAM 인증 정보, 토픽 설정을 ZooKeeper에 저장합니다. 이 트래픽을 변조할 수 있는 공격자는 클러스터를 장악할 수 있습니다.
+  fix:
+    summary: 브로커를 ZooKeeper의 TLS 포트에 연결합니다(Kafka 2.5 이상)
+    stages:
+      - >-
+        모든 ZooKeeper 서버에 기존 포트를 둔 채 인증서, NettyServerCnxnFactory, secureClientPort를 설정하고 한
+        대씩 재시작합니다.
+      - 위 설정을 적용하고 zookeeper.connect를 새 포트로 바꾼 뒤 브로커를 한 대씩 재시작합니다.
+      - 사용하는 클라이언트가 없어지면 평문 포트를 닫습니다.
+    note: 그때까지는 브로커만 ZooKeeper에 접근할 수 있게 하십시오.
 examples:
   - bad: server.properties
     text: |
@@ -33,6 +55,8 @@ examples:
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2182,zk2:2182,zk3:2182
+      zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+      zookeeper.set.acl=true
       zookeeper.ssl.client.enable=true
   - undecided: server.properties
     text: |

@@ -4,24 +4,78 @@ impact: broken
 severity: {production: high, test: medium, development: low}
 for: broker
 when: cluster.is_zookeeper_mode
-require: broker.connect_problem == ""
-message: "{broker.name}: {broker.connect_problem}"
+check: zookeeper.connections.connect_string
 references:
   - https://kafka.apache.org/39/documentation.html#brokerconfigs_zookeeper.connect
 why: |
   A broker that knows only one server of the ensemble loses its session when that server is down.
   Brokers with different chroots form separate clusters.
 fix:
-  summary: List every ZooKeeper server, and the same chroot once, after the last one
+  summary: >-
+    List every ZooKeeper server with its client port, followed once by the chroot, if any
   set:
     zookeeper.connect: "{broker.corrected_connect}"
   effect: rolling-restart
+problems:
+  chroot-repeated:
+    title: zookeeper.connect repeats the chroot
+    message: zookeeper.connect of {broker.name} has a chroot after more than one host.
+    why: >-
+      Everything after the first slash is parsed as the chroot, so the broker ignores the
+      remaining servers.
+    fix:
+      summary: Write the chroot once, after the last server
+      set:
+        zookeeper.connect: "{broker.corrected_connect}"
+      note: >-
+        This changes the effective chroot. If the cluster already has data, stop the brokers
+        and copy its metadata to the new path first.
+  chroots-differ:
+    title: Brokers use different ZooKeeper chroots
+    message: >-
+      The chroot in zookeeper.connect of {broker.name} differs from another broker's.
+    fix:
+      summary: Use the same chroot on all brokers of the cluster
+      note: >-
+        A broker that has run under another chroot has a different cluster ID, and cannot
+        join with its existing data.
+  server-unreachable:
+    title: zookeeper.connect lists an unreachable server
+    message: "{broker.name} cannot reach {addresses} in zookeeper.connect."
+  single-server:
+    title: zookeeper.connect lists only one server
+    message: >-
+      zookeeper.connect of {broker.name} lists only one of {count} ZooKeeper servers.
+ko:
+  title: zookeeper.connect에 서버가 빠졌거나 브로커마다 값이 다릅니다
+  why: 앙상블의 서버 하나만 아는 브로커는 그 서버가 내려가면 세션을 잃습니다. chroot가 서로 다른 브로커는 별개의 클러스터가 됩니다.
+  fix: 모든 ZooKeeper 서버와 클라이언트 포트를 적고, chroot가 있으면 맨 끝에 한 번만 적습니다
+  problems:
+    chroot-repeated:
+      title: zookeeper.connect에 chroot가 반복됩니다
+      message: "{broker.name}의 zookeeper.connect에서 여러 호스트 뒤에 chroot가 있습니다."
+      why: 첫 슬래시 뒤는 모두 chroot로 해석되므로 브로커가 나머지 서버를 무시합니다.
+      fix:
+        summary: chroot를 마지막 서버 뒤에 한 번만 적습니다
+        note: 실제 chroot가 바뀝니다. 데이터가 있는 클러스터라면 먼저 브로커를 중지하고 메타데이터를 새 경로로 복사하십시오.
+    chroots-differ:
+      title: 브로커마다 ZooKeeper chroot가 다릅니다
+      message: "{broker.name}의 zookeeper.connect에 있는 chroot가 다른 브로커와 다릅니다."
+      fix:
+        summary: 클러스터의 모든 브로커에 같은 chroot를 사용합니다
+        note: 다른 chroot로 실행된 적이 있는 브로커는 클러스터 ID가 달라 기존 데이터로는 참여할 수 없습니다.
+    server-unreachable:
+      title: zookeeper.connect에 연결할 수 없는 서버가 있습니다
+      message: "{broker.name}에서 zookeeper.connect의 {addresses}에 연결할 수 없습니다."
+    single-server:
+      title: zookeeper.connect에 서버가 하나뿐입니다
+      message: "{broker.name}의 zookeeper.connect에 ZooKeeper 서버 {count}대 중 한 대만 있습니다."
 examples:
   - bad: server.properties
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka
-      # finding:
+      # finding: chroot-repeated
       zookeeper.connect=zk1:2181/kafka,zk2:2181/kafka,zk3:2181/kafka
   - bad: compose
     text: |
@@ -33,7 +87,7 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
           environment:
-            # finding:
+            # finding: single-server
             KAFKA_ZOOKEEPER_CONNECT: zk1:2181
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
   - bad: compose
@@ -53,14 +107,39 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
           environment:
-            # finding:
+            # finding: server-unreachable
             KAFKA_ZOOKEEPER_CONNECT: zk1:2181,zk2:2182
             KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
+  - bad: compose
+    name: one broker lacks the chroot during a KRaft migration
+    by-hand: the files do not show which chroot has the data
+    text: |
+      services:
+        zk: {image: "zookeeper:3.9"}
+        kafka-1:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_BROKER_ID: 1
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 9@controller:9093
+            # finding: chroots-differ
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181/kafka
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-1:9092
+        kafka-2:
+          image: confluentinc/cp-kafka:7.6.1
+          environment:
+            KAFKA_BROKER_ID: 2
+            KAFKA_CONTROLLER_QUORUM_VOTERS: 9@controller:9093
+            # finding: chroots-differ
+            KAFKA_ZOOKEEPER_CONNECT: zk:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka-2:9092
   - good: server.properties
     text: |
       broker.id=0
       log.dirs=/var/lib/kafka
       zookeeper.connect=zk1:2181,zk2:2181,zk3:2181/kafka
+      zookeeper.ssl.client.enable=true
+      zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
+      zookeeper.set.acl=true
   - undecided: server.properties
     text: |
       broker.id=0

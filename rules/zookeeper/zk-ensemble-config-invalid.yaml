@@ -320,6 +320,7 @@ examples:
           image: zookeeper:3.9
           environment:
             ZOO_SERVERS: server.1=0.0.0.0:2888:3888;2181
+            ZOO_CFG_EXTRA: authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
   - bad: zoo.cfg
     name: initLimit and syncLimit have no default
     text: |
@@ -359,6 +360,7 @@ examples:
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
+      authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
       initLimit=10
       syncLimit=5
       server.1=zk1:2888:3888

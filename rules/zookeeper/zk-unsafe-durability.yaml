@@ -3,29 +3,79 @@ title: ZooKeeper runs without important safeguards
 impact: data-loss
 severity: {production: high, test: medium, development: low}
 for: zookeeper
-require: size(zookeeper.disabled_safeguards) == 0
-message: '{zookeeper.name}: {zookeeper.disabled_safeguards}, so {"forceSync=no" in zookeeper.disabled_safeguards ? "a power failure can undo acknowledged changes" : "skipACL=yes" in zookeeper.disabled_safeguards ? "ACLs are not checked" : "a server can rejoin without its data, and metadata can be lost"}'
+check: zookeeper.protection.safeguards
 references:
   - https://zookeeper.apache.org/doc/r3.9.3/zookeeperAdmin.html#Unsafe+Options
 why: |
   With forceSync=no, a power failure can undo acknowledged changes. With snapshot.trust.empty=true,
   a server that has lost its data can rejoin and vote. With skipACL=yes, ZooKeeper does not check
   ACLs.
-fix:
-  summary: Remove {join(zookeeper.disabled_safeguards, ' and ')}
-  unset: [forceSync, skipACL, snapshot.trust.empty, zookeeper.snapshot.trust.empty]
-  effect: restart
-  unsafe: true
-  note: |
-    {join(zookeeper.disabled_safeguards, " ").contains("skipACL") ? "Brokers then need the credentials that the ACLs in ZooKeeper name." : ""}
-    {join(zookeeper.disabled_safeguards, " ").contains("trust.empty") ? "First wait until the server has written a snapshot: without one it does not start." : ""}
+problems:
+  fsync-disabled:
+    title: ZooKeeper does not sync writes to disk
+    message: "{zookeeper.name} has {item}=no."
+    why: A power failure can undo acknowledged changes.
+    fix:
+      summary: Remove {item}=no
+      unset:
+        - "{item}"
+      effect: restart
+      unsafe: true
+  acls-skipped:
+    title: ZooKeeper does not check ACLs
+    message: "{zookeeper.name} has {item}=yes."
+    why: Any client can change or delete Kafka's metadata.
+    fix:
+      summary: Remove {item}=yes
+      unset:
+        - "{item}"
+      effect: restart
+      unsafe: true
+      note: First make sure that the brokers have the credentials that the ACLs require.
+  empty-snapshot-trusted:
+    title: ZooKeeper starts without a snapshot
+    message: "{zookeeper.name} has {item}=true."
+    why: A server that has lost its data can rejoin and vote, which can lose metadata.
+    fix:
+      summary: Remove {item}=true
+      unset:
+        - "{item}"
+      effect: restart
+      unsafe: true
+      note: >-
+        First wait until the server has written a snapshot. Without one, it fails to start.
+ko:
+  title: ZooKeeper가 중요한 안전장치를 끈 채 실행됩니다
+  why: >-
+    정전이 나면 forceSync=no 때문에 이미 확정된 변경이 사라질 수 있습니다. snapshot.trust.empty=true면 데이터를 잃은 서버가
+    다시 참여해 투표할 수 있습니다. skipACL=yes면 ZooKeeper가 ACL을 검사하지 않습니다.
+  problems:
+    fsync-disabled:
+      title: ZooKeeper가 쓰기를 디스크에 동기화하지 않습니다
+      message: "{zookeeper.name}에 {item}=no 설정이 있습니다."
+      why: 정전이 나면 이미 확인된 변경이 사라질 수 있습니다.
+      fix: "{item}=no 설정을 제거합니다"
+    acls-skipped:
+      title: ZooKeeper가 ACL을 검사하지 않습니다
+      message: "{zookeeper.name}에 {item}=yes 설정이 있습니다."
+      why: 어떤 클라이언트든 Kafka 메타데이터를 바꾸거나 삭제할 수 있습니다.
+      fix:
+        summary: "{item}=yes 설정을 제거합니다"
+        note: 먼저 ACL이 요구하는 인증 정보가 브로커에 있는지 확인하십시오.
+    empty-snapshot-trusted:
+      title: ZooKeeper가 스냅샷 없이도 시작됩니다
+      message: "{zookeeper.name}에 {item}=true 설정이 있습니다."
+      why: 데이터를 잃은 서버가 다시 참여해 투표하면 메타데이터가 유실될 수 있습니다.
+      fix:
+        summary: "{item}=true 설정을 제거합니다"
+        note: 먼저 서버가 스냅샷을 기록할 때까지 기다리십시오. 스냅샷이 없으면 시작되지 않습니다.
 examples:
   - bad: zoo.cfg
     text: |
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
-      # finding:
+      # finding: fsync-disabled
       forceSync=no
   - bad: compose
     name: as an option of Java
@@ -36,14 +86,25 @@ examples:
           image: confluentinc/cp-zookeeper:7.6.1
           environment:
             ZOOKEEPER_CLIENT_PORT: 2181
-            # finding:
+            # finding: fsync-disabled
             KAFKA_OPTS: -Dzookeeper.forceSync=no
+  - bad: zoo.cfg
+    name: options left over from an upgrade
+    text: |
+      tickTime=2000
+      dataDir=/var/lib/zookeeper
+      clientPort=2181
+      # finding: acls-skipped
+      skipACL=yes
+      # finding: empty-snapshot-trusted
+      snapshot.trust.empty=true
   - good: zoo.cfg
     name: safe defaults
     text: |
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
+      authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
   - undecided: zoo.cfg
     text: |
       tickTime=2000

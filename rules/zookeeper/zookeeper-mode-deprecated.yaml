@@ -8,7 +8,9 @@ escalate:
 for: cluster
 when: size(cluster.brokers) > 0
 require: "!cluster.is_zookeeper_mode"
-message: "the brokers run in ZooKeeper mode, which is deprecated since Kafka 3.5 and unsupported in 4.0"
+message: >-
+  The brokers run in ZooKeeper mode (zookeeper.connect), which Kafka 3.5 deprecated and 4.0
+  removed.
 references:
   - https://kafka.apache.org/documentation/#zk2kraft
   - https://kafka.apache.org/40/documentation/zk2kraft.html
@@ -17,14 +19,55 @@ why: |
   before it can be upgraded to 4.0. Brokers of 4.0 or later do not start with a ZooKeeper
   configuration.
 fix:
-  summary: Migrate the cluster to KRaft, without stopping it
+  summary: Migrate the cluster to KRaft
   stages:
-    - Upgrade the brokers to Kafka 3.9 with the old inter.broker.protocol.version, and set it to 3.9 when all of them run 3.9.
-    - Start three new KRaft controllers with the same cluster ID and zookeeper.metadata.migration.enable=true.
-    - Enable the migration on the brokers too, restart one at a time, and wait until the controller logs that the migration is complete.
-    - Restart the brokers one at a time in KRaft mode, without their ZooKeeper settings.
-    - Take the controllers out of migration mode. From then on there is no way back to ZooKeeper.
-  note: If you can do without the data, create a new cluster in KRaft mode instead.
+    - >-
+      Run Kafka 3.9 on all brokers with the previous inter.broker.protocol.version, then set
+      it to 3.9.
+    - >-
+      Start three new KRaft controllers with the same cluster ID and zookeeper.metadata.migration.enable=true.
+    - >-
+      Enable the migration on the brokers, restart one at a time, and wait until the controller
+      logs that the migration is complete.
+    - >-
+      Restart the brokers one at a time in KRaft mode, without their ZooKeeper settings.
+    - >-
+      Take the controllers out of migration mode. After this, you cannot roll back to ZooKeeper.
+  platforms:
+    strimzi:
+      summary: Migrate to KRaft with Strimzi 0.45, the last release that supports ZooKeeper
+      stages:
+        - >-
+          Move the brokers to a KafkaNodePool named kafka, and add a pool of controllers.
+        - >-
+          Set the annotation strimzi.io/kraft to migration, and wait for the state KRaftPostMigration.
+        - >-
+          Set the annotation to enabled, then remove spec.zookeeper. After this, you cannot
+          roll back.
+  note: If you do not need the data, create a new KRaft cluster instead.
+ko:
+  title: 브로커가 Kafka 4.0에서 지원하지 않는 ZooKeeper를 사용합니다
+  message: 브로커가 Kafka 3.5에서 지원 중단이 예고되고 4.0에서 제거된 ZooKeeper 모드(zookeeper.connect)로 실행됩니다.
+  why: >-
+    ZooKeeper를 지원하는 마지막 릴리스는 Kafka 3.9입니다. 4.0으로 업그레이드하려면 먼저 KRaft로 전환해야 합니다. 4.0 이상의 브로커는
+    ZooKeeper 설정으로 시작하지 못합니다.
+  fix:
+    summary: 클러스터를 KRaft로 마이그레이션합니다
+    stages:
+      - >-
+        기존 inter.broker.protocol.version을 유지한 채 모든 브로커를 Kafka 3.9로 실행한 뒤 이 값을 3.9로 바꿉니다.
+      - 같은 클러스터 ID와 zookeeper.metadata.migration.enable=true로 새 KRaft 컨트롤러 3대를 시작합니다.
+      - 브로커에서도 마이그레이션을 켜고 한 대씩 재시작한 뒤 컨트롤러 로그에 완료가 기록될 때까지 기다립니다.
+      - ZooKeeper 설정을 빼고 브로커를 한 대씩 KRaft 모드로 재시작합니다.
+      - 컨트롤러의 마이그레이션 모드를 끕니다. 이후에는 ZooKeeper로 되돌릴 수 없습니다.
+    platforms:
+      strimzi:
+        summary: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45에서 KRaft로 마이그레이션합니다
+        stages:
+          - 브로커를 kafka라는 이름의 KafkaNodePool로 옮기고 컨트롤러 풀을 추가합니다.
+          - strimzi.io/kraft 어노테이션을 migration으로 설정하고 KRaftPostMigration 상태를 기다립니다.
+          - 어노테이션을 enabled로 바꾼 뒤 spec.zookeeper를 제거합니다. 이후에는 되돌릴 수 없습니다.
+    note: 데이터가 필요 없다면 새 KRaft 클러스터를 만드십시오.
 examples:
   - bad: server.properties
     text: |
@@ -57,6 +100,7 @@ examples:
       tickTime=2000
       dataDir=/var/lib/zookeeper
       clientPort=2181
+      authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
   - good: main.tf
     name: MSK manages the metadata
     text: |

@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 
 from kafkalint import facts
+from kafkalint.checks.health.partitions import partition_health
+from kafkalint.checks.health.voters import voter_state
 from kafkalint.checks.topics.definitions import shared_racks
 from kafkalint.facts.availability import failure_outcomes
 from kafkalint.facts.health import (
@@ -93,12 +95,10 @@ class TestPartitions:
     def test_problems_are_summed_up_with_their_topics(self) -> None:
         offline, _, lagging = partition_problems.partition_problems(cluster(WELL, LAGS, OFFLINE))
 
-        assert partition_problems.summary(offline) == (
-            "1 partition is offline (no reads, no writes): orders (1 of 3)"
-        )
-        assert partition_problems.summary(lagging) == (
-            "1 partition is under-replicated (replicas do not keep up): orders (1 of 3)"
-        )
+        for state, code in ((offline, "offline"), (lagging, "under-replicated")):
+            (problem,) = partition_health(state).problems
+            assert problem.code == code
+            assert problem.values == {"count": 1, "topics": ("orders (1/3)",)}
         assert partition_problems.missing_brokers(lagging) == ("broker 3",)
 
     def test_a_broker_that_is_down_excuses_its_replicas(self) -> None:
@@ -187,30 +187,26 @@ def member(
 
 class TestVoters:
     @pytest.mark.parametrize(
-        ("voter", "says"),
+        ("voter", "codes"),
         [
-            (member(0.5), ""),
-            (member(10.0), ""),
-            (member(43.0), "has not contacted the leader for 43 seconds"),
-            (member(0.5, behind=31.0), "has been behind the leader for 31 seconds"),
-            (member(absent(HERE)), "has never contacted the leader"),
-            (member(99.0, leads=True), ""),
+            (member(0.5), []),
+            (member(10.0), []),
+            (member(43.0), ["disconnected"]),
+            (member(0.5, behind=31.0), ["lagging"]),
+            (member(absent(HERE)), ["never-connected"]),
+            (member(99.0, leads=True), []),
         ],
     )
-    def test_who_does_not_keep_up(self, voter: Member, says: str) -> None:
-        assert running_cluster.voter_problem(voter).data == says
+    def test_who_does_not_keep_up(self, voter: Member, codes: list[str]) -> None:
+        assert voter_state(voter).codes == codes
 
     def test_before_kafka_tells_times_records_do(self) -> None:
         older = unknown("this version of Kafka does not tell", HERE)
 
-        assert running_cluster.voter_problem(member(older, lag=known(0, HERE))).data == ""
-        assert running_cluster.voter_problem(member(older, lag=known(3, HERE))).is_unknown
-        assert (
-            "behind" in running_cluster.voter_problem(member(older, lag=known(20_000, HERE))).data
-        )
-        assert (
-            "never contacted" in running_cluster.voter_problem(member(older, lag=absent(HERE))).data
-        )
+        assert running_cluster.is_lagging(member(older, lag=known(0, HERE))).data is False
+        assert running_cluster.is_lagging(member(older, lag=known(3, HERE))).is_unknown
+        assert voter_state(member(older, lag=known(20_000, HERE))).codes == ["lagging"]
+        assert voter_state(member(older, lag=absent(HERE))).codes == ["never-connected"]
 
 
 class TestGroups:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from kafkalint.checks import CheckResult
+from kafkalint.checks.zookeeper.protection import metadata_access
 from kafkalint.facts import load
-from kafkalint.facts.zookeeper.zookeeper_servers import metadata_exposure, protects_metadata
 
 from .deployments import cluster, kafka, zookeeper
 
@@ -16,32 +17,23 @@ class TestTheMetadata:
     def test_servers_that_ask_nobody(self) -> None:
         servers = [zookeeper("zk-1", authProvider__1=SASL), zookeeper("zk-2")]
         found = cluster(*servers, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
-        assert protects_metadata(found).data is False
-        assert metadata_exposure(found) == (
-            "zk-2: ZooKeeper does not authenticate clients, so any program that reaches it can"
-            " change Kafka's metadata"
-        )
+        assert metadata_access(found).problems[0].values == {"servers": ("zk-2",)}
 
     def test_a_default_of_the_brokers_is_no_reason_then(self) -> None:
         found = cluster(zookeeper("zk-1"), kafka(version="3.9", zookeeper__connect="zk:2181"))
-        assert protects_metadata(found).data is False
-        assert protects_metadata(found).reason == ""
+        assert metadata_access(found).codes == ["anonymous-clients"]
 
     def test_brokers_that_set_no_acls(self) -> None:
         server = zookeeper("zk-1", authProvider__1=SASL)
         found = cluster(server, kafka(version="3.9", zookeeper__connect="zk:2181"))
-        assert protects_metadata(found).data is False
-        assert metadata_exposure(found) == (
-            "the brokers set no ACLs in ZooKeeper, so any program that reaches ZooKeeper can change"
-            " Kafka's metadata"
-        )
+        assert metadata_access(found).codes == ["acls-not-set"]
 
-    def test_setting_is_named_where_it_is_written(self) -> None:
+    def test_acls_explicitly_disabled(self) -> None:
         server = zookeeper("zk-1", authProvider__1=SASL)
         found = cluster(server, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="false"))
-        assert metadata_exposure(found).startswith("zookeeper.set.acl is false, so ")
+        assert metadata_access(found).codes == ["acls-not-set"]
 
     def test_both_as_it_should_be(self) -> None:
         server = zookeeper("zk-1", authProvider__1=SASL)
         found = cluster(server, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
-        assert protects_metadata(found).data is True
+        assert metadata_access(found) == CheckResult()

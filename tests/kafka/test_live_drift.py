@@ -94,11 +94,15 @@ def test_brokers_are_held_against_the_resources_of_an_operator(
     options = audit.Options(select=("drift",))
     report = audit.audit_against(model.cluster(snapshot), notices.of(snapshot), ["."], options)
     assert {(f.rule.id, f.locations[0].line, f.message) for f in report.active} == {
-        ("change-never-applied", 9, f"{RETENTION} is 24 in the files but still 168 in the cluster"),
+        (
+            "change-never-applied",
+            9,
+            f"{RETENTION} is 24 in the files but still 168 in the cluster.",
+        ),
         (
             "change-never-applied",
             15,
-            "the number of brokers is 4 in the files but still 3 in the cluster",
+            "the number of brokers is 4 in the files but still 3 in the cluster.",
         ),
     }
 

@@ -102,7 +102,7 @@ def test_synonym_with_another_value_is_one_difference_with_both_values() -> None
 
     assert messages(report) == [
         "log.retention.ms of broker 1 is 72 (log.retention.hours) in the files but was changed to "
-        "3600000 in the cluster"
+        "3600000 in the cluster."
     ]
     assert report.active[0].locations[0].line == 5
     assert report.active[0].solution.commands == (
@@ -119,7 +119,8 @@ def test_value_of_all_brokers_is_one_difference() -> None:
     report = compare(files, brokers=[broker(number, changed) for number in (1, 2, 3)])
 
     assert messages(report) == [
-        "log.retention.hours of all brokers is 72 in the files but was changed to 24 in the cluster"
+        "log.retention.hours of all brokers is 72 in the files "
+        "but was changed to 24 in the cluster."
     ]
     assert {place.path for place in report.active[0].locations if place.path} == files.keys()
     assert "--entity-default --alter --delete-config" in report.active[0].solution.commands[0]
@@ -167,10 +168,10 @@ def test_topic_that_takes_the_brokers_value_was_not_changed() -> None:
     )
 
     assert messages(report) == [
-        "retention.ms of topic orders is 86400000 in the files but still 259200000 in the cluster, "
-        "the default of the brokers"
+        "retention.ms of topic orders is 86400000 in the files but still 259200000 in the cluster."
     ]
-    assert report.active[0].fix == "Apply the Terraform configuration, or correct the files."
+    assert "apply the Terraform configuration" in report.active[0].fix
+    assert "the brokers' default" in report.active[0].fix
     assert report.active[0].solution.commands == ()
 
 
@@ -183,7 +184,8 @@ def test_topic_with_more_partitions_is_never_told_to_shrink() -> None:
 
     (finding,) = report.active
     assert finding.rule.id == "changed-while-running"
-    assert finding.fix.startswith("Write the partitions that the topic has into the files")
+    assert finding.fix.startswith("Write the value of the cluster into the files")
+    assert "revert" not in finding.fix
 
 
 def test_override_that_equals_the_brokers_value_is_no_difference() -> None:
@@ -241,6 +243,6 @@ def test_brokers_of_an_operator_share_the_settings_of_its_resource() -> None:
 
     assert messages(report) == [
         "log.retention.hours of broker 0, log.retention.hours of broker 1 are 24 in the files "
-        "but still 72 in the cluster",
-        "the number of brokers is 3 in the files but still 2 in the cluster",
+        "but still 72 in the cluster.",
+        "the number of brokers is 3 in the files but still 2 in the cluster.",
     ]

@@ -15,7 +15,7 @@ from kafkalint.facts import fact, once
 from kafkalint.facts.availability import failure_formulas
 from kafkalint.facts.availability.racks import rack
 from kafkalint.facts.health.partition_state import broker_id
-from kafkalint.facts.health.running_cluster import voter_problem
+from kafkalint.facts.health.running_cluster import is_lagging
 from kafkalint.facts.nodes.node_roles import brokers, controllers
 from kafkalint.facts.topics.topic_list import min_isr, unclean_election
 from kafkalint.model import Cluster, Partition
@@ -201,7 +201,7 @@ def _quorum_left(cluster: Cluster, domain: _Domain) -> Value[bool]:
         reason = "the controller quorum could not be read"
         return absent(cluster.anchor) if uses_zookeeper else unknown(reason)
     voters = [member for member in running.members if member.is_voter]
-    well = {member.id for member in voters if not voter_problem(member).or_else("")}
+    well = {member.id for member in voters if not is_lagging(member).or_else(False)}
     needed = failure_formulas.majority(len(voters))
     if len(well - domain.voters) < needed:
         return known(False, cluster.anchor)

@@ -10,10 +10,10 @@ from kafkalint.model import Entity
 from kafkalint.safety.visible import visible
 from kafkalint.values import HIDDEN, Origin, Value, absent, all_origins, known
 
-CHANGED = "changed while running"
-UNAPPLIED = "never applied"
-ONLY_WRITTEN = "only in the files"
-ONLY_RUNNING = "only in the cluster"
+CHANGED = "changed-while-running"
+UNAPPLIED = "never-applied"
+ONLY_WRITTEN = "only-in-the-files"
+ONLY_RUNNING = "only-in-the-cluster"
 _EXISTS = "there"
 
 
@@ -21,15 +21,19 @@ class Difference(Entity):
     """A difference between files and cluster: what differs (`name`) and `how`.
 
     `written` is the value in the files, `running` the one in the cluster; absent if not set there.
-    `cause` completes the message: why the cluster has its value. `key` is the setting, and `target`
+    `kind` is "broker-setting", "stored-min-isr", "topic-setting", "partitions", "replicas",
+    "broker-count", "node", "topic" or "acl". `source` is "default" if the running value is the
+    brokers' default. `tool` applies the files (see `deployment_tool`), or is "container" or
+    "process" for a broker that has to be restarted. `key` is the setting, and `target` is
     how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
     """
 
     how: str = CHANGED
     written: Value[Any] = absent()
     running: Value[Any] = absent()
-    cause: str = ""
-    remedy: str = ""
+    kind: str = "broker-setting"
+    source: str = ""
+    tool: str = ""
     key: str = ""
     target: str = ""
 
@@ -42,24 +46,31 @@ def difference(
     return Difference(name, place, how=how, written=written, running=running, **more)
 
 
-def only_written(name: str, entity: Entity, remedy: str) -> Difference:
+def only_written(name: str, entity: Entity, kind: str) -> Difference:
     """A topic, an ACL or a node that the cluster does not have."""
-    return difference(name, ONLY_WRITTEN, known(_EXISTS, entity.anchor), absent(), remedy=remedy)
+    return difference(
+        name,
+        ONLY_WRITTEN,
+        known(_EXISTS, entity.anchor),
+        absent(),
+        kind=kind,
+        tool=deployment_tool(entity),
+    )
 
 
-def only_running(name: str, entity: Entity, remedy: str) -> Difference:
+def only_running(name: str, entity: Entity, kind: str) -> Difference:
     """A topic, an ACL or a node that no file describes."""
-    return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), remedy=remedy)
+    return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), kind=kind)
 
 
-def applied(written: Entity) -> str:
-    """What brings something in the files into the cluster; "" where no tool is known to do it."""
+def deployment_tool(written: Entity) -> str:
+    """Return the tool that applies the entity to the cluster, or "" if none is known."""
     path, cluster = written.anchor.path, getattr(written, "cluster", None)
     if path.endswith((".tf", ".tf.json", ".hcl")):
-        return "Apply the Terraform configuration"
+        return "terraform"
     if cluster is not None and cluster.platform == "strimzi":
-        return "Apply the manifest"
-    return "Deploy the stack" if cluster is not None and cluster.managed is not None else ""
+        return "strimzi"
+    return "stack" if cluster is not None and cluster.managed is not None else ""
 
 
 def _places(how: str, written: Value[Any], running: Value[Any]) -> tuple[Origin, ...]:
@@ -77,7 +88,7 @@ def is_consistent(difference: Difference) -> Value[bool]:
 def running_value(difference: Difference) -> str:
     """The value in the cluster, in parentheses; "" for a topic, broker or ACL."""
     value = HIDDEN if difference.running.sensitive else difference.running.data
-    return "" if value == _EXISTS else f" (value: {value})"
+    return "" if value == _EXISTS else f" ({value})"
 
 
 @fact

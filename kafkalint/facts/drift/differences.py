@@ -8,7 +8,6 @@ from kafkalint.facts import fact, subject
 from kafkalint.facts.drift.difference import (
     UNAPPLIED,
     Difference,
-    applied,
     difference,
     only_running,
     only_written,
@@ -62,22 +61,19 @@ def _of_brokers(described: Cluster, running: Cluster) -> Iterator[Difference]:
         elif other is None:
             would_be_seen = has_quorum or is_broker(node).or_else(False)
             if would_be_seen and not running.unknown_nodes_reason:
-                remedy = "Start it, or remove it from the files if it is gone for good"
-                yield only_written(f"node {number(node)}", node, remedy)
+                yield only_written(f"node {number(node)}", node, "node")
         elif other.is_up.or_else(True):  # one that is down has a finding of its own
             yield from of_broker(node, other)
     for left in there.values() if is_whole else ():
         if left in brokers(running) and left.is_up.or_else(True):
-            remedy = "Describe the broker in the files, or decommission it"
-            yield only_running(left.name, left, remedy)
+            yield only_running(left.name, left, "node")
 
 
 def _of_pods(described: Cluster, running: Cluster) -> Iterator[Difference]:
     """Brokers that an operator numbers: how many there are, and the settings that they share."""
     wanted, actual = broker_count(described), broker_count(running)
     if wanted.is_known and actual.is_known and wanted.data != actual.data:
-        remedy = "Apply the resources, and read in their status why the operator kept the number"
-        yield difference("the number of brokers", UNAPPLIED, wanted, actual, remedy=remedy)
+        yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
     for node in brokers(running):
         if node.is_up.or_else(True):
             yield from of_broker(brokers(described)[0], node)
@@ -91,14 +87,12 @@ def _of_topics(described: Cluster, running: Cluster) -> Iterator[Difference]:
         if name in there:
             yield from of_topic(topic, there[name])
         elif not running.unknown_topics_reason:
-            remedy = f"{applied(topic) or 'Create the topic'}, or remove it from the files"
-            yield only_written(f"topic {name}", topic, remedy)
+            yield only_written(f"topic {name}", topic, "topic")
     if not wanted or len(wanted) < len({topic.name for topic in described.declared_topics}):
         return  # topics with unknown names may be these
     for name, topic in there.items():
         if name not in wanted and not name.startswith("_") and topic.kind == "declared":
-            remedy = "Describe the topic in the files, or delete it if nothing uses it"
-            yield only_running(f"topic {name}", topic, remedy)
+            yield only_running(f"topic {name}", topic, "topic")
 
 
 def _of_acls(described: Cluster, running: Cluster) -> Iterator[Difference]:
@@ -108,12 +102,10 @@ def _of_acls(described: Cluster, running: Cluster) -> Iterator[Difference]:
         if None in terms:
             is_whole = False
         elif terms not in there:
-            remedy = f"{applied(acl) or 'Create the ACL'}, or remove it from the files"
-            yield only_written(f"ACL {acl.name}", acl, remedy)
+            yield only_written(f"ACL {acl.name}", acl, "acl")
     for terms, acl in there.items() if is_whole else ():
         if terms not in wanted:
-            remedy = "Describe the ACL in the files, or remove it if no client needs it"
-            yield only_running(f"ACL {acl.name}", acl, remedy)
+            yield only_running(f"ACL {acl.name}", acl, "acl")
 
 
 def _terms(acl: Acl) -> tuple[str | None, ...]:

@@ -15,7 +15,7 @@ from kafkalint.facts.drift.difference import (
     ONLY_RUNNING,
     UNAPPLIED,
     Difference,
-    applied,
+    deployment_tool,
     difference,
 )
 from kafkalint.facts.health.running_cluster import uses_eligible_replicas
@@ -33,7 +33,6 @@ _IDS = frozenset({"node.id", "broker.id"})
 _MIN_ISR = "min.insync.replicas"
 _ALL = "all brokers"
 _OF_ALL = "--entity-type brokers --entity-default"
-_BY_DEFAULT = ", the default of the brokers"
 
 
 class _Deciding(NamedTuple):
@@ -87,7 +86,7 @@ def _of_setting(synonyms: Mapping[str, int], written: Node, running: Node) -> It
     if actual is None:
         if not running.partial:
             name, nothing = f"{wanted.key} of {running.name}", absent(running.anchor)
-            yield difference(name, UNAPPLIED, wanted.value, nothing, remedy=_restarted(written))
+            yield difference(name, UNAPPLIED, wanted.value, nothing, tool=_restart_tool(written))
     elif actual.value.is_known and actual.amount != wanted.amount:
         yield from _differing(wanted, actual, written, running)
 
@@ -100,16 +99,8 @@ def _deciding(synonyms: Mapping[str, int], settings: Mapping[str, Value[Any]]) -
     return None
 
 
-def _restarted(written: Node) -> str:
-    """What makes a broker read its changed file."""
-    what = "Restart the broker so that it reads its file"
-    if written.container is not None:
-        what = "Recreate the broker's container, since a restart keeps its old environment"
-    return f"{applied(written) or what}, or correct the file"
-
-
-_EITHER = "Write the value of the cluster into the file if it was meant; otherwise undo it"
-_KEPT = "Change the value in the cluster, or correct the file"
+def _restart_tool(written: Node) -> str:
+    return deployment_tool(written) or ("process" if written.container is None else "container")
 
 
 def _differing(
@@ -118,12 +109,11 @@ def _differing(
     key, text = actual.key, wanted.value
     if wanted.key != key:
         text = text.map(lambda value: f"{value} ({wanted.key})")
-    how, more = UNAPPLIED, {"remedy": _restarted(written)}
+    how, more = UNAPPLIED, {"tool": _restart_tool(written)}
     if key == _MIN_ISR and uses_eligible_replicas(running.cluster):
         if _is_stored_from(written, actual):
             return
-        cause = ", which Kafka stores itself with eligible leader replicas"
-        more = {"cause": cause, "remedy": _KEPT, "key": key, "target": _OF_ALL}
+        more = {"kind": "stored-min-isr", "key": key, "target": _OF_ALL}
     elif key in running.changed:
         how, more = CHANGED, _undone(actual, running)
     yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
@@ -133,7 +123,7 @@ def _undone(actual: _Deciding, running: Node) -> dict[str, str]:
     """What to do about a value that was changed while the broker ran."""
     is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
     own = f"--entity-type brokers --entity-name {running.name.removeprefix('broker ')}"
-    return {"remedy": _EITHER, "key": actual.key, "target": _OF_ALL if is_shared else own}
+    return {"key": actual.key, "target": _OF_ALL if is_shared else own}
 
 
 def _is_stored_from(written: Node, actual: _Deciding) -> bool:
@@ -153,11 +143,9 @@ def _unwritten(
     is_usual = usual is not None and (not usual.value.is_known or usual.amount == actual.amount)
     if is_usual or (is_kept and _is_stored_from(written, actual)):
         return
-    how, more = ONLY_RUNNING, {"remedy": "Write it into the file"}
-    if not is_kept:
-        more = {"remedy": "Write it into the file, or restart the broker without it"}
-        if actual.key in running.changed:
-            how, more = CHANGED, _undone(actual, running)
+    how, more = ONLY_RUNNING, {"kind": "stored-min-isr" if is_kept else "broker-setting"}
+    if not is_kept and actual.key in running.changed:
+        how, more = CHANGED, _undone(actual, running)
     name, nothing = f"{actual.key} of {running.name}", absent(written.anchor)
     yield difference(name, how, nothing, actual.value, **more)
 
@@ -177,9 +165,7 @@ def joined(differences: Iterable[Difference]) -> Iterator[Difference]:
 def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
     """Partitions, replicas and settings of a topic that differ."""
     yield from _of_numbers(written, running)
-    tool = applied(written)
-    undone = f"{tool[:1].lower()}{tool[1:]}" or "undo it"
-    changed = f"Write the value of the cluster into the files if it was meant; otherwise {undone}"
+    tool = deployment_tool(written)
     nothing = absent(written.anchor)
     for key in dict.fromkeys((*written.settings, *running.settings)):
         text, own = written.settings.get(key, nothing), running.settings.get(key)
@@ -190,10 +176,7 @@ def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
             continue
         if text.is_known and _amount(key, text, "topic") == _amount(key, here, "topic"):
             continue
-        more = {"remedy": changed}
-        if own is None:
-            remedy = f"{tool or 'Give the topic its value'}, or correct the files"
-            more = {"cause": _BY_DEFAULT, "remedy": remedy}
+        more = {"kind": "topic-setting", "tool": tool, "source": "default" if own is None else ""}
         if not tool:  # which would take the change back
             name = shell_words.quote(visible(written.name))
             more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
@@ -211,16 +194,10 @@ def _of_numbers(written: Topic, running: Topic) -> Iterator[Difference]:
             continue
         defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]
         how = UNAPPLIED if other.data in defaults or other.data < one.data else CHANGED
-        remedy = f"Write the {what} that the topic has into the files"
-        if what == "partitions" and other.data < one.data:
-            remedy = f"{applied(written) or 'Add partitions to the topic'}, or correct the files"
-        elif what == "partitions":
-            remedy += ": Kafka cannot remove any, and a new topic would lose the records"
-        else:
-            remedy += ", or move its replicas with kafka-reassign-partitions.sh"
-        cause = _BY_DEFAULT if other.data in defaults else ""
+        source = "default" if other.data in defaults else ""
+        tool = deployment_tool(written) if what == "partitions" and other.data < one.data else ""
         name = f"{what} of topic {written.name}"
-        yield difference(name, how, one, other, cause=cause, remedy=remedy)
+        yield difference(name, how, one, other, kind=what, source=source, tool=tool)
 
 
 def _is_inherited(key: str, own: Value[str], topic: Topic) -> bool:

@@ -8,7 +8,6 @@ from itertools import chain
 from typing import NamedTuple
 
 from kafkalint.facts import fact, once
-from kafkalint.facts.availability.racks import rack
 from kafkalint.facts.health.partition_state import broker_id
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.facts.storage.amounts import shown_bytes
@@ -99,45 +98,25 @@ def unneeded_id(node: Node) -> Value[int]:
 
 
 @fact
-def down_summary(node: Node) -> str:
-    """That it is down, with its whole rack if that is, and the topics that lack replicas."""
-    lost = _down_together(node)
-    names = ", ".join(each.name for each in lost)
-    what = names if len(lost) == 1 else f"rack {rack(node).data} ({names})"
-    ids = {broker_id(each) for each in lost}
-    return (
-        f"{what} is down: {_lacking(node.cluster, lambda part: not ids.isdisjoint(part.replicas))}"
+def affected_topics(directory: Directory) -> tuple[str, ...]:
+    """The topics with the most offline replicas on its broker."""
+    own = broker_id(directory.node)
+    return top_topics(count_partitions(directory.node.cluster, lambda part: own in part.offline))
+
+
+def top_topics(counts: Counter[str]) -> tuple[str, ...]:
+    """Return the few topics with the highest counts."""
+    return tuple(name for name, _ in counts.most_common(NAMED))
+
+
+def count_partitions(cluster: Cluster, matches: Callable[[Partition], bool]) -> Counter[str]:
+    """Count the matching partitions by topic."""
+    return Counter(
+        topic.name
+        for topic in cluster.declared_topics
+        for part in topic.placement.or_else(None) or ()
+        if matches(part)
     )
-
-
-@fact
-def lost_replicas(directory: Directory) -> str:
-    """The partitions whose replicas its broker cannot serve although it runs, with their topics."""
-    mine = broker_id(directory.node)
-    return _lacking(directory.node.cluster, lambda part: mine in part.offline)
-
-
-def _lacking(cluster: Cluster, lacks: Callable[[Partition], bool]) -> str:
-    """How many partitions lack a replica, and in which topics, those with the most first."""
-    counts = Counter[str]()
-    for topic in cluster.declared_topics:
-        counts[topic.name] = sum(map(lacks, topic.placement.or_else(None) or ()))
-    topics = [name for name, number in counts.most_common() if number]
-    if not topics:
-        return "it holds no replicas"
-    rest = len(topics) - NAMED
-    more = f" and {rest} more {'topic' if rest == 1 else 'topics'}" if rest > 0 else ""
-    lack = "1 partition lacks" if counts.total() == 1 else f"{counts.total()} partitions lack"
-    return f"{lack} a replica ({', '.join(topics[:NAMED])}{more})"
-
-
-def _down_together(node: Node) -> list[Node]:
-    """All brokers of its rack if none of them is up, and others are; else just the node."""
-    up = [each for each in brokers(node.cluster) if each.is_up.or_else(True)]
-    own = rack(node).or_else("")
-    neighbours = [each for each in brokers(node.cluster) if rack(each).or_else("") == own]
-    is_rack = own and up and not any(each in up for each in neighbours)
-    return neighbours if is_rack else [node]
 
 
 @fact

@@ -17,21 +17,10 @@ from kafkalint.model import Cluster, Entity, Partition, Topic
 from kafkalint.record import field
 from kafkalint.values import Origin, Value, all_origins, known, unknown
 
-_NAMED = 5  # topics in a message
 _FACTS = {
     "offline": offline_partitions,
     "refusing": refusing_partitions,
     "lagging": lagging_partitions,
-}
-_STATES = {
-    "offline": "offline",
-    "refusing": "refusing acks=all writes",
-    "lagging": "under-replicated",
-}
-_EFFECTS = {
-    "offline": "no reads, no writes",
-    "refusing": "too few in-sync replicas",
-    "lagging": "replicas do not keep up",
 }
 _OPTIONS = {
     "offline": "--unavailable-partitions",
@@ -61,7 +50,7 @@ def partition_problems(cluster: Cluster) -> Iterable[PartitionProblem]:
 def topics_affected(partition_problem: PartitionProblem) -> Value[tuple[str, ...]]:
     """The topics with partitions that have this problem; unknown if not all could be judged."""
     cluster = partition_problem.cluster
-    topics = [topic for topic, _ in _affected(partition_problem)]
+    topics = [topic for topic, _ in affected_partitions(partition_problem)]
     if topics:
         return known(tuple(topic.name for topic in topics), *(topic.anchor for topic in topics))
     answers = [_FACTS[partition_problem.name](topic) for topic in cluster.declared_topics]
@@ -78,7 +67,7 @@ def is_impaired(topic: Topic) -> bool:
     return any(find(topic).or_else(()) for find in _FACTS.values())
 
 
-def _affected(problem: PartitionProblem) -> Iterator[tuple[Topic, tuple[Partition, ...]]]:
+def affected_partitions(problem: PartitionProblem) -> Iterator[tuple[Topic, tuple[Partition, ...]]]:
     """Topics with this problem and the partitions that have it, and no worse one."""
     worse = [*_FACTS][: [*_FACTS].index(problem.name)]
     for topic in problem.cluster.declared_topics:
@@ -90,38 +79,11 @@ def _affected(problem: PartitionProblem) -> Iterator[tuple[Topic, tuple[Partitio
 
 
 @fact
-def summary(partition_problem: PartitionProblem) -> str:
-    """How many partitions have the problem, in which topics, and which brokers are missing."""
-    affected = [*_affected(partition_problem)]
-    number = sum(len(parts) for _, parts in affected)
-    problem = partition_problem.name
-    effect = _refusing_connections(partition_problem) if problem == "offline" else ""
-    named = [f"{topic.name} ({_share(topic, parts)})" for topic, parts in affected[:_NAMED]]
-    if len(affected) > _NAMED:
-        named.append(f"{len(affected) - _NAMED} more topics")
-    are = "partition is" if number == 1 else "partitions are"
-    return f"{number} {are} {_STATES[problem]} ({effect or _EFFECTS[problem]}): {', '.join(named)}"
-
-
-def _refusing_connections(problem: PartitionProblem) -> str:
-    """The leaders that cannot be replaced without a controller; "" where there is one."""
-    running = problem.cluster.running
-    if running is None or running.has_controller.or_else(True):
-        return ""
-    return f"led by brokers that refuse connections: {', '.join(missing_brokers(problem))}"
-
-
-def _share(topic: Topic, parts: tuple[Partition, ...]) -> str:
-    total = topic.partitions.or_else(len(parts))
-    return f"{len(parts)} of {total}" if len(parts) < total else f"all {total}"
-
-
-@fact
 def missing_brokers(partition_problem: PartitionProblem) -> tuple[str, ...]:
     """The brokers whose replicas these partitions lack: down, without that disk, or behind."""
     down = brokers_down(partition_problem.cluster)
     lacking: set[int] = set()
-    for _, parts in _affected(partition_problem):
+    for _, parts in affected_partitions(partition_problem):
         for part in parts:
             gone = down.union(part.offline).intersection(part.replicas)
             lacking |= gone or {*part.replicas}.difference(part.in_sync, part.adding)

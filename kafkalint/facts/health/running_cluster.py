@@ -42,31 +42,18 @@ def is_also_broker(member: Member) -> Value[bool]:
     return known(bool(mine), member.anchor)
 
 
-@fact
-def voter_problem(member: Member) -> Value[str]:
-    """How it fails to keep up with the leader, after its name; "" if it keeps up."""
+def is_lagging(member: Member) -> Value[bool]:
+    """Return whether a quorum member is disconnected from the leader or far behind it."""
+    silent, lag = member.silent, member.lag
     if member.is_leader:
-        return known("", member.anchor)
-    silent, behind = member.silent, member.behind
-    if silent.is_absent:
-        return known("has never contacted the leader", member.anchor)
-    if silent.is_unknown:
-        return _by_records(member, silent)
-    if silent.data > SILENT_SECONDS:
-        return known(f"has not contacted the leader for {silent.data:.0f} seconds", member.anchor)
-    if behind.is_known and behind.data > BEHIND_SECONDS:
-        return known(f"has been behind the leader for {behind.data:.0f} seconds", member.anchor)
-    return known("", member.anchor)
-
-
-def _by_records(member: Member, silent: Value[float]) -> Value[str]:
-    """The problem by offsets: before Kafka 3.5, the leader does not report fetch times."""
-    lag = member.lag
-    if not lag.is_known:
-        return known("has never contacted the leader", member.anchor)
-    if lag.data > BEHIND_RECORDS:
-        return known(f"is {lag.data} records behind the leader", member.anchor)
-    return known("", member.anchor) if lag.data == 0 else unknown(silent.reason, member.anchor)
+        return known(False, member.anchor)
+    if silent.is_known:
+        is_behind = member.behind.or_else(0) > BEHIND_SECONDS
+        return known(is_behind or silent.data > SILENT_SECONDS, member.anchor)
+    # Before Kafka 3.5, the leader reports offsets but no fetch times.
+    if silent.is_absent or not lag.is_known or lag.data > BEHIND_RECORDS:
+        return known(True, member.anchor)
+    return known(False, member.anchor) if lag.data == 0 else unknown(silent.reason, member.anchor)
 
 
 @fact
@@ -76,11 +63,9 @@ def has_active_controller(cluster: Cluster) -> Value[bool]:
 
 
 @fact
-def voters_lost(cluster: Cluster) -> str:
-    """The voters that are down, after a sentence; "" if it is unknown which ones are."""
-    votes = controllers(cluster)
-    lost = [node.name for node in votes if node.is_up.or_else(True) is False]
-    return f" ({len(lost)} of {len(votes)} voters are down: {', '.join(lost)})" if lost else ""
+def voters_down(cluster: Cluster) -> tuple[str, ...]:
+    """The names of the voters that are known to be down."""
+    return tuple(node.name for node in controllers(cluster) if node.is_up.or_else(True) is False)
 
 
 @fact
@@ -108,8 +93,7 @@ def dynamic_overrides(node: Node) -> Value[tuple[str, ...]]:
     if node.partial:
         return unknown(node.partial, node.anchor)
     texts = tuple(
-        f"{each.key}={each.dynamic.data} instead of {each.static.data}"
-        for each in node.overridden_settings
+        f"{each.key}={each.static.data} -> {each.dynamic.data}" for each in node.overridden_settings
     )
     origins = [origin for each in node.overridden_settings for origin in each.dynamic.origins]
     return known(texts, *(dict.fromkeys(origins) or (node.anchor,)))

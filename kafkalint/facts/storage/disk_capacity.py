@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 from kafkalint.facts import fact, once
 from kafkalint.facts.health.partition_state import broker_id
 from kafkalint.facts.nodes.node_roles import broker_count
-from kafkalint.facts.storage.amounts import shown_bytes, shown_time
 from kafkalint.facts.storage.data_directories import directories, mount_of
 from kafkalint.facts.storage.retention import (
     cleanup_policy,
@@ -66,7 +65,7 @@ def needed_bytes(node: Node) -> Value[int]:
 
     The second is for topics without a size limit.
     """
-    retained, kept = retained_bytes(node), _longest_retention(node)
+    retained, kept = retained_bytes(node), longest_retention(node)
     if not kept.is_known:
         return retained
     partitions = (_replicas(x, node).or_else(0) or 0 for x in topics(node.cluster) if x.partitions)
@@ -75,7 +74,7 @@ def needed_bytes(node: Node) -> Value[int]:
     return streamed if retained.or_else(0) < streamed.data else retained
 
 
-def _longest_retention(node: Node) -> Value[int]:
+def longest_retention(node: Node) -> Value[int]:
     """The longest time for which records are kept whatever their size; absent if there is none."""
     longest: Value[int] = absent(node.anchor)
     if node.cluster.running is not None or node.replicas.or_else(1) == 0:
@@ -104,22 +103,6 @@ def disk_bytes(node: Node) -> Value[int]:
 def _disk(directory: Directory) -> Value[int]:
     mount = mount_of(directory) if directory.total.is_absent else None
     return mount.size if mount else directory.total
-
-
-@fact
-def capacity_problem(node: Node) -> str:
-    """Why its disks are too small for what its topics keep."""
-    needed, retained = needed_bytes(node).or_else(0), retained_bytes(node).or_else(0)
-    size = disk_bytes(node).or_else(0)
-    if needed <= retained:
-        shown = shown_bytes(retained)
-        return f"partition data can grow to {shown}, but the disks have only {shown_bytes(size)}"
-    age = _longest_retention(node).or_else(0)
-    rate = shown_bytes(size * 1000 // age)
-    return (
-        f"records are kept for {shown_time(age)} without a size limit, "
-        f"so a broker's disks ({shown_bytes(size)}) fill up if writes to them exceed {rate}/s"
-    )
 
 
 @once

@@ -60,15 +60,3 @@ def publishes_admin_server(node: Node) -> Value[bool]:
         near = node.container.network_mode if node.container else text_of(node, "clientPort")
         return enabled.at(near.origins or (node.anchor,))
     return known(False, node.anchor)
-
-
-@fact
-def admin_exposure(node: Node) -> str:
-    """What is open to others, in a sentence."""
-    if allows_every_command(node).or_else(False):
-        text = "any client can read ZooKeeper's sessions and configuration"
-        return f"{text}: all four-letter commands are enabled (4lw.commands.whitelist=*)"
-    text = "ZooKeeper's AdminServer (HTTP) is open to other machines"
-    if port := admin_port_of_host(node):
-        return f"{text} on port {port}, without a password"
-    return f"{text}, without a password"

@@ -9,9 +9,9 @@ from kafkalint.facts.nodes.node_roles import brokers, zookeepers
 from kafkalint.facts.quorum.node_ids import node_id
 from kafkalint.facts.settings.effective_settings import text_of
 from kafkalint.facts.zookeeper.zookeeper_servers import (
+    address_failure,
     chroots,
-    unreached,
-    zookeeper_connection_problem,
+    connection_failures,
 )
 from kafkalint.model import Cluster, Node
 from kafkalint.values import Value, absent, known
@@ -41,7 +41,7 @@ def corrected_connect(node: Node) -> Value[str]:
         return absent(node.anchor)
     if is_one_of_several:
         hosts = [f"{server}{colon}{port}" for server in names]
-    elif any(unreached(address, node).or_else("") for address in servers(",".join(hosts))[0]):
+    elif any(address_failure(address, node) for address in servers(",".join(hosts))[0]):
         hosts = _client_addresses(node.cluster) or hosts
     return known("/".join([",".join(hosts), *own]), node.anchor)
 
@@ -50,7 +50,7 @@ def corrected_connect(node: Node) -> Value[str]:
 def reachable_zookeeper(node: Node) -> str:
     """zookeeper.connect with the servers that are described here; "" where they are not."""
     is_missing = node in brokers(node.cluster) and "zookeeper.connect" not in node.settings
-    is_lost = is_missing or zookeeper_connection_problem(node).or_else("")
+    is_lost = is_missing or connection_failures(node)
     return ",".join(_client_addresses(node.cluster)) if is_lost else ""
 
 

@@ -1,0 +1,1 @@
+"""Checks of the current state of a running cluster."""
