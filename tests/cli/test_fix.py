@@ -205,4 +205,4 @@ services:
 
     err = capsys.readouterr().err
     assert err.count("The new location starts empty") == 1
-    assert err.count("Add new listeners") == 1
+    assert err.count("Add the new listeners") == 1
