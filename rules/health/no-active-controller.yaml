@@ -4,8 +4,7 @@ impact: broken
 severity: {production: critical, test: critical, development: high}
 for: cluster
 when: cluster.is_running
-require: cluster.has_active_controller
-message: No controller of the cluster responds.
+check: health.voters.active_controller
 guide: "4"
 references:
   - https://kafka.apache.org/documentation/#kraft
@@ -18,26 +17,34 @@ why: |
 fix:
   summary: >-
     Start the controllers that are down, so that a majority of the voters is running
-  note:
-    - when: size(cluster.voters_down) > 0
-      text: 'These voters are down: {cluster.voters_down}.'
-    - >-
-      Do not reformat a controller's storage. Its metadata log may be the only complete copy.
+  note: >-
+    Do not reformat a controller's storage. Its metadata log may be the only complete copy.
+problems:
+  voters-down:
+    title: Controller quorum is down
+    message: No controller responds, and {size(down)} of {count} voters are down ({down}).
+  no-response:
+    title: No controller responds
+    message: No controller of the cluster responds.
 ko:
   title: 클러스터에 활성 컨트롤러가 없습니다
-  message: 클러스터의 어떤 컨트롤러도 응답하지 않습니다.
   why: >-
     voter의 과반수가 없으면 컨트롤러 쿼럼에 리더가 없습니다. 리더를 잃은 파티션은 오프라인으로 남고, 살아 있는 브로커와 ISR 목록도 갱신되지 않아 이미
     내려간 브로커가 그대로 표시됩니다.
   fix:
     summary: 투표자의 과반수가 실행되도록 다운된 컨트롤러를 시작합니다
-    note:
-      - 다운된 투표자는 {cluster.voters_down}입니다.
-      - 컨트롤러의 스토리지를 다시 포맷하지 마십시오. 그 메타데이터 로그가 유일하게 온전한 사본일 수 있습니다.
+    note: 컨트롤러의 스토리지를 다시 포맷하지 마십시오. 그 메타데이터 로그가 유일하게 온전한 사본일 수 있습니다.
+  problems:
+    voters-down:
+      title: 컨트롤러 쿼럼이 다운되었습니다
+      message: 응답하는 컨트롤러가 없고 투표자 {count}대 중 {size(down)}대({down})가 다운되었습니다.
+    no-response:
+      title: 응답하는 컨트롤러가 없습니다
+      message: 클러스터의 어떤 컨트롤러도 응답하지 않습니다.
 examples:
   - bad: snapshot.yaml
     name: two of three combined nodes are gone
-    finds: [cluster orders-prod]
+    finds: ["cluster orders-prod [voters-down]"]
     text: |
       cluster_id: orders-prod
       brokers:
@@ -51,6 +58,15 @@ examples:
       refusals:
         - {call: Connect, scope: broker 1, kind: unavailable, error: "kafka-1:9092 refuses connections"}
         - {call: Connect, scope: broker 3, kind: unavailable, error: "kafka-3:9092 refuses connections"}
+        - {call: DescribeQuorum, scope: cluster, kind: timeout, error: timed out}
+        - {call: ListPartitionReassignments, scope: cluster, kind: timeout, error: timed out}
+  - bad: snapshot.yaml
+    name: dedicated controllers do not respond
+    finds: ["cluster orders-prod [no-response]"]
+    text: |
+      cluster_id: orders-prod
+      brokers: [{id: 1, host: kafka-1, fenced: false}]
+      refusals:
         - {call: DescribeQuorum, scope: cluster, kind: timeout, error: timed out}
         - {call: ListPartitionReassignments, scope: cluster, kind: timeout, error: timed out}
   - good: snapshot.yaml

@@ -105,7 +105,7 @@ STATES = [
         down(2),
         (
             "3 of 4 brokers up",
-            "1 partition is offline (no reads, no writes): sessions (1 of 3)",
+            "1 offline partition(s), including sessions (1/3)",
             "broker 2 is down",
         ),
     ),
@@ -114,10 +114,10 @@ STATES = [
         down(1, 2),
         (
             "2 of 4 brokers up",
-            "2 partitions are offline (no reads, no writes): sessions (2 of 3)",
-            "refusing acks=all writes (too few in-sync replicas)",
-            "payments (all 4)",
-            "rack a (broker 1, broker 2) is down",
+            "2 offline partition(s), including sessions (2/3)",
+            "below min.insync.replicas",
+            "payments (4/4)",
+            "Rack a (broker 1, broker 2) is down",
         ),
     ),
     State(
@@ -128,7 +128,7 @@ STATES = [
     State(
         "a lagging group",
         lagging,
-        ('group "billing" is 12000 records behind, most of them in orders', "NOT READY"),
+        ('group "billing" is 12000 records behind, mainly in orders', "NOT READY"),
     ),
 ]
 
@@ -191,10 +191,10 @@ def test_lost_quorum_is_said_first(cluster: Cluster) -> None:
         screen(snapshot),
         (
             "2 of 4 brokers up",
-            "no controller responds: partition leaders cannot be elected",
-            "2 of 3 voters are down: broker 1, broker 3",
-            "offline (led by",
-            "refusing acks=all writes",
+            "No controller responds",
+            "2 of 3 voters are down (broker 1, broker 3)",
+            "offline partition(s)",
+            "below min.insync.replicas",
         ),
     )
     assert taken == {

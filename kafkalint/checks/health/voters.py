@@ -3,8 +3,14 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.health.running_cluster import SILENT_SECONDS, is_lagging
-from kafkalint.model import Member
+from kafkalint.facts.health.running_cluster import (
+    SILENT_SECONDS,
+    has_active_controller,
+    is_lagging,
+    voters_down,
+)
+from kafkalint.facts.nodes.node_roles import controllers
+from kafkalint.model import Cluster, Member
 
 
 @check
@@ -19,3 +25,15 @@ def voter_state(member: Member) -> Problems:
         yield Problem("lagging", records=member.lag)
     else:
         yield Problem("never-connected")
+
+
+@check
+def active_controller(cluster: Cluster) -> Problems:
+    """Yield a problem if no controller responds."""
+    active = has_active_controller(cluster)
+    if active.need():
+        return
+    if down := voters_down(cluster):
+        yield Problem("voters-down", active.origins, down=down, count=len(controllers(cluster)))
+    else:
+        yield Problem("no-response", active.origins)
