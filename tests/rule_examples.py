@@ -88,7 +88,7 @@ BEFORE = "before/"
 
 def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outcome:
     """Audit the files of `example` by `rule` and the rules that it yields to."""
-    is_strict = example.verdict == "good" and rule.built_in and "ko" in rule.prose
+    is_strict = example.verdict == "good" and rule.built_in
     options = audit.Options(
         environment=example.environment,
         select=(rule.group if is_strict else rule.id, *rule.yields_to),

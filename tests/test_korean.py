@@ -11,7 +11,6 @@ import yaml
 from kafkalint import reporters
 from kafkalint.cli import run
 from kafkalint.reporters import _language
-from kafkalint.reporters._prose import parts
 from kafkalint.reporters.text.paint import columns
 from kafkalint.rules import catalogue, causes, requirements
 
@@ -29,8 +28,6 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_what_is_translated_exists() -> None:
-    ids = {rule.id for rule in catalogue.load()}
-    assert set(TABLE["rules"]) <= ids
     assert set(TABLE["causes"]) <= {cause.id for cause in causes.load() if cause.title}
 
 
@@ -66,11 +63,6 @@ def test_phrase_is_said_once(phrase: str) -> None:
         korean = _language.say(english)
         assert korean != english
         assert _language.say(korean) == korean
-
-
-def test_reasons_are_prose() -> None:
-    for name, entry in TABLE["rules"].items():
-        assert not any(is_code for is_code, _ in parts(entry["why"])), name
 
 
 @pytest.mark.parametrize("width", [80, 100])

@@ -13,7 +13,7 @@ from kafkalint.expression import Template
 from kafkalint.rules import catalogue, rule_file
 from kafkalint.rules.rule import Rule
 
-RULES = [rule for rule in catalogue.built_in() if "ko" in rule.prose]
+RULES = catalogue.built_in()
 TEXT_KEYS = {"title", "message", "why", "fix", "summary", "text", "note", "stages", "runbook"}
 
 pytestmark = pytest.mark.parametrize("rule", RULES, ids=lambda rule: f"{rule.group}/{rule.id}")

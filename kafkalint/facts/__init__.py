@@ -19,8 +19,6 @@ from kafkalint.values import Undecided, Value, known
 
 F = TypeVar("F", bound=Callable[[Any], Any])
 
-Problems = Iterator[Value[Any]]
-
 _NOTHING = object()
 
 FACTS: dict[str, dict[str, Callable[[Any], Any]]] = {}
@@ -56,33 +54,6 @@ def fact(function: F) -> F:
     name = function.__name__
     FACTS.setdefault(owner, {})[name] = remembered = _remembered(function, name)
     return remembered
-
-
-def problem(function: Callable[[Any], Problems]) -> Callable[[Any], Value[str]]:
-    """Make a fact of the problems that `function` yields: the first text, "" where there is none.
-
-    Without a text, the first unknown problem makes it unknown. Undecided ends the search.
-    """
-
-    def first(entity: Any) -> Value[str]:
-        return first_problem(function(entity), entity)
-
-    first.__name__, first.__doc__ = function.__name__, function.__doc__
-    first.__annotations__ = {**function.__annotations__, "return": "Value[str]"}
-    return fact(first)
-
-
-def first_problem(problems: Iterable[Value[str]], entity: Entity) -> Value[str]:
-    """The first text among some problems of an entity, else the first unknown one, else ""."""
-    unclear: Value[str] | None = None
-    try:
-        for each in problems:
-            if each.is_known and each.data:
-                return each
-            unclear = unclear or (None if each.is_known else each)
-    except Undecided as undecided:
-        unclear = unclear or undecided.value
-    return unclear or known("", entity.anchor)
 
 
 def once(function: F) -> F:

@@ -16,7 +16,6 @@ from kafkalint.fixes.changes import Change, changes
 from kafkalint.fixes.source_text import Replacement, SourceText, Way
 from kafkalint.fixes.source_text import edits as edits_of
 from kafkalint.model import Cluster
-from kafkalint.rules.platform_fixes import fix_for
 from kafkalint.safety import shell_words
 from kafkalint.safety.processor_time import limited
 
@@ -120,9 +119,7 @@ class Solver:
         for change in left:
             names.setdefault(change.assignment, {})[change.name] = None
         by_hand = [f"{what} on {', '.join(where)}" for what, where in names.items()]
-        if finding.fix_template.shows_configuration or fix_for(
-            finding.cluster.platform, finding.rule
-        ):
+        if finding.fix_template.shows_configuration:
             by_hand = []  # which says it in the platform's own words
         return Solution(tuple(shown), manual=self._hidden("", by_hand))
 

@@ -1,6 +1,6 @@
 """Korean for what people read, where they ask for it. English is what the code itself says.
 
-`schemas/ko.yaml` has rules and causes by their ids, and everything else by its English, in which
+`schemas/ko.yaml` has causes by their ids, and everything else by its English, in which
 "{}" stands for any text. What is missing there stays English.
 """
 
@@ -23,7 +23,7 @@ LANGUAGES = ("en", "ko")
 
 
 class _Translation:
-    """One language: `of` its rules and causes, `say` everything else."""
+    """One language: `of` its causes, `say` everything else."""
 
     def __init__(self, name: str) -> None:
         import yaml
@@ -31,7 +31,7 @@ class _Translation:
         written: dict[str, dict[str, Any]] = yaml.load(
             read_data("schemas", f"{name}.yaml"), yaml.CBaseLoader
         )
-        self.of: dict[str, Mapping[str, str]] = {**written["causes"], **written["rules"]}
+        self.of: dict[str, Mapping[str, str]] = written["causes"]
         self.readiness: Mapping[str, Mapping[str, Any]] = written["readiness"]
         self.name = name
         self._patterns: list[tuple[re.Pattern[str], str]] = [
@@ -84,7 +84,7 @@ def say(text: str) -> str:
 
 
 def of(name: str) -> Mapping[str, str]:
-    """The `title`, `why` and `fix` of a rule or cause in the user's language; {} in English."""
+    """The `title` and `fix` of a cause in the user's language; {} in English."""
     return {} if _spoken is None else _spoken.of.get(name, {})
 
 

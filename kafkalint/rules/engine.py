@@ -25,7 +25,6 @@ from kafkalint.findings import (
 from kafkalint.model import Cluster, Entity
 from kafkalint.problems import Problem
 from kafkalint.rules import causes, environments, subject_names
-from kafkalint.rules.platform_fixes import fix_for
 from kafkalint.rules.rule import Rule
 from kafkalint.rules.suppression import Suppressions
 from kafkalint.safety import bugs, processor_time
@@ -321,8 +320,7 @@ class _ClusterJudge:
         message, fix = problem.title, ""
         with bugs.contained(self._notices, f"writing the message of {rule.id}", place.path):
             message = problem.render_message(scopes, defaults)
-            template = fix_for(self._cluster.platform, rule) or problem.fix_for(self._cluster)
-            fix = template.render(scopes).strip()
+            fix = problem.fix_for(self._cluster).render(scopes).strip()
         mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
         ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
         reason = first.accepted

@@ -160,7 +160,7 @@ class FixTemplate:
 
     def is_staged(self, scopes: Sequence[Environment]) -> bool:
         """Return whether the final state must not be written in one step for these subjects."""
-        return any(stage.render(scopes) for stage in self.stages)
+        return any(stage.subjects(scopes) for stage in self.stages)
 
     def summary(self, scopes: Sequence[Environment]) -> str:
         """Return the opening sentence for the subjects of a finding."""
