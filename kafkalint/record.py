@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from typing import dataclass_transform
 
-__all__ = ["Record", "Syntax", "field", "replace", "set_field"]
+__all__ = ["Record", "Syntax", "field", "replace"]
 
 
 @dataclass_transform(eq_default=False, frozen_default=True, field_specifiers=(field,))
@@ -22,8 +22,3 @@ class Syntax:
 
     def __init_subclass__(cls) -> None:
         dataclass(eq=False, repr=False)(cls)
-
-
-def set_field(record: Record, name: str, value: object) -> None:
-    """Set a field that could not be given: what a part is a part of."""
-    record.__dict__[name] = value

@@ -54,9 +54,7 @@ def assemble(
             replace(each, nodes=tuple(_with_version(node, kafka_version) for node in each.nodes))
             for each in joined
         ]
-    result = tuple(sorted(_numbered(joined), key=_by_id))
-    mirrors.connect(result)
-    return result
+    return mirrors.connect(sorted(_numbered(joined), key=_by_id))
 
 
 def _join_listed(clusters: Sequence[Cluster], name: str, files: Files) -> list[Cluster]:

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
 
 from kafkalint.clusters.cluster_identity import listener_addresses
 from kafkalint.model import Cluster, Mirror, RelatedService
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.values import absent
 
@@ -15,18 +14,32 @@ _FLOW = regex(r"(.+)->(.+)\.enabled")
 _END_OF_NAME = regex(r"[.:]")
 
 
-def connect(clusters: Sequence[Cluster]) -> None:
-    """Tell each cluster of the other ones that are copied to it."""
+def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
+    """Return the clusters, each with the mirrors that copy records to it."""
     if not any(_flows(service) for cluster in clusters for service in cluster.related_services):
-        return
+        return tuple(clusters)
     strimzi = (cluster for cluster in clusters if cluster.platform == "strimzi")
     homes = {f"{cluster.name}-kafka-bootstrap": cluster for cluster in strimzi}
     for cluster in clusters:
         for node in cluster.nodes:
             homes |= dict.fromkeys(listener_addresses(node), cluster)
-    for cluster in clusters:
-        own = [_mirrors(cluster, service, homes) for service in cluster.related_services]
-        set_field(cluster, "mirrors", tuple(chain.from_iterable(own)))
+    incoming = {
+        cluster: [
+            mirror
+            for service in cluster.related_services
+            for mirror in _mirrors(cluster, service, homes)
+        ]
+        for cluster in clusters
+    }
+
+    def with_reverse(mirror: Mirror, target: Cluster) -> Mirror:
+        reverse = (other for other in incoming[mirror.source] if other.source is target)
+        return replace(mirror, reverse=tuple(reverse))
+
+    return tuple(
+        replace(cluster, mirrors=tuple(with_reverse(mirror, cluster) for mirror in mirrors))
+        for cluster, mirrors in incoming.items()
+    )
 
 
 def _flows(service: RelatedService) -> list[tuple[str, str]]:

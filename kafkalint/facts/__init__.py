@@ -9,13 +9,13 @@ rules name that kind in `for:`. Both are found by being in a module of this pack
 from __future__ import annotations
 
 import importlib
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from functools import cache
 from typing import Any, TypeVar
 
 from kafkalint.files import submodules
 from kafkalint.model import Cluster, Entity
-from kafkalint.values import Undecided, Value, known
+from kafkalint.values import Undecided
 
 F = TypeVar("F", bound=Callable[[Any], Any])
 

@@ -83,6 +83,7 @@ class Mirror(Entity):
     largest_request: Value[str] = absent()  # max.request.size of its producer
     policy: Value[str] = absent()  # the class that names the copies
     topics: Value[str] = absent()  # a pattern, or names; absent is all
+    reverse: tuple[Mirror, ...] = ()  # the mirrors from its target back to its source
 
 
 class Acl(Part):

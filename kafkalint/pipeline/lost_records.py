@@ -12,7 +12,7 @@ from kafkalint.findings import Notice
 from kafkalint.model import Cluster, Topic
 from kafkalint.pipeline.comparison import Comparison, files_of, hosts_of
 from kafkalint.pipeline.unjudged_files import text_of
-from kafkalint.record import set_field
+from kafkalint.record import replace
 from kafkalint.regex import regex
 from kafkalint.values import absent
 
@@ -20,12 +20,12 @@ _MOST = 5  # names
 _MOVED = regex(r"(?m)^(?:moved|import) *\{[^}]{0,300}?\bto *= *([\w.\[\]\"-]+)")
 
 
-def with_earlier(comparison: Comparison) -> list[Cluster]:
+def with_earlier(comparison: Comparison) -> dict[Cluster, Cluster]:
     """The clusters whose earlier data no other cluster has now, each with its earlier self.
 
     One for development does not take over the data of one for production.
     """
-    compared, boundary = list[Cluster](), Boundary(base=comparison.revision)
+    compared, boundary = dict[Cluster, Cluster](), Boundary(base=comparison.revision)
     report, holders = comparison.report, defaultdict[DataLocation, set[Cluster]](set)
     for cluster in report.clusters:
         for place in data_places(cluster):
@@ -40,9 +40,8 @@ def with_earlier(comparison: Comparison) -> list[Cluster]:
             folders = {*map(posixpath.dirname, now.files)}
             near = [path for folder in folders for path in boundary.files_in(folder)]
             texts = [text_of(path, boundary) for path in near if path.endswith(".tf")]
-            set_field(now, "earlier", earlier)
-            set_field(now, "moved", [to for text in texts for to in _MOVED.findall(text)])
-            compared.append(now)
+            moved = tuple(target for text in texts for target in _MOVED.findall(text))
+            compared[replace(now, earlier=earlier, moved=moved)] = now
     return compared
 
 

@@ -83,8 +83,15 @@ class Earlier:
         comparison = Comparison(earlier, report, revision, git.changes(commit) or {})
         clusters = lost_records.with_earlier(comparison)
         processor_time.allow(len(clusters))  # other files may have taken all that there was
-        judged = engine.judge(clusters, rules, AUTO, configured=report.environment_of)
-        shown = [report.hide_finding(earlier.hide_finding(each)) for each in judged.findings]
+        judged = engine.judge(
+            clusters, rules, AUTO, configured=lambda copy: report.environment_of(clusters[copy])
+        )
+        shown = [
+            report.hide_finding(
+                earlier.hide_finding(each._replace(cluster=clusters[each.cluster], also_in=()))
+            )
+            for each in judged.findings
+        ]
         notices = [*report.notices, *judged.notices]
         return replace(report, findings=(*shown, *report.findings), notices=notices)
 

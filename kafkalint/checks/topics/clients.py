@@ -67,12 +67,12 @@ def shared_connect_topics(service: RelatedService) -> Problems:
 def mirror_loops(cluster: Cluster) -> Problems:
     """Yield the mirrors that copy records back to their source."""
     for mirror in cluster.mirrors:
-        if mirror.source is cluster:
+        if mirror.source.id == cluster.id:
             yield Problem("same-cluster", (mirror.anchor,), mirror.name)
             continue
-        for other in mirror.source.mirrors:
+        for other in mirror.reverse:
             pair = (mirror, other)
-            if other.source is cluster and all(map(_keeps_names, pair)) and _may_overlap(*pair):
+            if all(map(_keeps_names, pair)) and _may_overlap(*pair):
                 # Both clusters report the loop under the same item, which merges their findings.
                 item = ", ".join(sorted({mirror.name, other.name}))
                 yield Problem("identity-policy", all_origins((mirror.policy, other.policy)), item)
