@@ -10,7 +10,8 @@
 # comes first. A cause with `only` is one of texts with these phrases, and comes first there. `rules`
 # find that cause in files or in a running cluster. `do` says what to look at or to change, and that
 # these rules can't rule the cause out. `advertised` marks the cause that is present if a broker
-# advertises the address in the error.
+# advertises the address in the error. An entry of `rules` is `rule/code`, or `rule` if every problem
+# of that rule can produce the error.
 
 # What keeps a broker or tool from running
 
@@ -51,6 +52,7 @@ Kafka runs on Windows:
     Windows refuses. The broker then takes the data directory out of service.
   causes:
     - cause: The broker runs directly on Windows, or its data is in a folder of Windows
+      rules: [data-on-windows]
       do: Run it in WSL 2 or Docker, with its data in a volume
     - cause: Windows 11 no longer has the program wmic, which Kafka's start script calls
       only: [wmic]
@@ -66,6 +68,7 @@ The command is not found:
   meaning: The shell looks for Kafka's tools in the folders of PATH.
   causes:
     - cause: The tools are in another folder, or have another name in this image
+      rules: [health-check-always-fails/program-missing, health-check-always-fails/tool-path-wrong]
       do: >-
         apache/kafka has them in /opt/kafka/bin, Bitnami's image in /opt/bitnami/kafka/bin. Confluent's
         images name them without .sh
@@ -170,10 +173,14 @@ The process may not write to its data directory:
   meaning: The image runs as a user that does not own the mounted folder.
   causes:
     - cause: The mounted folder belongs to another user
-      rules: [image-refuses-to-start]
+      rules: [folder-belongs-to-root]
       do: chown -R the folder to the image's user (1000 for most, 1001 for Bitnami), or use a named volume
     - cause: The container's own file system is read-only, and nothing is mounted at this path
       only: [Read-only file system]
+      rules:
+        - image-refuses-to-start/mount-read-only
+        - image-refuses-to-start/filesystem-read-only
+        - data-read-only
       do: >-
         Mount an empty volume there, or set readOnlyRootFilesystem to false. A newer Bitnami chart also needs
         its newer image
@@ -300,7 +307,6 @@ The tool has other options in this version:
   meaning: Kafka 2.2 to 2.7 take either option, earlier tools only --zookeeper, and later ones only --bootstrap-server.
   causes:
     - cause: The command is from instructions for an older Kafka
-      rules: [related-service-refuses-to-start]
       do: Replace --zookeeper HOST:2181 or --broker-list by --bootstrap-server HOST:9092
     - cause: The tools are older than the instructions
       only: [bootstrap-server is not a recognized, "[zookeeper]"]
@@ -327,6 +333,7 @@ Docker mounts a folder in the place of a file:
   meaning: If a mounted path does not exist on the host, Docker creates a folder with its name.
   causes:
     - cause: The file does not exist at this path on the host
+      rules: [mounted-file-missing]
       do: >-
         Delete the empty folder that Docker made, create the file, and start again; relative paths begin at
         the Compose file
@@ -444,7 +451,7 @@ Kubernetes does not know the resource:
     - cause: The operator with its resource definitions is not installed yet
       do: kubectl get crd | grep kafka
     - cause: The operator no longer serves this API version
-      rules: [strimzi-api-removed, strimzi-api-outdated]
+      rules: [strimzi-api-removed/version-removed, strimzi-api-outdated]
       only: [v1alpha1, v1beta1, v1beta2]
     - cause: The namespace does not exist
       only: [namespaces * not found]
@@ -469,7 +476,7 @@ The disk is full:
     - cause: Records are kept without limit, or longer than the disk allows
       rules: [retention-unbounded, retention-exceeds-capacity, disk-nearly-full, topic-segment-retention-mismatch, log-cleaner-disabled, record-from-the-future]
     - cause: Server logs fill the disk
-      rules: [broker-logs-not-retained, server-logs-unbounded]
+      rules: [broker-logs-not-retained/size-unlimited, server-logs-unbounded]
       do: Enlarge the disk, or lower retention.ms of the largest topic; never delete segment files by hand
     - cause: The data is in no volume, but on the disk that all containers of the machine share
       only: [ephemeral-storage]
@@ -482,6 +489,7 @@ The authorizer no longer exists under this name:
   meaning: Kafka 3.0 removed SimpleAclAuthorizer, and Kafka 4.0 AclAuthorizer with ZooKeeper.
   causes:
     - cause: authorizer.class.name is from an older release
+      rules: [authorizer-misplaced/class-removed]
       do: >-
         Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer with KRaft, and to
         kafka.security.authorizer.AclAuthorizer with ZooKeeper
@@ -497,9 +505,11 @@ A Java agent does not start:
     start.
   causes:
     - cause: The agent's JAR file or its configuration is not at the path
+      rules: [java-file-missing/file-not-mounted]
       do: List both paths inside the container; the form is -javaagent:JAR=PORT:CONFIGURATION
     - cause: Kafka's tools inherit the agent, whose port the broker already uses
       only: [Address already in use, BindException]
+      rules: [jmx-port-for-every-tool]
       do: Unset KAFKA_OPTS for the tool, as in KAFKA_OPTS= kafka-topics.sh --list
 
 A service of Confluent's command line does not start:
@@ -537,7 +547,10 @@ The data directory belongs to another cluster:
         Give ZooKeeper a volume. Delete the broker's volume only if its records may be lost;
         otherwise restore ZooKeeper's data
     - cause: The nodes were given different cluster IDs, or a new one at each start
-      rules: [cluster-id-inconsistent, cluster-id-copied]
+      rules:
+        - cluster-id-inconsistent/ids-differ
+        - cluster-id-inconsistent/id-missing
+        - data-left-behind/cluster-id-changed
       only: [Invalid cluster.id in, does not match that found on the server, Expected cluster ID, RaftManager]
       do: Set one ID on all nodes, the one in meta.properties
 
@@ -548,6 +561,7 @@ The migration from ZooKeeper is in another state than the node expects:
     none has it.
   causes:
     - cause: The setting is missing on some nodes, or stayed after the migration
+      rules: [zk-migration-left-on]
       do: >-
         Remove it and zookeeper.connect from all nodes once the controllers log that the migration has
         ended; before, set it on all
@@ -568,9 +582,10 @@ The data directory has not been formatted:
       rules: [volume-misses-log-dir, image-defaults-discarded]
       do: kafka-storage.sh format -t CLUSTER_ID -c server.properties, with the ID of the other nodes
     - cause: The cluster ID is not set, so that the image formats nothing
-      rules: [cluster-id-inconsistent, image-refuses-to-start, quorum-config-invalid]
+      rules: [cluster-id-inconsistent/id-missing, image-refuses-to-start/variable-missing]
     - cause: The cluster ID is not one of Kafka's, which have 22 characters
       only: [valid UUID]
+      rules: [cluster-id-inconsistent/id-invalid]
       do: kafka-storage.sh random-uuid makes one
     - cause: kafka-storage.sh has to know the first controllers
       only: ["one of the following: --standalone"]
@@ -587,9 +602,15 @@ The data directory belongs to another node:
   meaning: meta.properties in the data directory has another node.id than the configuration.
   causes:
     - cause: The ID was changed after the first start
+      rules: [data-left-behind/node-id-changed]
       do: Set node.id or broker.id back to the one in meta.properties
     - cause: Two nodes share a data directory or an ID, or IDs change between starts
-      rules: [storage-shared-between-brokers, node-id-duplicate, swarm-identical-replicas]
+      rules:
+        - storage-shared-between-brokers
+        - node-id-duplicate/id-shared
+        - node-id-duplicate/replicas-share-id
+        - swarm-identical-replicas/same-id
+        - swarm-identical-replicas/same-volume
 
 The directories in log.dirs do not belong together:
   kafka: [BrokerMetadata is not consistent across log.dirs, Duplicate directory ID]
@@ -638,6 +659,7 @@ The data directory is on a drive that Kafka cannot use:
   meaning: Kafka locks its files, and renames them while they are open. Folders shared with a virtual machine and network drives cannot do that.
   causes:
     - cause: The data directory is a shared folder or a network drive
+      rules: [network-file-system, data-on-windows]
       do: Use a local disk or a named Docker volume
 
 Another Kafka process uses the data directory:
@@ -648,7 +670,7 @@ Another Kafka process uses the data directory:
       rules: [stop-grace-period-short]
       do: jps or ps shows it; end it, or wait. The .lock file itself may stay
     - cause: Two nodes have the same volume or directory
-      rules: [storage-shared-between-brokers, swarm-identical-replicas]
+      rules: [storage-shared-between-brokers, swarm-identical-replicas/same-volume]
 
 Two nodes have the same ID:
   codes: [DUPLICATE_BROKER_REGISTRATION]
@@ -660,14 +682,21 @@ Two nodes have the same ID:
       rules: [stop-grace-period-short]
       do: Start it again after zookeeper.session.timeout.ms (18 seconds) or broker.session.timeout.ms (9 seconds)
     - cause: The configuration gives two nodes one ID
-      rules: [node-id-duplicate, swarm-identical-replicas]
+      rules:
+        - node-id-duplicate/id-shared
+        - node-id-duplicate/replicas-share-id
+        - swarm-identical-replicas/same-id
 
 Kubernetes sets a variable that the image takes for a setting:
   others: [PORT is deprecated. Please use, "Invalid value tcp://", "://:tcp://"]
   meaning: For a Service named kafka, Kubernetes sets KAFKA_PORT=tcp://… in all pods of the namespace.
   causes:
     - cause: The Service has the name with which the image's variables start
-      rules: [image-refuses-to-start]
+      rules:
+        - image-refuses-to-start/variable-forbidden
+        - image-refuses-to-start/service-link-conflict
+        - related-service-refuses-to-start/variable-forbidden
+        - related-service-refuses-to-start/service-link-conflict
       do: Set enableServiceLinks=false in the pod's spec, or rename the Service
 
 The listeners contradict each other:
@@ -691,34 +720,70 @@ The listeners contradict each other:
   causes:
     - cause: A listener lacks its entry in one of the lists
       rules:
-        - listener-map-invalid
-        - inter-broker-listener-invalid
-        - quorum-config-invalid
-        - advertised-listener-unusable
+        - listener-map-invalid/listener-not-opened
+        - listener-map-invalid/broker-listener-missing
+        - listener-map-invalid/broker-listener-on-controller
+        - listener-map-invalid/controller-listener-on-broker
+        - listener-map-invalid/controller-listener-missing
+        - listener-map-invalid/controller-names-missing
+        - listener-map-invalid/controller-name-misspelt
+        - listener-map-invalid/controller-names-with-zookeeper
+        - listener-map-invalid/controller-listener-advertised
+        - listener-map-invalid/controller-advertises
+        - listener-map-invalid/controller-advertises-wildcard
+        - listener-map-invalid/controller-binds-wildcard
+        - listener-map-invalid/control-plane-in-kraft
+        - listener-map-invalid/control-plane-invalid
+        - inter-broker-listener-invalid/name-and-protocol
+        - inter-broker-listener-invalid/not-advertised
+        - inter-broker-listener-invalid/controller-listener
       do: Compare the names in listeners, advertised.listeners and listener.security.protocol.map
     - cause: Two listeners have the same name or port
-      rules: [listener-map-invalid]
+      rules: [listener-map-invalid/name-duplicate, listener-map-invalid/port-duplicate]
       only: [must have a different]
       do: Give each its own name and port, and each name an entry in listener.security.protocol.map
     - cause: The listener's name is missing in listener.security.protocol.map
-      rules: [listener-map-invalid, quorum-config-invalid]
+      rules:
+        - listener-map-invalid/map-malformed
+        - listener-map-invalid/protocol-invalid
+        - listener-map-invalid/protocol-missing
+        - inter-broker-listener-invalid/protocol-missing
       only: [No security protocol defined, not found in listener.security.protocol.map]
       do: Add NAME:PLAINTEXT, NAME:SSL, NAME:SASL_PLAINTEXT or NAME:SASL_SSL for it
     - cause: advertised.listeners contains 0.0.0.0, or is not set while listeners has it
-      rules: [advertised-listener-unusable]
+      rules:
+        - advertised-listener-unusable/wildcard
+        - listener-map-invalid/controller-advertises-wildcard
+        - listener-map-invalid/controller-binds-wildcard
       only: [nonroutable]
       do: >-
         Advertise the host name or address that clients connect to; 0.0.0.0 only belongs into listeners
     - cause: inter.broker.listener.name names a listener that is not there, or is not set
-      rules: [inter-broker-listener-invalid, listener-map-invalid]
+      rules:
+        - inter-broker-listener-invalid/name-and-protocol
+        - inter-broker-listener-invalid/name-missing
+        - inter-broker-listener-invalid/name-empty
+        - inter-broker-listener-invalid/not-advertised
+        - inter-broker-listener-invalid/controller-listener
+        - inter-broker-listener-invalid/protocol-missing
       only: [inter-broker listener, must be a listener name defined in advertised]
       do: Set it to one of the names in advertised.listeners, such as INTERNAL
     - cause: The controllers' listener also stands in advertised.listeners
-      rules: [quorum-config-invalid]
+      rules:
+        - listener-map-invalid/controller-listener-advertised
+        - listener-map-invalid/controller-advertises
+        - image-refuses-to-start/controller-advertises
       only: [must not contain KRaft controller]
       do: Remove it there; it stays in listeners and controller.listener.names
     - cause: The controller's listener is missing in listeners, or the image has moved to KRaft while the settings are for ZooKeeper
-      rules: [latest-without-zookeeper]
+      rules:
+        - latest-without-zookeeper
+        - listener-map-invalid/controller-listener-missing
+        - listener-map-invalid/controller-names-missing
+        - listener-map-invalid/controller-name-misspelt
+        - listener-map-invalid/controller-names-with-zookeeper
+        - image-refuses-to-start/kraft-by-default
+        - image-refuses-to-start/controller-listener-missing
       only: [controller.listener.names must]
       do: Add CONTROLLER://:9093 to listeners, and set controller.listener.names=CONTROLLER; for ZooKeeper, pin the image to a version before 4.0
 
@@ -737,10 +802,18 @@ A listener's address is missing or cannot be read:
   meaning: Each address in listeners and advertised.listeners has the form NAME://HOST:PORT.
   causes:
     - cause: A part of the address is missing or not allowed, such as an underscore in the host name
-      rules: [env-reference-unresolved, advertised-listener-unusable]
+      rules:
+        - env-reference-unresolved
+        - advertised-listener-unusable/two-ports
+        - advertised-listener-unusable/hostname-command-fails
+        - listener-map-invalid/list-empty
+        - listener-map-invalid/entry-empty
+        - listener-map-invalid/endpoint-malformed
       do: Look for $, an empty host or port, or a missing NAME:// in the address that the message shows
     - cause: The image needs KAFKA_ADVERTISED_LISTENERS
-      rules: [image-refuses-to-start]
+      rules:
+        - image-refuses-to-start/variable-missing
+        - image-refuses-to-start/advertised-port-missing
       only: [No listener or advertised hostname, is required]
 
 The configuration lacks what the quorum needs:
@@ -772,27 +845,42 @@ The configuration lacks what the quorum needs:
   meaning: A node runs with KRaft (process.roles, node.id, controller.quorum.*) or, before 4.0, with zookeeper.connect.
   causes:
     - cause: Settings of the quorum are missing or contradict each other
-      rules: [quorum-config-invalid, image-refuses-to-start, image-defaults-discarded, quorum-source-conflict]
+      rules:
+        - quorum-config-invalid/id-missing
+        - quorum-config-invalid/id-negative
+        - quorum-config-invalid/voters-missing
+        - quorum-config-invalid/voter-malformed
+        - quorum-config-invalid/voter-wildcard
+        - quorum-config-invalid/bootstrap-server-malformed
+        - quorum-config-invalid/protocol-version-too-old
+        - quorum-config-invalid/voter-repeated
+        - image-refuses-to-start/variable-missing
+        - image-refuses-to-start/mode-conflict
+        - image-refuses-to-start/kraft-by-default
+        - image-refuses-to-start/controller-listener-missing
+        - image-defaults-discarded
+        - quorum-source-conflict
+        - listener-map-invalid/controller-names-missing
       do: The message names the setting; set it as in the other nodes' configuration
     - cause: The image has moved to Kafka 4, which has no ZooKeeper mode
-      rules: [latest-without-zookeeper, zookeeper-mode-deprecated]
+      rules: [latest-without-zookeeper, image-refuses-to-start/zookeeper-mode-removed]
       only: ["configuration * process.roles which has", PROCESS_ROLES]
     - cause: Neither KRaft nor ZooKeeper is configured
-      rules: [image-refuses-to-start]
+      rules: [image-refuses-to-start/variable-missing]
       only: [configured to work in either]
       do: >-
         For KRaft, set KAFKA_CFG_PROCESS_ROLES, KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS and
         KAFKA_CFG_CONTROLLER_LISTENER_NAMES
     - cause: The image needs a cluster ID
-      rules: [image-refuses-to-start]
+      rules: [image-refuses-to-start/variable-missing]
       only: [CLUSTER_ID]
       do: Set CLUSTER_ID to the output of kafka-storage.sh random-uuid, the same on all nodes
     - cause: controller.quorum.voters does not contain this controller's node.id
-      rules: [quorum-config-invalid]
+      rules: [quorum-config-invalid/controller-not-voter]
       only: [must be included in the set of voters]
       do: Each voter has the form ID@HOST:PORT, with the node.id that is set on that host
     - cause: A node with only the role broker has the ID of a voter
-      rules: [quorum-config-invalid]
+      rules: [quorum-config-invalid/broker-is-voter]
       only: [must not be included in the set of voters]
       do: Give brokers other IDs than the controllers
 
@@ -807,13 +895,49 @@ The image's start script refuses the configuration:
   meaning: The image checks its variables before it starts Kafka, and names the one that is missing or wrong.
   causes:
     - cause: A variable is missing, or contradicts another one
-      rules: [image-refuses-to-start, quorum-config-invalid, listener-map-invalid]
+      rules:
+        - image-refuses-to-start/variable-missing
+        - image-refuses-to-start/zookeeper-mode-removed
+        - image-refuses-to-start/controller-advertises
+        - image-refuses-to-start/mode-conflict
+        - image-refuses-to-start/kraft-by-default
+        - image-refuses-to-start/controller-listener-missing
+        - image-refuses-to-start/zookeeper-jaas-missing
+        - image-refuses-to-start/variable-forbidden
+        - image-refuses-to-start/service-link-conflict
+        - image-refuses-to-start/store-not-mounted
+        - image-refuses-to-start/secret-file-missing
+        - image-refuses-to-start/advertised-port-missing
+        - quorum-config-invalid/id-missing
+        - quorum-config-invalid/voters-missing
+        - listener-map-invalid/controller-listener-missing
+        - listener-map-invalid/controller-names-missing
+        - related-service-refuses-to-start/variable-missing
+        - related-service-refuses-to-start/variable-forbidden
       do: Set the variable that the message names
     - cause: A listener without TLS and login has to be allowed
       only: [ALLOW_PLAINTEXT_LISTENER, does not configure a secure listener]
+      rules:
+        - image-refuses-to-start/plaintext-not-allowed
+        - image-refuses-to-start/anonymous-not-allowed
       do: Set ALLOW_PLAINTEXT_LISTENER=yes for development; for production give the listener a login and TLS
     - cause: The service that it waits for, Kafka or ZooKeeper, does not answer
-      rules: [zookeeper-not-reached, client-cannot-connect]
+      rules:
+        - zookeeper-not-reached
+        - client-cannot-connect/localhost
+        - client-cannot-connect/redirected-to-localhost
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/port-closed
+        - client-cannot-connect/wrong-service
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/host-mapped-to-loopback
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/service-in-other-namespace
+        - client-cannot-connect/service-without-pods
+        - client-cannot-connect/service-port-missing
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/variable-ignored
       only: [zk-ready, kafka-ready]
       do: Read the log of that service
 
@@ -828,7 +952,7 @@ The process has too many open files:
   meaning: A broker keeps every log segment and connection open, and the system's limit is reached.
   causes:
     - cause: The limit of open files is too low
-      rules: [system-limit-low]
+      rules: [system-limit-low/open-files]
       do: Allow at least 100,000 (LimitNOFILE in the systemd unit, ulimits.nofile in Compose)
 
 The system allows too few memory maps:
@@ -836,7 +960,7 @@ The system allows too few memory maps:
   meaning: Each log segment needs two memory maps, and vm.max_map_count is usually 65,530.
   causes:
     - cause: vm.max_map_count is too low for the number of segments
-      rules: [system-limit-low]
+      rules: [system-limit-low/memory-maps]
       do: sysctl -w vm.max_map_count=262144, and the same in /etc/sysctl.d
 
 The node does not finish starting:
@@ -855,7 +979,7 @@ The node does not finish starting:
       rules: [invalid-value, quorum-config-invalid, listener-map-invalid, zookeeper-not-reached, cluster-id-inconsistent]
       do: Read the log from its beginning to the first error
     - cause: A liveness probe or an orchestrator lost patience, often while the node repairs its logs
-      rules: [stop-grace-period-short]
+      rules: [liveness-probe-harmful]
       do: Give it a startup probe of some minutes
     - cause: The class of Testcontainers is for another image
       only: [waiting for log output]
@@ -894,7 +1018,7 @@ A data directory has failed:
       rules: [log-directory-offline, disk-nearly-full, retention-exceeds-capacity, retention-unbounded]
       do: The first IOException above this line names the reason; compare df -h and ls -l with the user that runs Kafka
     - cause: Something else deletes files in the directory
-      rules: [log-dirs-in-tmp]
+      rules: [log-dirs-in-tmp, segments-deleted-by-job]
       only: [NoSuchFileException, /tmp/]
 
 # TLS
@@ -920,6 +1044,7 @@ The password of a keystore or its key is wrong:
   meaning: A keystore has a password, and the key inside it may have another one.
   causes:
     - cause: ssl.keystore.password, ssl.truststore.password or ssl.key.password is not that of the file
+      rules: [tls-material-missing/keystore-password-missing]
       do: keytool -list -keystore FILE asks for it; PKCS 12 files have one password for both
     - cause: The password is a reference that Kafka does not resolve
       rules: [config-provider-missing]
@@ -939,7 +1064,7 @@ The keystore has another type than configured:
   meaning: Kafka reads JKS files unless ssl.keystore.type and ssl.truststore.type say PKCS12 or PEM.
   causes:
     - cause: The file is PKCS 12 or PEM, and its type is not set
-      rules: [tls-material-missing]
+      rules: [tls-material-missing/store-type-wrong]
       do: Set ssl.keystore.type and ssl.truststore.type to what the files are. PEM keys have to be in PKCS 8 form
 
 The truststore is empty:
@@ -947,7 +1072,10 @@ The truststore is empty:
   meaning: Java found no trusted certificate, or not even the file.
   causes:
     - cause: ssl.truststore.location leads to a missing file, or to one with keys instead of trusted certificates
-      rules: [tls-material-missing]
+      rules:
+        - tls-material-missing/truststore-ignored
+        - tls-material-missing/truststore-missing
+        - client-cannot-connect/truststore-missing
       do: keytool -list -keystore FILE must show trustedCertEntry; import the authority with keytool -importcert
 
 A keystore or truststore cannot be read:
@@ -978,10 +1106,17 @@ A keystore or truststore cannot be read:
   meaning: Kafka opens the file when it starts, and stops without it.
   causes:
     - cause: The file is not at this path, for example because it is not mounted into the container
-      rules: [tls-material-missing, image-refuses-to-start]
+      rules:
+        - tls-material-missing/keystore-not-mounted
+        - tls-material-missing/pem-with-password
+        - image-refuses-to-start/store-not-mounted
+        - image-refuses-to-start/secret-file-missing
+        - client-cannot-connect/store-not-mounted
+        - client-cannot-connect/store-is-directory
       do: List the path inside the container, as the user that runs Kafka
     - cause: The keystore has no private key, or a type of key that the enabled ciphers do not use
       only: [No available authentication scheme]
+      rules: [tls-material-missing/keystore-is-truststore]
       do: keytool -list -keystore FILE must show PrivateKeyEntry; create the key with -keyalg RSA
     - cause: The file is not in the format PEM, or has no private key
       only: [no start line]
@@ -1014,7 +1149,7 @@ The certificate is for another host name:
   meaning: The name that the client connects to, or that the broker advertises, is not in its certificate.
   causes:
     - cause: The advertised host name is not among the certificate's alternative names
-      rules: [certificate-host-mismatch, advertised-listener-unusable]
+      rules: [certificate-host-mismatch, advertised-listener-unusable/container-id-with-tls]
       do: Issue a certificate with every advertised name; do not switch the check off
 
 A certificate has expired:
@@ -1028,7 +1163,7 @@ A certificate has expired:
   meaning: Clients and brokers refuse connections with expired certificates.
   causes:
     - cause: The broker's or a client's certificate has expired
-      rules: [certificate-expiring, certificate-file-expiring]
+      rules: [certificate-expiring/expired, certificate-file-expiring]
       do: openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates
     - cause: The certificate is not valid yet, because the machines' clocks differ
       only: [NotYetValid, certificate is not yet valid, is before]
@@ -1055,7 +1190,10 @@ The client does not trust the broker's certificate:
   meaning: No certificate in the truststore leads to the one that the broker shows.
   causes:
     - cause: The truststore is missing or lacks the authority that signed the certificate
-      rules: [tls-material-missing, certificate-weak]
+      rules:
+        - tls-material-missing/truststore-ignored
+        - tls-material-missing/truststore-missing
+        - client-cannot-connect/truststore-missing
       do: openssl s_client -connect HOST:PORT -showcerts shows the chain that the broker sends
     - cause: The broker does not send its intermediate certificates
       do: Put the whole chain into the broker's keystore
@@ -1075,6 +1213,7 @@ A certificate may not be used for this:
       do: Create it again with the extended key usage serverAuth and clientAuth; brokers need both
     - cause: It is signed with SHA-1 or MD5, or its key is too short
       only: [Algorithm constraints, md too weak, key too small]
+      rules: [certificate-weak]
       do: >-
         Create it again with SHA-256 and a key of 2048 bits or more; don't lower the limits of Java or
         OpenSSL
@@ -1092,10 +1231,10 @@ The broker refuses the client's certificate:
   meaning: The listener has ssl.client.auth=required, and the client shows no certificate, or one that the broker does not trust.
   causes:
     - cause: The client has no keystore
-      rules: [client-cannot-connect, tls-material-missing]
       do: Set ssl.keystore.location in the client, or ssl.client.auth=none on the listener if it logs in otherwise
     - cause: The broker's truststore lacks the authority that signed the client's certificate
       only: [unknown_ca, unknown certificate authority, PKIX]
+      rules: [tls-material-missing/truststore-ignored, tls-material-missing/truststore-missing]
       do: Import that authority into the broker's truststore and restart the broker
 
 One side speaks TLS, the other does not:
@@ -1127,10 +1266,15 @@ One side speaks TLS, the other does not:
     other's bytes as the size of a huge message, and a Java client may run out of memory.
   causes:
     - cause: The client's security.protocol is not that of the listener
-      rules: [client-cannot-connect, related-service-misconfigured]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
+        - related-service-misconfigured/security-missing
+        - strimzi-resource-without-effect/client-security-missing
       do: Set security.protocol=SSL or SASL_SSL if the listener has TLS, else PLAINTEXT or SASL_PLAINTEXT
     - cause: The client's port belongs to another listener than intended
-      rules: [published-port-mismatch, advertised-listener-unusable]
+      rules: [advertised-listener-unusable/port-of-other-listener]
       do: Compare the port with the broker's listeners
 
 Something that is not a Kafka client connects to the broker:
@@ -1150,9 +1294,16 @@ Something that is not a Kafka client connects to the broker:
     (a browser, proxy or health check), 1397966893 "SSH-", and 352518912 or 369296128 belong to TLS.
   causes:
     - cause: A browser, health check or metrics collector uses Kafka's port, or the client's port is that of another service
+      rules:
+        - health-check-always-fails/http-to-kafka
+        - scrape-target-without-metrics/kafka-listener
+        - client-cannot-connect/wrong-service
       do: The line, or one beside it, names the address that connects. Compare the ports of both sides
     - cause: A client uses TLS on a listener without it
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
       only: [SSL, TLS]
       do: Set security.protocol in the client to the listener's protocol
 
@@ -1194,13 +1345,19 @@ The TLS handshake failed:
   meaning: Both sides speak TLS, but do not agree on certificates, versions or ciphers.
   causes:
     - cause: The client has no truststore for the broker's certificate, or the certificate is for another host name
-      rules: [tls-material-missing, certificate-expiring, certificate-host-mismatch]
+      rules:
+        - tls-material-missing/keystore-missing
+        - tls-material-missing/keystore-is-truststore
+        - certificate-expiring/expired
+        - certificate-host-mismatch
+        - client-cannot-connect/truststore-missing
       do: The innermost exception below this one names the reason
     - cause: The two sides have no TLS version or cipher in common
       rules: [tls-weak-protocol]
       do: openssl s_client -connect HOST:PORT shows what the broker offers
     - cause: The broker's truststore does not contain the authority that signed its own certificate
       only: [client SSLEngine created, server SSLEngine created]
+      rules: [tls-material-missing/truststore-ignored, tls-material-missing/truststore-missing]
       do: >-
         Brokers check at the start whether they trust themselves: import the authority into
         ssl.truststore.location, and the broker's host name into the certificate
@@ -1212,7 +1369,7 @@ The client logs in at a listener without SASL:
   meaning: The client uses SASL, and the listener's protocol is PLAINTEXT or SSL.
   causes:
     - cause: The client's port is that of another listener, or the listener's protocol is not the intended one
-      rules: [client-cannot-connect, sasl-mechanism-mismatch]
+      rules: [client-cannot-connect/protocol-mismatch]
       do: Look up the listener's protocol in listener.security.protocol.map; without SASL there, set security.protocol in the client to PLAINTEXT or SSL
 
 The JAAS configuration is not written correctly:
@@ -1227,6 +1384,10 @@ The JAAS configuration is not written correctly:
   meaning: sasl.jaas.config has the form `CLASS required username="NAME" password="PASSWORD";` with the semicolon.
   causes:
     - cause: The word `required`, the semicolon or a quotation mark is missing, often lost in a shell or YAML
+      rules:
+        - sasl-mechanism-mismatch/jaas-invalid
+        - client-cannot-connect/jaas-malformed
+        - related-service-misconfigured/jaas-invalid
       do: Put the whole value into single quotes, and print what the program receives
 
 Client and listener use different SASL mechanisms:
@@ -1246,7 +1407,12 @@ Client and listener use different SASL mechanisms:
   meaning: The client's sasl.mechanism is not among the listener's sasl.enabled.mechanisms.
   causes:
     - cause: The client has another sasl.mechanism than its listener, or none (the default is GSSAPI)
-      rules: [client-cannot-connect, sasl-mechanism-mismatch, related-service-misconfigured]
+      rules:
+        - client-cannot-connect/mechanism-mismatch
+        - client-cannot-connect/provider-mechanism
+        - sasl-mechanism-mismatch/mechanism-unknown
+        - sasl-mechanism-mismatch/mechanism-not-enabled
+        - sasl-mechanism-mismatch/jaas-mechanism-differs
       do: Set sasl.mechanism in the client to one that the message lists
 
 Something that does not use SASL connects to a SASL listener:
@@ -1257,10 +1423,15 @@ Something that does not use SASL connects to a SASL listener:
     security.protocol is PLAINTEXT or SSL instead of SASL_PLAINTEXT or SASL_SSL.
   causes:
     - cause: A service of this project connects without SASL
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
+        - related-service-misconfigured/security-missing
+        - strimzi-resource-without-effect/client-security-missing
       do: Set security.protocol in that client to SASL_PLAINTEXT or SASL_SSL
     - cause: Other brokers connect without SASL
-      rules: [inter-broker-listener-invalid, sasl-mechanism-mismatch]
+      rules: [inter-broker-listener-invalid/protocol-mismatch]
     - cause: A health check or UI connects without SASL
       do: The message names the client's address; find out what runs there
 
@@ -1282,7 +1453,6 @@ The client has no login for SASL:
     sasl.username and sasl.password, which are those of librdkafka.
   causes:
     - cause: sasl.jaas.config is missing
-      rules: [client-cannot-connect]
       do: >-
         sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required
         username="NAME" password="PASSWORD"; or PlainLoginModule in …security.plain
@@ -1290,6 +1460,7 @@ The client has no login for SASL:
       do: Set sasl.mechanism=PLAIN or SCRAM-SHA-512 beside sasl.jaas.config
     - cause: security.protocol has no SASL, and the listener expects it
       only: [might require SASL]
+      rules: [client-cannot-connect/protocol-mismatch]
       do: >-
         Set security.protocol to SASL_SSL or SASL_PLAINTEXT, with sasl.mechanism, sasl.username and
         sasl.password
@@ -1300,7 +1471,10 @@ The broker has no JAAS configuration for a SASL listener:
   meaning: SASL needs a login module, in sasl.jaas.config or in the file of java.security.auth.login.config.
   causes:
     - cause: A mechanism is enabled without a login module for it
-      rules: [sasl-mechanism-mismatch, image-refuses-to-start]
+      rules:
+        - sasl-mechanism-mismatch/jaas-mechanism-differs
+        - sasl-mechanism-mismatch/jaas-missing
+        - sasl-mechanism-mismatch/jaas-section-missing
       do: Set listener.name.LISTENER.MECHANISM.sasl.jaas.config for each mechanism, in lower case
 
 Kerberos refuses the login:
@@ -1385,6 +1559,7 @@ Kafka may not open the OAuth server's URL:
   meaning: Since Kafka 4.0, clients and brokers open only the URLs that this system property lists.
   causes:
     - cause: The URL is not in the list
+      rules: [oauthbearer-unsecured/jwks-url-not-allowed]
       do: Start Java with -Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=URL, for example in KAFKA_OPTS
 
 The firewall of Azure Event Hubs refuses the client:
@@ -1404,6 +1579,7 @@ IAM refuses the client's role:
     kafka-cluster:Connect on the cluster.
   causes:
     - cause: The policy names kafka actions instead of kafka-cluster actions, or another resource
+      rules: [msk-iam-connect-missing, msk-iam-permission-missing/resource-type-missing]
       do: Allow kafka-cluster:Connect on the cluster's ARN, and the topic and group actions on theirs
     - cause: The client uses other credentials than expected
       do: aws sts get-caller-identity on the client's machine; awsDebugCreds=true in sasl.jaas.config logs them
@@ -1475,7 +1651,14 @@ The broker refuses the user name or password:
   meaning: The connection works and the mechanism is right, but the login failed.
   causes:
     - cause: The user has another password there, or does not exist for this sasl.mechanism
-      rules: [sasl-mechanism-mismatch, client-cannot-connect, inter-broker-principal-unauthorized]
+      rules:
+        - sasl-mechanism-mismatch/controller-scram
+        - sasl-mechanism-mismatch/scram-user-missing
+        - sasl-mechanism-mismatch/plain-users-missing
+        - sasl-mechanism-mismatch/broker-user-rejected
+        - sasl-mechanism-mismatch/own-user-missing
+        - sasl-mechanism-mismatch/client-user-rejected
+        - client-cannot-connect/credentials-rejected
       do: >-
         kafka-configs.sh --bootstrap-server HOST:PORT --describe --entity-type users lists SCRAM users;
         those of PLAIN stand in the broker's JAAS configuration as user_NAME="PASSWORD"
@@ -1484,8 +1667,10 @@ The broker refuses the user name or password:
       do: The user is $ConnectionString, and the password begins with Endpoint=sb://
     - cause: The API key belongs to another cluster or resource of Confluent Cloud
       only: [confluent.cloud]
+      rules: [cc-api-key-refused]
       do: Create a key for this cluster; keys of the Schema Registry and of the whole cloud do not work here
     - cause: The password contains characters that the shell, YAML or JAAS reads differently
+      rules: [dollar-sign-lost]
       do: Put it in double quotes inside sasl.jaas.config, with a backslash before each " and \
 
 # Rights
@@ -1510,12 +1695,20 @@ The client may not use the topic:
   meaning: The client logged in, but no ACL allows its principal what it asked for.
   causes:
     - cause: The topic has no ACL for this principal
-      rules: [topic-without-acl, acl-dangling-principal]
+      rules:
+        - topic-without-acl
+        - acl-dangling-principal
+        - acl-consumer-without-group/topic-read-missing
+        - acl-resource-unmatched/wildcard-prefixed
+        - acl-resource-unmatched/wildcard-in-name
       do: kafka-acls.sh --bootstrap-server HOST:PORT --list --topic TOPIC
     - cause: An ACL names a host that the client never has
       rules: [acl-ineffective-host]
     - cause: The listener does not authenticate clients, so that each is User:ANONYMOUS
-      rules: [no-client-authentication, tls-listener-without-client-auth]
+      rules:
+        - no-client-authentication
+        - tls-listener-without-client-auth
+        - strimzi-resource-without-effect/anonymous-clients-denied
     - cause: The access policy of Azure Event Hubs lacks the right to listen or send
       only: [claim(s) are required]
       do: Use a connection string whose policy has the claim that the message names
@@ -1529,7 +1722,9 @@ The consumer may not use its group:
   meaning: Reading needs two rights, Read on the topic and Read on the consumer group.
   causes:
     - cause: The principal has an ACL for the topic, but none for the group
-      rules: [acl-consumer-without-group]
+      rules:
+        - acl-consumer-without-group/group-read-missing
+        - msk-iam-permission-missing/group-action-missing
       do: kafka-acls.sh --bootstrap-server HOST:PORT --add --allow-principal User:NAME --operation Read --group GROUP
 
 The authorizer refuses a request about the cluster:
@@ -1548,11 +1743,17 @@ The authorizer refuses a request about the cluster:
     brokers before 2.8, and clients that administer the cluster need Alter, Create or Describe.
   causes:
     - cause: The client's principal lacks the right on the resource `Cluster`
+      rules: [acl-resource-unmatched/cluster-name]
       do: kafka-acls.sh --bootstrap-server HOST:PORT --list --cluster
     - cause: The brokers or controllers themselves are not super users
       only: [CLUSTER_ACTION, BrokerServer, RaftManager, LEADER_AND_ISR, UPDATE_METADATA, kafka.server.KafkaServer, ReplicaFetcher]
       do: Put their users into super.users on all nodes, as in super.users=User:kafka
-      rules: [inter-broker-principal-unauthorized, super-users-unsafe, authorizer-misplaced]
+      rules:
+        - inter-broker-principal-unauthorized
+        - super-users-unsafe/type-missing
+        - super-users-unsafe/comma-separated
+        - super-users-unsafe/not-a-subject
+        - super-users-unsafe/wildcard
     - cause: The principal may not use the transactional.id
       only: [TransactionalIdAuthorization, Transactional Id authorization]
       do: >-
@@ -1621,6 +1822,7 @@ Kafka Connect's or the Schema Registry's topic is not compacted:
   meaning: Connect and the Schema Registry keep their state in topics that lose it without compaction.
   causes:
     - cause: The topic was created by hand or automatically, with cleanup.policy=delete
+      rules: [state-topic-expires/not-compacted, state-topic-expires/connect-not-compacted]
       do: kafka-configs.sh --bootstrap-server HOST:PORT --alter --topic TOPIC --add-config cleanup.policy=compact
 
 A topic for internal state has several partitions:
@@ -1633,6 +1835,7 @@ A topic for internal state has several partitions:
     written, which only one partition keeps.
   causes:
     - cause: The brokers created the topic automatically, with their num.partitions
+      rules: [related-service-refuses-to-start/config-topic-partitioned]
       do: >-
         Create another topic with one partition and cleanup.policy=compact, and name it in config.storage.topic or
         kafkastore.topic. Then register the connectors or schemas again
@@ -1659,13 +1862,51 @@ Kafka Connect or the Schema Registry cannot use its own topics:
   meaning: Connect and the Schema Registry keep their state in topics, and wait until they can read and write them.
   causes:
     - cause: A topic needs more replicas than there are brokers, often __consumer_offsets
-      rules: [rf-exceeds-brokers]
+      rules:
+        - rf-exceeds-brokers
+        - auxiliary-topic-exceeds-brokers
+        - strimzi-resource-without-effect/storage-topics-exceed-brokers
       do: On a single broker, set offsets.topic.replication.factor=1 and the service's own replication factors to 1
     - cause: This version of the service has a fault
       only: [NullPointerException]
       do: Update it, and search for the first line of the stack trace in its issues
     - cause: The service cannot reach the brokers, or they are not ready yet
-      rules: [client-cannot-connect, advertised-listener-unusable]
+      rules:
+        - client-cannot-connect/localhost
+        - client-cannot-connect/redirected-to-localhost
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/port-closed
+        - client-cannot-connect/wrong-service
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/host-mapped-to-loopback
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/service-in-other-namespace
+        - client-cannot-connect/service-without-pods
+        - client-cannot-connect/service-port-missing
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/variable-ignored
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
       signs: [Error initializing kafka store, could not be established, Connection refused, UnknownHost, disconnected, "Timed out trying to create or validate"]
       do: Compare its bootstrap servers with the brokers' listeners
     - cause: A connector of Confluent has settings of its own for the topic with its licence
@@ -1713,6 +1954,7 @@ Another connector reads the database with the same identity:
   meaning: MySQL tells its readers apart by server ID, and PostgreSQL by replication slot.
   causes:
     - cause: Another connector has the same slot.name or database.server.id, or an earlier one still runs
+      rules: [related-service-misconfigured/change-stream-shared]
       do: Give each connector its own, and drop slots that nothing uses (pg_drop_replication_slot)
     - cause: The replication slot belongs to another database of the same server
       only: [was not created in this database]
@@ -1742,7 +1984,11 @@ Kafka Connect cannot commit its offsets in time:
   meaning: The worker waits for offset.flush.timeout.ms, 5 seconds, until its records are written.
   causes:
     - cause: The brokers are slow or refuse the records, often because these are too large
-      rules: [broker-down, partition-unhealthy, record-size-mismatch]
+      rules:
+        - broker-down
+        - partition-unhealthy/offline
+        - partition-unhealthy/under-min-isr
+        - record-size-mismatch
       do: Look for the producer's own error above this line; raise offset.flush.timeout.ms if there is none
 
 Kafka Connect does not answer a request in time:
@@ -1754,7 +2000,21 @@ Kafka Connect does not answer a request in time:
     - cause: The database or service that the connector names does not answer, and the check waits for it
       do: Connect to it from the worker, with the connector's host, port and login
     - cause: The workers do not reach Kafka or each other
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/localhost
+        - client-cannot-connect/redirected-to-localhost
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/port-closed
+        - client-cannot-connect/wrong-service
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/host-mapped-to-loopback
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/service-in-other-namespace
+        - client-cannot-connect/service-without-pods
+        - client-cannot-connect/service-port-missing
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/variable-ignored
       do: Look for the worker's last line about its group, and for errors of the network before it
 
 Kafka Connect is rebalancing:
@@ -1810,6 +2070,7 @@ The Schema Registry has no leader:
   meaning: Only the leading instance writes schemas, and the others forward to the address that it advertises.
   causes:
     - cause: The instances do not reach each other
+      rules: [related-service-refuses-to-start/host-name-shared]
       do: Set host.name on each to a name that the others resolve
 
 The new schema is not compatible with the earlier ones:
@@ -2313,6 +2574,7 @@ The connector does not reach the other system:
   meaning: Kafka is not involved. The connector's worker has no connection to the database or service.
   causes:
     - cause: Host, port or login in the connector's configuration is wrong from where the worker runs
+      rules: [client-cannot-connect/connector-localhost]
       do: In a container, localhost is the container itself. Try the address from there
 
 The connector's licence has ended:
@@ -2330,6 +2592,7 @@ The connector is not installed:
   meaning: Kafka Connect looks for connectors only in the folders of plugin.path, and only when it starts.
   causes:
     - cause: The connector's folder is not directly below a folder of plugin.path, on every worker
+      rules: [connect-plugins-not-found, strimzi-resource-without-effect/plugin-missing]
       do: Put all its JAR files into one folder there and restart the worker; GET /connector-plugins lists what it finds
     - cause: The JDBC driver of the database is missing, or the URL is misspelt
       only: [No suitable driver]
@@ -2360,6 +2623,7 @@ Debezium's schema history is not configured:
     own.
   causes:
     - cause: Settings of the schema history are missing, or have the names of another version
+      rules: [client-cannot-connect/debezium-setting-renamed]
       do: >-
         Set schema.history.internal.kafka.bootstrap.servers and schema.history.internal.kafka.topic; before
         Debezium 2 they begin with database.history
@@ -2371,6 +2635,7 @@ Debezium's schema history is lost:
   meaning: Debezium needs every record of this topic to read the database's log after a restart.
   causes:
     - cause: Retention deleted records of the topic, after 7 days by default
+      rules: [state-topic-expires/history-expires]
       do: >-
         Set retention.ms=-1 and retention.bytes=-1 on it; then start the connector once with
         snapshot.mode=recovery, provided that no table changed meanwhile
@@ -2640,6 +2905,7 @@ Confluent Cloud refuses the API key:
   meaning: Each cluster, each Schema Registry and the cloud as a whole have API keys of their own.
   causes:
     - cause: The key belongs to another cluster or resource, or to the cloud as a whole
+      rules: [cc-api-key-refused]
       do: Create a key for the resource in question; confluent api-key list shows what each is for
 
 The other system takes the records too slowly:
@@ -2763,6 +3029,7 @@ A class is missing:
   meaning: The application, connector or broker names a class or module that is not installed beside it.
   causes:
     - cause: A library is missing, or has another version than the code expects
+      rules: [java-file-missing/class-missing]
       do: Put the library that has the class into the classpath, or into the connector's folder
     - cause: The image has no converter for Avro
       only: [AvroConverter, io/confluent/connect/avro, io.confluent.connect.avro]
@@ -2944,7 +3211,10 @@ A message is larger than the consumer's buffer:
       only: [larger than the fetch size]
       do: Raise max.partition.fetch.bytes in the consumer above message.max.bytes; clients since 0.10.1 need no change
     - cause: The client speaks plaintext to a TLS listener, and reads its answer as a size
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
       do: Set security.protocol in the client to the listener's protocol
 
 # Writing
@@ -2960,12 +3230,17 @@ Too few replicas are in sync for writes with acks=all:
     with acks=all. Reads go on.
   causes:
     - cause: The topic has fewer replicas than min.insync.replicas, or just as many and one broker is down
-      rules: [min-isr-blocks-writes]
+      rules: [min-isr-blocks-writes, auxiliary-topic-rf-low/writes-rejected]
       do: >-
         kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic TOPIC shows its replicas. Give it one more than
         min.insync.replicas, with kafka-reassign-partitions.sh; on a single broker, set min.insync.replicas=1
     - cause: A broker is down or a replica lags behind
-      rules: [broker-down, partition-unhealthy, log-directory-offline, disk-nearly-full]
+      rules:
+        - broker-down/with-replicas
+        - broker-down/whole-rack
+        - partition-unhealthy/under-min-isr
+        - log-directory-offline
+        - disk-nearly-full
       do: kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-min-isr-partitions
 
 There are fewer brokers than the topic should have replicas:
@@ -2977,7 +3252,10 @@ There are fewer brokers than the topic should have replicas:
   meaning: A topic cannot be created, because each of its replicas needs a broker of its own.
   causes:
     - cause: A replication factor in the configuration exceeds the number of brokers
-      rules: [rf-exceeds-brokers]
+      rules:
+        - rf-exceeds-brokers
+        - auxiliary-topic-exceeds-brokers
+        - strimzi-resource-without-effect/storage-topics-exceed-brokers
     - cause: The brokers have not registered yet, or are down
       only: ["available brokers: 0"]
       rules: [broker-down]
@@ -3026,6 +3304,7 @@ The producer's settings contradict each other:
   meaning: Since Kafka 3.0, producers are idempotent by default. That needs acks=all, retries, and at most 5 requests in flight.
   causes:
     - cause: acks, retries or max.in.flight.requests.per.connection was set for older clients
+      rules: [related-service-refuses-to-start/producer-settings-conflict]
       do: Remove these settings, or set enable.idempotence=false
     - cause: Sarama's SyncProducer needs to be told of each success
       only: [Producer.Return.Successes]
@@ -3050,13 +3329,19 @@ A record or batch is larger than the broker or topic accepts:
     than the record. All are about 1 MB by default.
   causes:
     - cause: The record exceeds max.message.bytes of the topic, or the client's own limit
-      rules: [record-size-mismatch, topic-definition-invalid]
+      rules:
+        - record-size-mismatch/broker-limit
+        - hazardous-value/segment-below-batch
+        - hazardous-value/record-limit-low
+        - topic-value-hazardous/segment-below-batch
+        - topic-value-hazardous/record-limit-low
       do: >-
         kafka-configs.sh --bootstrap-server HOST:PORT --alter --topic TOPIC --add-config
         max.message.bytes=5242880, and the same limit in the producer: max.request.size in Java,
         message.max.bytes in librdkafka, Producer.MaxMessageBytes in Sarama
     - cause: The producer refuses it itself, before it sends it
       only: [when serialized which is larger, max.request.size]
+      rules: [record-size-mismatch/producer-limit]
       do: Raise max.request.size in the producer, and max.message.bytes of the topic
 
 The cluster's rules do not allow the request:
@@ -3065,9 +3350,16 @@ The cluster's rules do not allow the request:
   meaning: The brokers or a proxy before them check requests, and refuse this one.
   causes:
     - cause: The request breaks the rule that the message names
+      rules:
+        - msk-serverless-conflict/setting-unsupported
+        - msk-serverless-conflict/value-out-of-range
+        - cc-topic-setting-fixed/setting-unsupported
+        - cc-topic-setting-fixed/value-out-of-range
       do: Change the name, number or setting that it is about, or ask those who run the cluster
     - cause: A managed cluster, such as Confluent Cloud, requires a replication factor of 3
-      rules: [msk-serverless-conflict]
+      rules:
+        - msk-serverless-conflict/replication-factor-fixed
+        - cc-topic-setting-fixed/replication-factor-fixed
       signs: [replication factor]
       do: Create the topic with a replication factor of 3; in Kafka Streams set replication.factor=3
 
@@ -3081,7 +3373,7 @@ Topics cannot be deleted:
     - cause: delete.topic.enable=false on the brokers
       do: Remove the setting, and restart the brokers
     - cause: A broker with a replica of the topic is down
-      rules: [broker-down]
+      rules: [broker-down/with-replicas, broker-down/whole-rack]
 
 The topic's name is too similar to another topic's:
   kafka: [collides with existing topic]
@@ -3215,10 +3507,33 @@ The producer gets no transactional ID:
   meaning: The brokers keep transactions in the topic __transaction_state, which needs 3 replicas by default, 2 of them in sync.
   causes:
     - cause: There are fewer brokers than that
-      rules: [rf-exceeds-brokers, min-isr-blocks-writes, internal-topic-durability]
+      rules: [rf-exceeds-brokers, min-isr-blocks-writes/writes-rejected]
       do: On a single broker, set transaction.state.log.replication.factor=1 and transaction.state.log.min.isr=1
     - cause: The client does not reach the broker that coordinates its transactions
-      rules: [client-cannot-connect, advertised-listener-unusable, broker-down]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - broker-down
       do: Look for the address in the client's log, and try it from there
 
 The producer's records are out of sequence:
@@ -3238,7 +3553,7 @@ The producer's records are out of sequence:
     - cause: Acknowledged records were lost
       rules: [unclean-leader-election-enabled, data-not-persistent, min-isr-too-low, replication-factor-below-two]
     - cause: The producer sent nothing for longer than records or transactional IDs are kept
-      rules: [retention-too-short]
+      rules: [retention-too-short, hazardous-value/idle-producer-expires]
       only: [UNKNOWN_PRODUCER_ID, UnknownProducerId, could not locate the producer metadata, not currently assigned to its transactional]
       do: Create a new producer after this error; retention.ms should be longer than its pauses
 
@@ -3298,7 +3613,11 @@ The producer's buffer is full:
   meaning: The application produces faster than the records leave.
   causes:
     - cause: The brokers do not answer or are slow
-      rules: [broker-down, partition-unhealthy, min-isr-blocks-writes]
+      rules:
+        - broker-down
+        - partition-unhealthy/offline
+        - partition-unhealthy/under-min-isr
+        - min-isr-blocks-writes/writes-rejected
       do: Look for other errors of the producer above this one
     - cause: The application sends faster than the client can, or does not call poll()
       signs: [Queue full]
@@ -3325,6 +3644,7 @@ The transaction timeout is longer than the brokers allow:
     15 minutes by default.
   causes:
     - cause: The program has a longer timeout of its own (Flink has 1 hour)
+      rules: [related-service-misconfigured/transaction-timeout-long]
       do: Set transaction.timeout.ms=900000 in the producer, or raise transaction.max.timeout.ms on the brokers
 
 The record's timestamp is too far from the broker's time:
@@ -3373,10 +3693,39 @@ Records were not delivered in time:
     delivery.timeout.ms ended.
   causes:
     - cause: The producer sends more than the brokers take, or they are slow
-      rules: [partition-unhealthy, min-isr-blocks-writes, no-active-controller]
+      rules:
+        - partition-unhealthy/offline
+        - partition-unhealthy/under-min-isr
+        - min-isr-blocks-writes/writes-rejected
+        - no-active-controller
       do: Compare the producer's record-queue-time-max with request-latency-max, and look for other errors above this one
     - cause: The producer does not reach the partition's leader, often because of its advertised address
-      rules: [client-cannot-connect, advertised-listener-unusable, published-port-mismatch]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - published-port-mismatch
+        - published-port-not-advertised
+        - related-service-misconfigured/redirected-to-localhost
       signs: ["Expiring 1 record(s)", "containing 1 record(s)", "Local: Message timed out"]
       do: Set advertised.listeners to an address that clients reach, and security.protocol to that of the listener
 
@@ -3391,6 +3740,7 @@ The session timeout is outside the brokers' limits:
     group.max.session.timeout.ms of the brokers, by default between 6 seconds and 30 minutes.
   causes:
     - cause: The consumer's session.timeout.ms is too low or too high
+      rules: [hazardous-value/consumer-session-rejected]
       do: Set it to 45000, the default. Azure Event Hubs takes 6000 to 300000
 
 The members of the group assign partitions in different ways:
@@ -3593,11 +3943,38 @@ Consumer groups have no coordinator:
       rules: [rf-exceeds-brokers]
       do: Kafka creates it at the first use. On a single broker, set offsets.topic.replication.factor=1
     - cause: Brokers with its replicas are down
-      rules: [broker-down, partition-unhealthy, no-active-controller]
+      rules:
+        - broker-down/with-replicas
+        - broker-down/whole-rack
+        - partition-unhealthy/offline
+        - partition-unhealthy/under-min-isr
+        - no-active-controller
     - cause: __consumer_offsets has too few replicas to survive the loss of a broker
-      rules: [internal-topic-durability]
+      rules: [internal-topic-durability/replicas-low]
     - cause: The broker advertises an address that does not lead back to it
-      rules: [client-cannot-connect, advertised-listener-unusable]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
       do: Compare the address of the coordinator in the client's log with the broker's
 
 # Machine
@@ -3612,7 +3989,6 @@ The system allows too few threads:
   meaning: The limit of processes and threads is reached, not that of memory.
   causes:
     - cause: The limit of the user, the container or the systemd unit is too low
-      rules: [system-limit-low]
       do: Raise it (ulimit -u, pids_limit in Compose, TasksMax in the unit)
 
 The process has too little memory:
@@ -3638,18 +4014,30 @@ The process has too little memory:
     size of a huge message. On a broker, the heap or the container's limit is too small.
   causes:
     - cause: The heap does not fit the machine's memory or the container's limit
-      rules: [memory-misconfigured]
+      rules:
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
+        - memory-misconfigured/heap-small-for-threads
+        - memory-misconfigured/heap-minimal
+        - memory-misconfigured/requests-fill-heap
       do: Set KAFKA_HEAP_OPTS="-Xms1g -Xmx1g" to about half of the memory that the machine or container has
     - cause: A client without TLS connects to a TLS listener
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
       only: [NetworkReceive, AdminClient]
       do: Set security.protocol=SSL or SASL_SSL in the client
     - cause: Java is a 32-bit version, or the heap in KAFKA_HEAP_OPTS is larger than the machine allows
-      rules: [memory-misconfigured]
+      rules: [memory-misconfigured/heap-exceeds-limit, memory-misconfigured/heap-too-large]
       only: [Could not reserve, Invalid maximum heap, representable size]
       do: Install a 64-bit Java, and set KAFKA_HEAP_OPTS to less memory than the machine has free
     - cause: -Xms is larger than -Xmx
       only: [Initial heap size]
+      rules: [image-refuses-to-start/heap-exceeds-limit]
       do: Set both to the same value, as in KAFKA_HEAP_OPTS="-Xms1g -Xmx1g"
     - cause: The memory outside the heap is used up, often by many connections with large messages
       only: [Direct buffer memory]
@@ -3679,7 +4067,7 @@ The address to listen on is not this machine's:
     container, not a public address or that of a load balancer.
   causes:
     - cause: listeners contains the address that clients use
-      rules: [advertised-listener-unusable]
+      rules: [listener-map-invalid/address-not-local]
       do: Set listeners=PLAINTEXT://0.0.0.0:9092 and put the clients' address into advertised.listeners
 
 The port is already in use:
@@ -3696,10 +4084,10 @@ The port is already in use:
   meaning: Two programs cannot listen on one port.
   causes:
     - cause: Another broker, container or program already uses the port, often an earlier one that still runs
-      rules: [host-port-conflict, listener-map-invalid]
+      rules: [host-port-conflict, listener-map-invalid/port-duplicate]
       do: ss -ltnp or docker ps shows what has the port; end it, or use another port
     - cause: Kafka's tools start a JMX server on the broker's port, because they inherit JMX_PORT
-      rules: [jmx-port-for-every-tool]
+      rules: [jmx-port-for-every-tool, health-check-always-fails/port-in-use]
       only: [ExportException, jmx, rmi]
       do: Unset JMX_PORT for the tool, as in JMX_PORT= kafka-topics.sh --list
     - cause: Windows has reserved the port for itself, often for Hyper-V
@@ -3752,6 +4140,7 @@ ZooKeeper does not answer commands of four letters:
   meaning: Since ZooKeeper 3.5, only the commands on a list are answered.
   causes:
     - cause: The health check uses ruok, stat or mntr, which are not on the list
+      rules: [health-check-always-fails/command-not-allowed]
       do: >-
         Set 4lw.commands.whitelist=ruok,srvr,mntr in zoo.cfg (ZOO_4LW_COMMANDS_WHITELIST or
         -Dzookeeper.4lw.commands.whitelist)
@@ -3761,6 +4150,7 @@ The port of ZooKeeper's web interface is in use:
   meaning: ZooKeeper has a small web interface on port 8080.
   causes:
     - cause: Another program, often the Schema Registry or a web application, uses port 8080
+      rules: [host-port-conflict/admin-server]
       do: Set admin.enableServer=false or another admin.serverPort in zoo.cfg
 
 ZooKeeper's disk is too slow:
@@ -3794,7 +4184,19 @@ The ZooKeeper servers do not form an ensemble:
     ports 2888 and 3888 of the others. Until most servers are up, such lines are normal.
   causes:
     - cause: Numbers or addresses do not match
-      rules: [zk-ensemble-config-invalid, image-refuses-to-start]
+      rules:
+        - zk-ensemble-config-invalid/servers-not-separated
+        - zk-ensemble-config-invalid/time-limit-missing
+        - zk-ensemble-config-invalid/address-duplicate
+        - zk-ensemble-config-invalid/id-missing
+        - zk-ensemble-config-invalid/id-not-listed
+        - zk-ensemble-config-invalid/id-mismatch
+        - zk-ensemble-config-invalid/peer-address-not-local
+        - zk-ensemble-config-invalid/wildcard-blocks-rejoin
+        - zk-ensemble-config-invalid/wildcard-blocks-leader
+        - image-refuses-to-start/server-port-unsupported
+        - image-refuses-to-start/server-prefix-missing
+        - image-refuses-to-start/myid-misplaced
       do: Compare myid, ZOO_MY_ID or ZOOKEEPER_SERVER_ID with server.N on every server
 
 ZooKeeper refuses the broker's rights:
@@ -3907,16 +4309,44 @@ The broker does not reach ZooKeeper:
   meaning: The broker stops when no server in zookeeper.connect answers in time.
   causes:
     - cause: No ZooKeeper runs at the address in zookeeper.connect, or not yet
-      rules: [zookeeper-not-reached, zk-connect-incomplete, zk-ensemble-config-invalid, image-refuses-to-start]
+      rules:
+        - zookeeper-not-reached
+        - zk-connect-incomplete/server-unreachable
+        - zk-ensemble-config-invalid/client-port-missing
+        - zk-ensemble-config-invalid/client-port-not-listed
+        - zk-ensemble-config-invalid/servers-not-separated
+        - zk-ensemble-config-invalid/time-limit-missing
+        - zk-ensemble-config-invalid/address-duplicate
+        - zk-ensemble-config-invalid/id-missing
+        - zk-ensemble-config-invalid/id-not-listed
+        - zk-ensemble-config-invalid/id-mismatch
+        - zk-ensemble-config-invalid/peer-address-not-local
+        - zk-ensemble-config-invalid/wildcard-blocks-rejoin
+        - zk-ensemble-config-invalid/wildcard-blocks-leader
+        - image-refuses-to-start/anonymous-not-allowed
+        - image-refuses-to-start/zookeeper-jaas-missing
+        - image-refuses-to-start/server-port-unsupported
+        - image-refuses-to-start/server-prefix-missing
+        - image-refuses-to-start/myid-misplaced
       do: Read ZooKeeper's log first. In a container, localhost is the container itself
     - cause: ZooKeeper is overloaded, or the broker's garbage collection takes too long
       only: [Session expired, has expired, have not heard from server]
       do: Look at the pauses of both, and give ZooKeeper a disk of its own
     - cause: zookeeper.connect is not written correctly
       only: [Path must start with]
+      rules: [zookeeper-not-reached/protocol-prefix, zk-connect-incomplete/chroot-repeated]
       do: The form is HOST1:2181,HOST2:2181/PATH, with the path once at the end
     - cause: ZooKeeper runs, but its servers have no leader yet
-      rules: [zk-ensemble-config-invalid]
+      rules:
+        - zk-ensemble-config-invalid/servers-not-separated
+        - zk-ensemble-config-invalid/time-limit-missing
+        - zk-ensemble-config-invalid/address-duplicate
+        - zk-ensemble-config-invalid/id-missing
+        - zk-ensemble-config-invalid/id-not-listed
+        - zk-ensemble-config-invalid/id-mismatch
+        - zk-ensemble-config-invalid/peer-address-not-local
+        - zk-ensemble-config-invalid/wildcard-blocks-rejoin
+        - zk-ensemble-config-invalid/wildcard-blocks-leader
       only: [ZooKeeperServer not running]
       do: "Read its log: most of the servers in server.N have to run and reach each other"
 
@@ -3927,7 +4357,7 @@ The client connects to a controller:
   meaning: Controllers have a listener of their own, which answers no clients.
   causes:
     - cause: The client's port is that of controller.listener.names, often 9093
-      rules: [client-cannot-connect, published-port-mismatch]
+      rules: [client-cannot-connect/controller-listener]
       do: Use the port of a broker's listener; tools reach controllers with --bootstrap-controller
     - cause: The client is older than 2.1, and the brokers run Kafka 4
       only: [key PRODUCE, key FETCH, key JOIN_GROUP, key LIST_OFFSETS, key OFFSET]
@@ -3990,12 +4420,23 @@ The controllers do not elect a leader:
     start this is normal.
   causes:
     - cause: Voters, names or listeners of the quorum do not match
-      rules: [quorum-config-invalid, kraft-startup-deadlock, quorum-source-conflict, inter-broker-listener-invalid]
+      rules:
+        - quorum-config-invalid
+        - kraft-startup-deadlock
+        - quorum-source-conflict
+        - quorum-shared-failure-domain/voters-not-deployed
       do: Compare controller.quorum.voters or controller.quorum.bootstrap.servers on all nodes
     - cause: Nodes have different cluster IDs
-      rules: [cluster-id-inconsistent, cluster-id-copied]
+      rules: [cluster-id-inconsistent/ids-differ, cluster-id-inconsistent/id-missing]
     - cause: Most controllers are down, or restart because of too little memory
-      rules: [controller-not-voting, no-active-controller, memory-misconfigured]
+      rules:
+        - controller-not-voting
+        - no-active-controller
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
       do: Read the end of their logs
 
 The Strimzi operator does not restart a broker:
@@ -4003,7 +4444,7 @@ The Strimzi operator does not restart a broker:
   meaning: The operator restarts a broker only if each topic keeps min.insync.replicas without it.
   causes:
     - cause: A topic has as many replicas as have to be in sync, or one of them is down
-      rules: [min-isr-blocks-writes, cannot-lose-one-broker, partition-unhealthy]
+      rules: [min-isr-blocks-writes, cannot-lose-one-broker/writes-stop, partition-unhealthy]
       do: Give the topic that the log names more replicas, or lower its min.insync.replicas
 
 The Strimzi operator does not find what a label names:
@@ -4016,10 +4457,14 @@ The Strimzi operator does not find what a label names:
   meaning: Connectors, topics, users and node pools name their cluster with the label strimzi.io/cluster.
   causes:
     - cause: The label is missing, or the cluster has another name or namespace
-      rules: [strimzi-resource-without-effect]
+      rules:
+        - strimzi-resource-without-effect/cluster-label-missing
+        - strimzi-resource-without-effect/cluster-label-unknown
+        - strimzi-resource-without-effect/namespace-not-watched
       do: Set strimzi.io/cluster to the cluster's name, in the same namespace
     - cause: KafkaConnect does not use resources for its connectors
       only: [use-connector-resources]
+      rules: [strimzi-resource-without-effect/connector-resources-disabled]
       do: 'Set the annotation strimzi.io/use-connector-resources: "true" on KafkaConnect'
 
 The image for Kafka Connect cannot be built:
@@ -4057,11 +4502,14 @@ The Strimzi operator does not get the cluster ready:
     - cause: The operator or Kafka refuses a part of the resource
       rules:
         - strimzi-resource-refused
-        - strimzi-forbidden-config
         - strimzi-api-removed
         - invalid-value
         - listener-map-invalid
-        - memory-misconfigured
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
       do: The message names it, or kubectl describe pod POD and kubectl logs POD --previous
     - cause: >-
         A pod does not start: no node has room for it, its volume cannot be bound, or Kafka in it ends with
@@ -4069,7 +4517,9 @@ The Strimzi operator does not get the cluster ready:
       only: [Exceeded timeout]
       do: kubectl describe pod POD shows the first two, kubectl logs POD --previous the error
     - cause: This version of the operator does not know the version of Kafka
-      rules: [strimzi-resource-refused]
+      rules:
+        - strimzi-resource-refused/version-not-in-operator
+        - strimzi-resource-refused/version-not-in-api
       only: [Unsupported Kafka.spec.kafka.version, Supported versions are]
       do: Set spec.kafka.version to one that the message lists, or update the operator first
     - cause: The Topic Operator does not change the number of replicas
@@ -4098,10 +4548,17 @@ Amazon MSK refuses the cluster or its configuration:
       rules:
         - msk-broker-count-invalid
         - msk-cluster-name-invalid
-        - msk-config-key-unsupported
+        - msk-config-key-unsupported/key-managed
+        - msk-config-key-unsupported/key-unknown
+        - msk-config-key-unsupported/value-out-of-range
+        - msk-config-key-unsupported/encoded-twice
         - msk-express-conflict
-        - msk-scram-secret-invalid
+        - msk-scram-secret-invalid/name-prefix-missing
+        - msk-scram-secret-invalid/default-kms-key
+        - msk-scram-secret-invalid/json-key-missing
         - msk-serverless-conflict
+        - msk-size-refused
+        - msk-security-conflict
       do: >-
         The message names the value. For a cluster in state FAILED, look at StateInfo in
         aws kafka describe-cluster --cluster-arn ARN
@@ -4111,7 +4568,7 @@ The Schema Registry has no address for its protocol:
   meaning: The protocol in kafkastore.bootstrap.servers has to be that of kafkastore.security.protocol.
   causes:
     - cause: The addresses have no prefix, or another one
-      rules: [client-cannot-connect, related-service-refuses-to-start]
+      rules: [client-cannot-connect/protocol-mismatch]
       do: Write PLAINTEXT://HOST:PORT or SSL://HOST:PORT, as in kafkastore.security.protocol
 
 The machine does not know its own name or address:
@@ -4126,6 +4583,7 @@ The machine does not know its own name or address:
       do: Add the line "127.0.1.1 NAME" with the output of hostname
     - cause: Java's management port (JMX) sends its clients to an address that they do not reach
       only: ["refused to host:"]
+      rules: [jmx-port-unusable]
       do: >-
         Set -Djava.rmi.server.hostname=HOST, and com.sun.management.jmxremote.rmi.port to the port that is
         open
@@ -4220,6 +4678,7 @@ The client gets no address of a broker:
   meaning: The list of brokers is empty when the client is created.
   causes:
     - cause: The variable or setting with the address has another name, or is not passed to the program
+      rules: [client-cannot-connect/variable-ignored]
       do: Print it before the client is created
 
 The host name cannot be resolved:
@@ -4258,16 +4717,37 @@ The host name cannot be resolved:
   meaning: Containers know each other by service name, and other machines do not know these names.
   causes:
     - cause: The name is misspelt, exists only in another network, or its container does not run
-      rules: [advertised-listener-unusable, client-cannot-connect, zookeeper-not-reached]
+      rules:
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/client-redirected
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/scheme-unsupported
+        - client-cannot-connect/service-in-other-namespace
+        - zookeeper-not-reached/unknown-host
+        - zookeeper-not-reached/service-mismatch
+        - quorum-config-invalid/host-unknown
+        - quorum-config-invalid/other-network
+        - published-port-not-advertised/internal-name
+        - related-service-misconfigured/namespace-missing
+        - strimzi-resource-without-effect/bootstrap-unresolvable
       advertised: yes
       do: >-
         If the client's own address is another one, the broker advertises this name: add a listener for clients
         elsewhere. Otherwise put both into one network, or start the broker first
     - cause: advertised.listeners is not set, so that the broker advertises its own host name or container ID
       only: [container-id]
+      rules:
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/host-not-set
+        - published-port-not-advertised/container-id
       do: Set advertised.listeners to an address that clients reach
     - cause: The pod has not started, or its Service does not name pods that are not ready
-      rules: [pod-name-unresolvable]
+      rules: [pod-name-unresolvable, kraft-startup-deadlock/addresses-not-published]
       only: [.svc, -headless]
       do: >-
         kubectl get pods,endpoints in its namespace. For controllers that wait for each other, set
@@ -4294,12 +4774,28 @@ Nothing answers at the client's bootstrap address:
     - &no-listener
       cause: No broker listens there, because it has not started or is at another host or port
       rules:
-        - client-cannot-connect
+        - client-cannot-connect/localhost
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/port-closed
+        - client-cannot-connect/wrong-service
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/host-mapped-to-loopback
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/service-in-other-namespace
+        - client-cannot-connect/service-without-pods
+        - client-cannot-connect/service-port-missing
+        - client-cannot-connect/variable-ignored
         - published-port-mismatch
-        - ports-ignored-on-host-network
+        - ports-ignored-on-host-network/remapped
         - image-refuses-to-start
         - listener-map-invalid
-        - inter-broker-listener-invalid
+        - inter-broker-listener-invalid/name-and-protocol
+        - inter-broker-listener-invalid/name-missing
+        - inter-broker-listener-invalid/name-empty
+        - inter-broker-listener-invalid/not-advertised
+        - inter-broker-listener-invalid/controller-listener
+        - inter-broker-listener-invalid/protocol-missing
         - quorum-config-invalid
         - invalid-value
         - latest-without-zookeeper
@@ -4308,6 +4804,7 @@ Nothing answers at the client's bootstrap address:
         - cluster-id-inconsistent
         - node-id-duplicate
         - broker-down
+        - related-service-misconfigured/port-without-listener
       do: >-
         Read the end of the broker's log. In a container, localhost is the container itself: use the
         broker's service name and its port inside
@@ -4317,12 +4814,20 @@ Nothing answers at the client's bootstrap address:
       do: Use 127.0.0.1 instead of localhost; in librdkafka, broker.address.family=v4 does the same
     - &blocked
       cause: A firewall or security group drops the connection, or the address is private and the client outside
-      rules: [msk-port-closed]
+      rules:
+        - msk-port-closed/client-ports-closed
+        - msk-port-closed/public-ports-closed
+        - msk-port-closed/mechanism-port-closed
       signs: [i/o timeout, timed out, Connection timeout, Connect timeout, ETIMEDOUT, No route to host, Network is unreachable, amazonaws.com]
       do: nc -vz HOST PORT from the client's machine; open the port for it, or add a listener with an address that it reaches
     - &wrong-protocol
       cause: The listener expects TLS or SASL, and the client uses neither, or the reverse
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
+        - related-service-misconfigured/security-missing
+        - strimzi-resource-without-effect/client-security-missing
       signs: [EOF, end of file]
       do: >-
         Set security.protocol in the client to the listener's protocol; tools take it from a file
@@ -4333,7 +4838,11 @@ The bootstrap servers belong to different clusters:
   meaning: Every address in bootstrap.servers has to lead to the same cluster.
   causes:
     - cause: The list mixes clusters, or each broker was started as a cluster of its own
-      rules: [cluster-id-inconsistent]
+      rules:
+        - cluster-id-inconsistent/ids-differ
+        - cluster-id-inconsistent/id-missing
+        - related-service-misconfigured/brokers-of-several-clusters
+        - quorum-config-invalid/quorums-disjoint
       do: kafka-cluster.sh cluster-id --bootstrap-server HOST:PORT for each address
 
 Brokers have different listeners:
@@ -4342,10 +4851,13 @@ Brokers have different listeners:
   meaning: The client came by a listener that another broker does not have, so it learns no address of that one.
   causes:
     - cause: A listener is missing on some brokers, or has another name there
-      rules: [config-drift, inter-broker-listener-invalid, advertised-listener-unusable]
+      rules:
+        - config-drift
+        - inter-broker-listener-invalid/not-advertised
+        - advertised-listener-unusable/not-advertised
       do: Give all brokers the same names in advertised.listeners
     - cause: The leader's broker is down
-      rules: [broker-down, partition-unhealthy]
+      rules: [broker-down/with-replicas, broker-down/whole-rack, partition-unhealthy/offline]
 
 The client does not reach the address that a broker advertises:
   kafka: ["Connection to node * could not be established"]
@@ -4363,7 +4875,32 @@ The client does not reach the address that a broker advertises:
   causes:
     - &advertised
       cause: The advertised address leads somewhere else, often to the client's own machine (localhost)
-      rules: [advertised-listener-unusable, client-cannot-connect, published-port-mismatch]
+      rules:
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - client-cannot-connect/redirected-to-localhost
+        - published-port-mismatch
+        - published-port-not-advertised
+        - related-service-misconfigured/redirected-to-localhost
       advertised: yes
       do: Set advertised.listeners to an address that clients reach; give containers and the host a listener each
     - cause: That broker or controller is down
@@ -4390,13 +4927,19 @@ The broker closes the connection at once:
   meaning: Something answers at the address, but does not understand what the client sends.
   causes:
     - cause: The listener expects TLS or SASL, and the client uses neither, or the reverse
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/provider-tls
+        - related-service-misconfigured/security-missing
+        - strimzi-resource-without-effect/client-security-missing
       do: Set security.protocol in the client to the listener's protocol, and sasl.mechanism to one that it has enabled
     - cause: The port is published, but Kafka does not listen there, or only on the container's localhost
       rules: [published-port-mismatch]
       do: Set listeners to 0.0.0.0 and the published port; localhost belongs into advertised.listeners only
     - cause: The client uses TLS or SASL, and the listener does not, or expects another mechanism or a client certificate
       only: [terminated during authentication]
+      rules: [client-cannot-connect/mechanism-mismatch, client-cannot-connect/provider-mechanism]
       do: Set security.protocol and sasl.mechanism in the client to those of the listener behind this port
 
 The broker does not finish a request in time:
@@ -4412,7 +4955,13 @@ The broker does not finish a request in time:
     other replicas, the creation of topics for the controller.
   causes:
     - cause: Brokers with the replicas are down, slow, or still starting
-      rules: [broker-down, partition-unhealthy, no-active-controller, min-isr-blocks-writes]
+      rules:
+        - broker-down/with-replicas
+        - broker-down/whole-rack
+        - partition-unhealthy/offline
+        - partition-unhealthy/under-min-isr
+        - no-active-controller
+        - min-isr-blocks-writes/writes-rejected
       do: kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-replicated-partitions
     - cause: Disks or request threads of the brokers are overloaded
       do: Look at RequestHandlerAvgIdlePercent, which should stay above 30%
@@ -4433,7 +4982,31 @@ The network lets no connection through:
   causes:
     - cause: The broker advertises an address that only works inside its own network
       only: [container-id]
-      rules: [advertised-listener-unusable, client-cannot-connect]
+      rules:
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - client-cannot-connect/redirected-to-localhost
+        - published-port-not-advertised
+        - related-service-misconfigured/redirected-to-localhost
       advertised: yes
       do: Set advertised.listeners to an address that clients reach; give containers and the host a listener each
     - *blocked
@@ -4527,9 +5100,25 @@ No broker answers:
     - &no-answer
       cause: The broker is not running or not at this address, or expects TLS or a login that the client does not use
       rules:
-        - client-cannot-connect
+        - client-cannot-connect/localhost
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/port-closed
+        - client-cannot-connect/controller-listener
+        - client-cannot-connect/wrong-service
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/host-mapped-to-loopback
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/scheme-unsupported
+        - client-cannot-connect/service-in-other-namespace
+        - client-cannot-connect/service-without-pods
+        - client-cannot-connect/service-port-missing
+        - client-cannot-connect/protocol-mismatch
+        - client-cannot-connect/connectors-unsecured
+        - client-cannot-connect/variable-ignored
+        - client-cannot-connect/provider-tls
         - published-port-mismatch
-        - ports-ignored-on-host-network
+        - ports-ignored-on-host-network/remapped
         - image-refuses-to-start
         - listener-map-invalid
         - quorum-config-invalid
@@ -4537,6 +5126,8 @@ No broker answers:
         - zookeeper-not-reached
         - cluster-id-inconsistent
         - broker-down
+        - related-service-misconfigured/port-without-listener
+        - related-service-misconfigured/security-missing
       do: >-
         nc -vz HOST PORT from where the client runs. If it fails, read the end of the broker's log; in a container,
         localhost is the container itself. If it works, set security.protocol to the listener's protocol; tools take
@@ -4556,7 +5147,32 @@ The client does not learn about the topic:
   meaning: The producer waited for max.block.ms until a broker names the topic's leaders.
   causes:
     - cause: The topic does not exist and brokers do not create it, or the client does not reach the address that a broker advertises
-      rules: [client-cannot-connect, advertised-listener-unusable, published-port-mismatch]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - published-port-mismatch
+        - published-port-not-advertised
+        - related-service-misconfigured/redirected-to-localhost
       do: >-
         kafka-topics.sh --bootstrap-server HOST:PORT --describe --topic TOPIC from where the client runs shows whether the
         topic exists; if that fails too, compare advertised.listeners with the client's network
@@ -4640,11 +5256,39 @@ The partition has no leader:
     - cause: The topic has just been created, often by this very request
       do: Nothing, if the warning stops within seconds
     - cause: The broker advertises an address that does not lead back to it
-      rules: [client-cannot-connect, advertised-listener-unusable, inter-broker-listener-invalid]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
+        - inter-broker-listener-invalid/protocol-mismatch
       do: Compare advertised.listeners with the broker's own address
     - cause: The brokers with its replicas are down
       signs: [Got error produce response]
-      rules: [broker-down, partition-unhealthy, no-active-controller, log-directory-offline]
+      rules:
+        - broker-down/with-replicas
+        - broker-down/whole-rack
+        - partition-unhealthy/offline
+        - no-active-controller
+        - log-directory-offline
       do: kafka-topics.sh --bootstrap-server HOST:PORT --describe --unavailable-partitions
     - cause: Topics have a single replica, so losing its broker leaves them without a leader
       rules: [replication-factor-below-two]
@@ -4664,12 +5308,42 @@ The coordinator of the group has moved or still starts:
   meaning: After a broker restarts, another one reads the group's offsets. Clients find it by themselves within seconds.
   causes:
     - cause: Brokers restart or lose their session
-      rules: [broker-down, stop-grace-period-short, memory-misconfigured, no-active-controller]
+      rules:
+        - broker-down
+        - stop-grace-period-short
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
+        - no-active-controller
       do: Look for restarts in the brokers' logs
     - cause: __consumer_offsets is so large that reading it takes minutes
-      rules: [log-cleaner-disabled]
+      rules: [log-cleaner-disabled, log-cleaner-stopped, hazardous-value/offsets-load-slow]
     - cause: The coordinator advertises an address that the client cannot reach
-      rules: [client-cannot-connect, advertised-listener-unusable]
+      rules:
+        - client-cannot-connect/redirected-to-localhost
+        - advertised-listener-unusable/local-only
+        - advertised-listener-unusable/localhost-for-brokers
+        - advertised-listener-unusable/localhost-for-containers
+        - advertised-listener-unusable/docker-machine
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - advertised-listener-unusable/port-not-bound
+        - advertised-listener-unusable/port-mismatch
+        - advertised-listener-unusable/port-random
+        - advertised-listener-unusable/port-of-other-listener
+        - advertised-listener-unusable/port-not-published
+        - advertised-listener-unusable/port-on-loopback
+        - advertised-listener-unusable/bound-to-loopback
+        - advertised-listener-unusable/service-unreachable
+        - advertised-listener-unusable/host-unknown
+        - advertised-listener-unusable/private-name
+        - advertised-listener-unusable/container-id-changes
+        - advertised-listener-unusable/hostname-command-fails
+        - advertised-listener-unusable/not-advertised
+        - advertised-listener-unusable/client-redirected
+        - advertised-listener-unusable/host-not-set
 
 The topic was deleted and created again:
   codes: [UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID]
@@ -4691,7 +5365,16 @@ A replica has fallen behind:
   meaning: The leader takes a replica out of the in-sync set when it has not caught up for replica.lag.time.max.ms.
   causes:
     - cause: The broker with that replica is down, overloaded or slow
-      rules: [broker-down, partition-unhealthy, memory-misconfigured, network-file-system]
+      rules:
+        - broker-down/with-replicas
+        - broker-down/whole-rack
+        - partition-unhealthy
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
+        - network-file-system
       do: kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-replicated-partitions
 
 The leader of the partition has moved:
@@ -4722,10 +5405,22 @@ The leader of the partition has moved:
   meaning: Clients ask again and go on by themselves. It is only a fault if it does not stop.
   causes:
     - cause: Brokers restart or lose their session
-      rules: [broker-down, stop-grace-period-short, memory-misconfigured, no-active-controller]
+      rules:
+        - broker-down
+        - stop-grace-period-short
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
+        - no-active-controller
       do: Look for restarts and long garbage collections in the brokers' logs
     - cause: Two brokers answer at the same advertised address
-      rules: [advertised-listener-unusable, node-id-duplicate, swarm-identical-replicas]
+      rules:
+        - advertised-listener-unusable/address-shared
+        - advertised-listener-unusable/replicas-share-address
+        - swarm-identical-replicas/same-address
+        - resource-misconfigured/advertised-address-shared
 
 The broker does not hand over its partitions when it stops:
   others:
@@ -4805,7 +5500,14 @@ A connection ended before the answer came:
   meaning: Clients connect again and repeat the request. It is only a fault if it does not stop.
   causes:
     - cause: A broker restarts or is overloaded
-      rules: [broker-down, stop-grace-period-short, memory-misconfigured]
+      rules:
+        - broker-down
+        - stop-grace-period-short
+        - memory-misconfigured/heap-exceeds-limit
+        - memory-misconfigured/limit-close-to-heap
+        - memory-misconfigured/healthcheck-exceeds-limit
+        - memory-misconfigured/heap-below-cleaner-buffer
+        - memory-misconfigured/heap-too-small
       do: Compare the time with the broker's log
     - *idle
     - *wrong-protocol
@@ -4944,6 +5646,7 @@ The connector's configuration is refused:
       do: PUT /connector-plugins/CLASS/config/validate lists every value with its error
     - cause: Debezium 2 calls the setting topic.prefix that was database.server.name
       only: [topic.prefix, schema.history.internal]
+      rules: [client-cannot-connect/debezium-setting-renamed]
       do: Set topic.prefix; database.history.* became schema.history.internal.*
     - cause: The records have no key, and the connector makes the document's ID of it
       only: [document id]
@@ -4972,7 +5675,23 @@ A setting has a value that Kafka refuses:
   meaning: Kafka stops when one setting has a value that it does not accept. The message names it.
   causes:
     - cause: The setting that the message names is missing, empty or not allowed to have this value
-      rules: [invalid-value, listener-map-invalid, quorum-config-invalid, topic-definition-invalid]
+      rules:
+        - invalid-value
+        - listener-map-invalid/list-empty
+        - listener-map-invalid/entry-empty
+        - listener-map-invalid/endpoint-malformed
+        - listener-map-invalid/map-malformed
+        - listener-map-invalid/protocol-invalid
+        - quorum-config-invalid/id-missing
+        - quorum-config-invalid/id-negative
+        - quorum-config-invalid/voters-missing
+        - quorum-config-invalid/voter-malformed
+        - quorum-config-invalid/bootstrap-server-malformed
+        - topic-definition-invalid/not-number
+        - topic-definition-invalid/out-of-range
+        - topic-definition-invalid/not-allowed
+        - topic-definition-invalid/empty
+        - related-service-refuses-to-start/client-value-invalid
       do: Correct it; if it is set, print what the program receives, for example with docker compose config
 
 The broker has an internal error:
@@ -5000,9 +5719,21 @@ The client could not be created:
   meaning: Nothing was sent yet. The innermost exception below this line names the setting that is wrong.
   causes:
     - cause: bootstrap.servers is missing, or its host name is not known here, for example because Kafka's container does not run
-      rules: [client-cannot-connect]
+      rules:
+        - client-cannot-connect/host-unknown
+        - client-cannot-connect/other-network
+        - client-cannot-connect/name-on-host-network
+        - client-cannot-connect/docker-host-unmapped
+        - client-cannot-connect/scheme-unsupported
+        - client-cannot-connect/service-in-other-namespace
+        - related-service-misconfigured/namespace-missing
+        - strimzi-resource-without-effect/bootstrap-unresolvable
       do: Print the addresses that the application really uses
     - cause: A file, class or login in the client's settings is missing
+      rules:
+        - client-cannot-connect/jaas-malformed
+        - client-cannot-connect/store-not-mounted
+        - client-cannot-connect/store-is-directory
       do: Read the last "Caused by" of the stack trace
 
 The process was told to stop:
@@ -5015,7 +5746,7 @@ The process was told to stop:
   meaning: 143 means that it received SIGTERM. Kafka then closes its files and ends.
   causes:
     - cause: docker stop, an update, or a liveness probe that failed ended it
-      rules: [stop-grace-period-short]
+      rules: [liveness-probe-harmful]
       do: >-
         kubectl describe pod POD or docker events shows who. Give the probe more time if the log shows no
         error
@@ -5043,7 +5774,12 @@ Kafka stopped while it was starting:
       rules:
         - invalid-value
         - listener-map-invalid
-        - inter-broker-listener-invalid
+        - inter-broker-listener-invalid/name-and-protocol
+        - inter-broker-listener-invalid/name-missing
+        - inter-broker-listener-invalid/name-empty
+        - inter-broker-listener-invalid/not-advertised
+        - inter-broker-listener-invalid/controller-listener
+        - inter-broker-listener-invalid/protocol-missing
         - quorum-config-invalid
         - latest-without-zookeeper
         - image-refuses-to-start
