@@ -7,6 +7,8 @@ from collections.abc import Iterable
 from kafkalint.regex import regex
 from kafkalint.safety.visible import unlike_advice
 
+ALL_BROKERS = "the brokers"
+"""The name of a node that stands for all brokers of a cluster."""
 _WORD = regex(r"(pool |user |[A-Z]\w+ |(?!kafka$|zookeeper$))([A-Z]?[a-z]+)")
 """What reads as an ordinary word, perhaps after its kind: "plain", "pool controller"."""
 _ON_FILE = regex(r"( start)? on (?=[\w./-]*\.(?:properties|cfg|conf|j2)\b)")

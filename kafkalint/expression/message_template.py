@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 
 from kafkalint.expression.builtin_functions import show
@@ -11,7 +12,7 @@ from kafkalint.expression.expression_errors import ExpressionError
 from kafkalint.expression.expression_tree import Environment, Index, Literal, Name, Select, Tree
 from kafkalint.regex import regex
 from kafkalint.safety.visible import visible
-from kafkalint.sentences import quoted_name
+from kafkalint.sentences import ALL_BROKERS, quoted_name
 from kafkalint.values import HIDDEN
 
 _PLACEHOLDER = regex(
@@ -22,19 +23,18 @@ _PLACEHOLDER = regex(
 _DIGITS = "0123456789"
 MOST_SHOWN = 5
 _SHOWN_OF_MANY = 3
-_AFTER_SEVERAL = {
-    " accepts ": " accept ",
-    " does ": " do ",
-    " has ": " have ",
-    " is ": " are ",
-    " needs ": " need ",
-}
-"""Verbs by which a sentence goes on after one subject, and after several."""
+_IRREGULAR = {"is": "are", "was": "were", "has": "have", "does": "do", "goes": "go", "its": "their"}
+_VERB = regex(r"\A [a-z]+s\b(?![.=_-]\w)")
+_REFERS_TO_SUBJECT = regex(
+    r"(?:(?<= but)|(?<= and)) (?:is|has|does|advertises|listens|needs|redirects|runs|sets|uses)\b"
+    r"| its\b"
+)
+_BEFORE_SUBJECT = regex(r"(?:\A|: )\Z")
 _NAMES = ("name", "owner", "service")
 """Fields with the name of something that a user has named."""
 _PHRASE = regex(r"[a-z]+(?: [a-z]{2,})+")
 """Words of a sentence rather than a name: "transactions fail"."""
-_NOUNS = ("listener ", "topic ", "group ", "connector ")
+_NOUN = regex(r"(?i)\b(?:(?:controller |TLS )?listener|topic|group|connector) \Z")
 """What may stand before a name, and before several with an s."""
 
 
@@ -86,22 +86,27 @@ class Template:
         """
         if len(environments) == 1:
             only = environments[0]
-            return "".join(
-                [
-                    piece if isinstance(piece, str) else self._named(piece, piece(only))
-                    for piece in self.pieces
-                ]
-            )
-        texts = [
-            piece if isinstance(piece, str) else self._listed(piece, environments)
-            for piece in self.pieces
-        ]
+            texts = [
+                piece if isinstance(piece, str) else self._named(piece, piece(only))
+                for piece in self.pieces
+            ]
+        else:
+            texts = [
+                piece if isinstance(piece, str) else self._listed(piece, environments)
+                for piece in self.pieces
+            ]
         for place, piece in enumerate(self.pieces):
-            if isinstance(piece, _Placeholder):
-                listed, first = texts[place], self._named(piece, piece(environments[0]))
-                if listed != first and not _is_one_of_several(listed):
-                    _agree(texts, place)
+            if isinstance(piece, _Placeholder) and self._is_plural(
+                piece, texts[place], environments
+            ):
+                _agree(texts, place)
         return "".join(texts)
+
+    def _is_plural(self, shown: _Placeholder, text: str, scopes: Sequence[Environment]) -> bool:
+        if text == ALL_BROKERS:
+            return True
+        is_list = len(scopes) > 1 and text != self._named(shown, shown(scopes[0]))
+        return is_list and not _is_one_of_several(text)
 
     def _named(self, shown: _Placeholder, text: str) -> str:
         return quoted_name(text, self._names[shown]) if shown in self._names else text
@@ -129,17 +134,26 @@ class Template:
 
 
 def _agree(texts: list[str], place: int) -> None:
-    """Put the noun before a list, and the verb after it, into the plural."""
-    before, after = texts[place - 1], texts[place + 1]
-    noun = next((noun for noun in _NOUNS if before.endswith(noun)), "")
-    if noun:
-        texts[place - 1] = f"{before[:-1]}s "
+    """Put the noun before a list into the plural, and the verbs if the list is their subject."""
+    before, has_noun = _NOUN.subn("", texts[place - 1])
+    verb = place + 1
+    if has_noun:
+        texts[place - 1] = f"{texts[place - 1][:-1]}s "
         if " and " not in texts[place]:
             texts[place] = " and ".join(texts[place].rsplit(", ", 1))
-    if before.removesuffix(noun).endswith(": ") or before == noun:
-        for verb, plural in _AFTER_SEVERAL.items():
-            if after.startswith(verb):
-                texts[place + 1] = plural + after.removeprefix(verb)
+    if texts[verb] in (" on ", " of ") and verb + 2 < len(texts):
+        verb += 2
+    if _BEFORE_SUBJECT.search(before):
+        texts[verb] = _VERB.sub(_plural, texts[verb])
+        texts[verb::2] = [_REFERS_TO_SUBJECT.sub(_plural, text) for text in texts[verb::2]]
+
+
+def _plural(match: re.Match[str]) -> str:
+    word = match[0].lstrip()
+    if word.endswith("ies"):
+        return f" {word[:-3]}y"
+    ending = "es" if word.endswith(("shes", "ches", "sses", "xes")) else "s"
+    return f" {_IRREGULAR.get(word, word.removesuffix(ending))}"
 
 
 def _is_series(texts: Sequence[str]) -> bool:

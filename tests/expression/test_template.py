@@ -128,3 +128,17 @@ def test_a_mistake_in_a_placeholder_is_shown_at_its_place() -> None:
     with pytest.raises(ExpressionError) as raised:
         Template("{name} has {size(}")
     assert raised.value.start == 17
+
+
+@pytest.mark.parametrize(
+    ("text", "names", "expected"),
+    [
+        ("{x} publishes a port, but has none", ["a", "b"], "a, b publish a port, but have none"),
+        ("Listener {x} on {y} accepts it", ["A", "B"], "Listeners A and B on k accept it"),
+        ("Listener {y} on {x} accepts it", ["a", "b"], "Listener k on a, b accepts it"),
+        ("{x} has no rack", ["the brokers"], "the brokers have no rack"),
+        ("The data of {x} is lost", ["the brokers"], "The data of the brokers is lost"),
+    ],
+)
+def test_verbs_agree_with_their_subject(text: str, names: list[str], expected: str) -> None:
+    assert filled(text, *({"x": name, "y": "k"} for name in names)) == expected

@@ -12,6 +12,7 @@ from kafkalint.kafka.secrets import is_sensitive
 from kafkalint.model import Acl, Cluster, Listener, Node, RelatedService, Topic
 from kafkalint.record import replace
 from kafkalint.regex import regex
+from kafkalint.sentences import ALL_BROKERS
 from kafkalint.values import Origin, Provenance, Value, absent, all_origins, any_of, known
 
 ELSEWHERE = "the cluster is described elsewhere"
@@ -111,7 +112,7 @@ def listener(
 def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
     """One node for all brokers of a platform that decides on their number."""
     return Node(
-        name="the brokers",
+        name=ALL_BROKERS,
         anchor=anchor,
         settings=settings,
         explicit_directories=(),

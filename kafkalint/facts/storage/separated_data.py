@@ -11,6 +11,7 @@ from kafkalint.facts.quorum.node_ids import node_id
 from kafkalint.facts.storage.data_directories import directories, mount_of, storage_kind
 from kafkalint.facts.storage.shared_directories import place
 from kafkalint.model import Cluster
+from kafkalint.sentences import ALL_BROKERS
 from kafkalint.values import Value, known
 
 _PERSISTENT = ("volume", "host", "disk")
@@ -50,7 +51,7 @@ def data_places(cluster: Cluster) -> Mapping[DataLocation, Value[str]]:
     places = dict[DataLocation, Value[str]]()
     for directory, kind in zip(own, kinds, strict=True):
         if cluster.platform == "strimzi":
-            pool = directory.node.name.replace("the brokers", "pool kafka")  # which takes them over
+            pool = directory.node.name.replace(ALL_BROKERS, "pool kafka")  # which takes them over
             key = DataLocation("pool", f"{cluster.name}-{pool.removeprefix('pool ')}", where)
             places[key] = known("", directory.node.anchor)
             continue

@@ -29,6 +29,7 @@ from kafkalint.kubernetes.declared.strimzi_index import (
 from kafkalint.kubernetes.objects import KubernetesObject
 from kafkalint.model import Cluster, DeclaredResource, RelatedService
 from kafkalint.record import replace
+from kafkalint.sentences import ALL_BROKERS
 from kafkalint.source_interface import Reading, SourceFile, Workspace
 from kafkalint.sources.strimzi import (
     operator_releases,
@@ -148,7 +149,7 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
     clients = strimzi_clients.clients(resource, resources)
     together = (resource, *members, *topics, *users, *(each.resource for each in clients))
     namespace = fields.root(resource).get("metadata", "namespace").text()
-    own = [Pool("the brokers", kafka, known(("broker",), kafka.place), {})]
+    own = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
     programs = [*strimzi_clients.related_services(clients)]
     programs += strimzi_applications.misled(resource, resources, described.listeners)
     if exporter.is_known:
