@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 
+from kafkalint.facts.nodes.helm_charts import chart_name, chart_of
 from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.facts.nodes.platform_names import PLATFORMS
 from kafkalint.facts.settings.effective_settings import has_own_file, variable_of
+from kafkalint.kafka import charts
 from kafkalint.model import Cluster, Node
 from kafkalint.regex import regex
 
@@ -18,23 +20,24 @@ _TOOLS = {
     "cloudformation": "cloudformation",
     "pulumi": "pulumi",
 }
-TAGS = frozenset({*PLATFORMS, *_TOOLS.values()})
+TAGS = frozenset({*PLATFORMS, *_TOOLS.values(), charts.BITNAMI, charts.CONFLUENT})
 
 _PLAIN_JAAS = regex(r'[\w.]+ required[\w ="<>-]*;')
 _SETTINGS_FIELDS = {
     "strimzi": (("spec:", "kafka:", "config:"), "{key}: {quoted}"),
     "cfk": (("spec:", "configOverrides:", "server:"), "- {key}={value}"),
     "koperator": (("spec:", "readOnlyConfig: |"), "{key}={value}"),
-    "helm": (("overrideConfiguration:  # chart 24 to 31: extraConfig",), "{key}: {quoted}"),
+    charts.CONFLUENT: (("cp-kafka:", "configurationOverrides:"), "{key}: {quoted}"),
 }
+_VARIABLE_ITEM = "- {{name: {variable}, value: {quoted}}}"
 
 
 def tags(cluster: Cluster) -> frozenset[str]:
-    """Return the cluster's platform, its family, its provisioning tool, and "live" if it runs."""
+    """Return the cluster's platform, family, provisioning tool and chart, and "live" if it runs."""
     platform = cluster.managed.service if cluster.managed else cluster.platform
     live = "live" if cluster.running else None
     names = (platform, _FAMILIES.get(platform), _TOOLS.get(cluster.reader), live)
-    return frozenset(filter(None, names))
+    return frozenset(filter(None, (*names, chart_name(cluster))))
 
 
 def parse_selector(selector: str) -> list[frozenset[str]]:
@@ -52,12 +55,16 @@ def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -
     if node is not None and not (node.ignores_environment or has_own_file(node)):
         names = {key: variable_of(node, key) for key in names}
     parents: Sequence[str]
-    if cluster.platform in _SETTINGS_FIELDS:
-        parents, form = _SETTINGS_FIELDS[cluster.platform]
+    chart = chart_of(cluster)
+    if chart and chart.name == charts.BITNAMI:
+        parents, form = _bitnami_field(chart)
+        names = {key: f"KAFKA_CFG_{key.upper().replace('.', '_')}" for key in names}
+    elif field := _SETTINGS_FIELDS.get(chart.name if chart else cluster.platform):
+        parents, form = field
     elif not all(names.values()):
         return list(lines)
     elif cluster.platform == "kubernetes":
-        parents, form = ("env:",), "- {{name: {variable}, value: {quoted}}}"
+        parents, form = ("env:",), _VARIABLE_ITEM
     else:
         parents, form = ("environment:",), "{variable}: {quoted}"
     result = ["  " * depth + parent for depth, parent in enumerate(parents)]
@@ -70,3 +77,11 @@ def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -
             line = form.format(key=key, value=value, quoted=quoted, variable=names[key])
         result.append("  " * len(parents) + line)
     return result
+
+
+def _bitnami_field(chart: charts.Chart) -> tuple[Sequence[str], str]:
+    if not chart.ignores("overrideConfiguration"):
+        return ("overrideConfiguration:",), "{key}: {quoted}"
+    if not chart.ignores("extraConfig"):
+        return ("extraConfig: |",), "{key}={value}"
+    return ("extraEnvVars:",), _VARIABLE_ITEM

@@ -42,7 +42,7 @@ fix:
               secretKeyRef:
                 name: kafka-credentials
                 key: {secret.variable}
-    helm:
+    bitnami-kafka:
       summary: >-
         Replace it with a random value, stored in a Secret outside the repository, as here for SASL
         passwords:
@@ -75,7 +75,7 @@ ko:
         summary: 무작위 값으로 교체하고 변수나 Git이 무시하는 파일로 전달합니다
       kubernetes:
         summary: 무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다
-      helm:
+      bitnami-kafka:
         summary: "무작위 값으로 교체하고 저장소 밖의 Secret에 보관합니다. SASL 비밀번호의 예:"
       terraform: 새 값으로 교체하고 기본값 없는 sensitive 변수나 시크릿 관리자로 전달합니다
       vm:

@@ -122,7 +122,9 @@ fix:
         - when: "!cluster.is_authorizing"
           text: Then enable ACLs, as `kafkalint explain authorizer-missing PATH` shows.
       note: []
-    helm:
+    cp-helm-charts:
+      note: []
+    bitnami-kafka:
       summary: >-
         Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
       code: |
@@ -141,7 +143,7 @@ fix:
       code: |
         spec:
           listeners:
-            {lower(listener.name)}:
+            {lower(listener.name)}:  # for a custom listener, its entry under custom
               tls:
                 enabled: true
               authentication:
@@ -467,7 +469,7 @@ ko:
           - >-
             그다음 `kafkalint explain authorizer-missing PATH`의 안내대로 ACL을
             켭니다.
-      helm:
+      bitnami-kafka:
         summary: >-
           차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
         note:

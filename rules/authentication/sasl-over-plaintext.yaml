@@ -65,7 +65,7 @@ fix:
           Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
           CA certificate, then remove the old listener.
       note: []
-    helm:
+    bitnami-kafka:
       summary: >-
         Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
       code: |
@@ -81,7 +81,7 @@ fix:
       code: |
         spec:
           listeners:
-            {lower(listener.name)}:
+            {lower(listener.name)}:  # for a custom listener, its entry under custom
               tls:
                 enabled: true
       stages: []
@@ -124,7 +124,7 @@ ko:
           - >-
             클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
             옮긴 뒤 기존 리스너를 제거합니다.
-      helm:
+      bitnami-kafka:
         summary: >-
           차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
         note: &ko-interruption >-

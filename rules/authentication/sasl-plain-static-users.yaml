@@ -37,7 +37,7 @@ fix:
         Do not use SCRAM on the controller listener, where it can prevent leader election. Keep
         PLAIN there, or use mutual TLS.
   platforms:
-    helm:
+    bitnami-kafka:
       summary: Use SCRAM-SHA-512 for clients, and keep PLAIN for the chart's brokers and controllers
       code: |
         sasl:
@@ -65,7 +65,7 @@ ko:
     note:
       - 컨트롤러 리스너에는 SCRAM을 쓰지 마십시오. 리더 선출이 막힐 수 있습니다. PLAIN을 유지하거나 상호 TLS를 사용합니다.
     platforms:
-      helm:
+      bitnami-kafka:
         summary: 클라이언트에는 SCRAM-SHA-512를 사용하고 차트의 브로커와 컨트롤러에는 PLAIN을 유지합니다
         stages:
           - kafka-configs.sh로 사용자를 만들고 클라이언트를 SCRAM-SHA-512로 옮깁니다.

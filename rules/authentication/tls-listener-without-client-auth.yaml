@@ -113,7 +113,7 @@ fix:
           Move the clients to the new port with SASL_SSL, their KafkaUser's Secret and the cluster
           CA certificate, then remove the old listener.
       note: []
-    helm:
+    bitnami-kafka:
       summary: Require client certificates in the chart's values
       code: |
         listeners:
@@ -125,7 +125,7 @@ fix:
       code: |
         spec:
           listeners:
-            {lower(listener.name)}:
+            {lower(listener.name)}:  # for a custom listener, its entry under custom
               authentication:
                 type: mtls
       note: *certificates
@@ -178,7 +178,7 @@ ko:
           - >-
             클라이언트에 SASL_SSL, KafkaUser의 Secret, 클러스터 CA 인증서를 설정해 새 포트로
             옮긴 뒤 기존 리스너를 제거합니다.
-      helm:
+      bitnami-kafka:
         summary: 차트 values에서 클라이언트 인증서를 요구합니다
         note: *ko-certificates
       cfk:

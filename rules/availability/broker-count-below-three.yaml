@@ -25,11 +25,19 @@ fix:
       Then give existing topics three replicas with kafka-reassign-partitions. Raise
       min.insync.replicas to 2 only when the new replicas are in sync, or acks=all writes can fail
       during the copy.
+    - when: cluster.has_kraft_nodes && cluster.platform in ["compose", "swarm", "kubernetes", "vm"]
+      text: >-
+        On a running cluster, give the new nodes only the broker role. Two new, empty controllers
+        could elect a leader without your topics.
   platforms:
     strimzi: >-
       Run three brokers by adding a KafkaNodePool with only the broker role, and do not resize pools
       with the controller role (without node pools, raise spec.kafka.replicas)
-    helm:
+    cp-helm-charts:
+      code: |
+        cp-kafka:
+          brokers: 3
+    bitnami-kafka:
       summary: >-
         Run three brokers, without raising replicaCount of controllers that already have data
       code: |
@@ -59,11 +67,12 @@ ko:
       - >-
         그다음 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘립니다. 복사 중 acks=all
         쓰기가 실패하지 않도록 min.insync.replicas는 새 복제본이 동기화된 뒤에만 2로 높이십시오.
+      - 운영 중인 클러스터에서는 새 노드에 broker 역할만 지정합니다. 비어 있는 새 컨트롤러 둘이 토픽이 없는 리더를 선출할 수 있습니다.
     platforms:
       strimzi: >-
         controller 역할의 풀은 그대로 두고 broker 역할만 있는 KafkaNodePool을 추가해 브로커 세 대를
         실행합니다(노드 풀이 없으면 spec.kafka.replicas를 높입니다)
-      helm: 데이터가 있는 컨트롤러의 replicaCount는 높이지 말고 브로커 세 대를 실행합니다
+      bitnami-kafka: 데이터가 있는 컨트롤러의 replicaCount는 높이지 말고 브로커 세 대를 실행합니다
       cfk: Kafka 리소스에서 브로커 세 대를 실행합니다
       koperator: spec.brokers에 브로커 세 대를 적습니다
       msk terraform: number_of_broker_nodes를 3 이상인 서브넷 수의 배수로 높입니다

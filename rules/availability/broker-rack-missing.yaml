@@ -50,7 +50,7 @@ fix:
           rackAwareness:
             labels:
               - topology.kubernetes.io/zone
-    helm: >-
+    bitnami-kafka: >-
       Set broker.rack to each broker's zone, on AWS and Azure with brokerRackAwareness (up to chart
       31, brokerRackAssignment)
     vm, compose, live:
@@ -75,7 +75,7 @@ ko:
           - 기존 복제본은 kafka-reassign-partitions로 옮기기 전까지 그대로 남습니다.
       cfk: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
       koperator: 각 브로커의 랙을 Kubernetes 노드의 영역 레이블에서 읽도록 합니다
-      helm: >-
+      bitnami-kafka: >-
         broker.rack을 각 브로커의 영역으로 설정합니다. AWS와 Azure에서는
         brokerRackAwareness(차트 31까지는 brokerRackAssignment)를 사용합니다
 examples:

@@ -18,7 +18,9 @@ fix:
   note:
     - >-
       On a running cluster, add the new brokers first, move the replicas to them with
-      kafka-reassign-partitions, and remove an old broker only when it is empty.
+      kafka-reassign-partitions, and remove an old broker only when it is empty. Local volumes do
+      not follow a node to another host. Move controllers and ZooKeeper servers one at a time,
+      together with their data.
   platforms:
     swarm: Pin each broker to a different node with deploy.placement.constraints
     compose: Run one Compose project with one broker on each of three hosts in different zones
@@ -32,6 +34,7 @@ ko:
     summary: 브로커 세 대 이상을 서로 다른 영역의 별도 호스트에서 실행합니다
     note:
       - 운영 중인 클러스터에서는 새 브로커를 먼저 추가하고 kafka-reassign-partitions로 복제본을 옮긴 뒤, 비워진 기존 브로커만 제거합니다.
+        로컬 볼륨은 노드를 따라 다른 호스트로 옮겨지지 않습니다. 컨트롤러와 ZooKeeper 서버는 데이터와 함께 한 대씩 옮깁니다.
     platforms:
       swarm: deploy.placement.constraints로 각 브로커를 서로 다른 노드에 고정합니다
       compose: 서로 다른 영역의 호스트 세 대에서 브로커가 하나인 Compose 프로젝트를 각각 실행합니다

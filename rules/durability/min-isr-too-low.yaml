@@ -33,8 +33,7 @@ fix:
   note:
     - when: cluster.platform == "helm" && topic.kind != "declared"
       text: >-
-        Set it in the chart's values (up to chart 23, as KAFKA_CFG_MIN_INSYNC_REPLICAS in
-        extraEnvVars):
+        Set it in the chart's values:
       settings: |
         min.insync.replicas=2
     - when: size(topic.topics_to_copy_first) == 0
@@ -55,7 +54,7 @@ ko:
         거부될 수 있습니다.
       - 새 복제본이 동기화되면 min.insync.replicas를 2로 설정합니다.
     note:
-      - "차트의 values에 설정합니다(차트 23까지는 extraEnvVars의 KAFKA_CFG_MIN_INSYNC_REPLICAS):"
+      - "차트의 values에 설정합니다:"
       - >-
         운영 중인 클러스터에서는 먼저 kafka-reassign-partitions로 기존 토픽의 복제본을 셋으로 늘리고
         동기화를 기다립니다. 복제본이 더 적으면 min.insync.replicas=2에서 브로커를 재시작할 때마다

@@ -27,7 +27,7 @@ fix:
       settings: |
         default.replication.factor=3
         min.insync.replicas=2
-    - when: topic.kind == "default" && cluster.platform == "helm"
+    - when: topic.kind == "default" && cluster.chart_name == "bitnami-kafka"
       text: >-
         Up to chart 23, set defaultReplicationFactor, and KAFKA_CFG_MIN_INSYNC_REPLICAS in
         extraEnvVars.

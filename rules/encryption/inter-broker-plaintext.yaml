@@ -68,7 +68,9 @@ fix:
       stages: []
       note: &downtime >-
         Plan downtime, because nodes with different protocols cannot connect to each other.
-    helm:
+    cp-helm-charts:
+      note: []
+    bitnami-kafka:
       summary: >-
         Use SASL_SSL for the listener in the chart's values, with certificates in tls.existingSecret
       code: |
@@ -126,7 +128,7 @@ ko:
         summary: >-
           Kafka 리소스에서 strimzi.io/internal-cluster-security 애너테이션을 제거합니다
         note: &ko-downtime 프로토콜이 다른 노드끼리는 연결할 수 없으므로 중단 시간을 계획하십시오.
-      helm:
+      bitnami-kafka:
         summary: >-
           차트 values에서 리스너에 SASL_SSL을 사용하고 인증서는 tls.existingSecret에 지정합니다
         note: *ko-downtime

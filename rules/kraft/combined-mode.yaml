@@ -45,7 +45,7 @@ fix:
       note: >-
         Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and copy
         the topics to it with a KafkaMirrorMaker2.
-    helm:
+    bitnami-kafka:
       summary: In a new release, run dedicated controllers and separate brokers
       code: |
         controller:
@@ -90,7 +90,7 @@ ko:
       strimzi:
         summary: 새 클러스터에서 컨트롤러 3대를 전용 KafkaNodePool로 실행합니다
         note: Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
-      helm:
+      bitnami-kafka:
         summary: 새 릴리스에서 전용 컨트롤러와 별도의 브로커를 실행합니다
         note: >-
           운영 중인 클러스터에서는 controllerOnly를 설정하기 전에 브로커를 추가해 모든 파티션을 재할당하고, 컨트롤러

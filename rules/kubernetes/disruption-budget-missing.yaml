@@ -22,7 +22,7 @@ fix:
       selector:
         matchLabels: {node.pod_selector}
   platforms:
-    helm:
+    bitnami-kafka:
       code: |
         controller:  # also broker; up to chart 23, pdb is at the top level
           pdb:

@@ -27,7 +27,7 @@ problems:
         Allow 20 minutes for recovery with a startupProbe on the broker's port (periodSeconds: 10,
         failureThreshold: 120)
       platforms:
-        helm:
+        bitnami-kafka:
           code: |
             controller:  # also broker; up to chart 23, startupProbe is at the top level
               startupProbe:

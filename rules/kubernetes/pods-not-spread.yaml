@@ -51,7 +51,7 @@ fix:
           Otherwise a restarted pod can stay Pending.
         - when: node.software == "kafka"
           text: A KafkaNodePool with its own spec.template needs the constraint there.
-    helm:
+    bitnami-kafka:
       code: |
         controller:  # also broker; up to chart 23, the preset is at the top level
           podAntiAffinityPreset: hard

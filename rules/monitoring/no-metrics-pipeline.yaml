@@ -51,7 +51,7 @@ fix:
       note: >-
         Strimzi restarts the brokers one at a time. Before 0.47, use the type jmxPrometheusExporter
         with a ConfigMap.
-    helm:
+    bitnami-kafka:
       summary: Enable the chart's JMX exporter and its ServiceMonitor
       code: |
         metrics:
@@ -83,7 +83,7 @@ ko:
         note: >-
           Strimzi가 브로커를 한 대씩 재시작합니다. 0.47 이전에는 ConfigMap과 함께
           jmxPrometheusExporter 유형을 사용합니다.
-      helm:
+      bitnami-kafka:
         summary: 차트의 JMX 익스포터와 ServiceMonitor를 활성화합니다
         note: ServiceMonitor에는 Prometheus Operator가 필요합니다. 업그레이드하면 브로커가 재시작됩니다.
 examples:

@@ -25,7 +25,7 @@ fix:
     - when: node.software == "zookeeper"
       text: Replace one server, and continue when it has rejoined the quorum.
   platforms:
-    helm:
+    bitnami-kafka:
       summary: Plan a move to a chart or operator with maintained images
       stages: []
       note: This chart only runs images that are built like Bitnami's.
@@ -43,7 +43,7 @@ ko:
       - 노드 한 대를 교체하고, 복제 부족 파티션이 없어지면 계속합니다.
       - 서버 한 대를 교체하고, 쿼럼에 다시 참여하면 계속합니다.
     platforms:
-      helm:
+      bitnami-kafka:
         summary: 이미지가 유지보수되는 차트나 오퍼레이터로 이전을 계획합니다
         note: 이 차트는 Bitnami 방식으로 빌드한 이미지만 실행할 수 있습니다.
 examples:

@@ -19,7 +19,7 @@ fix:
   effect: restart
   note: Archived images get no updates. Plan a move to a maintained image.
   platforms:
-    helm:
+    bitnami-kafka:
       summary: Set image.repository to bitnamilegacy/{node.software}, and allow it in the chart
       code: |
         image:
@@ -41,7 +41,7 @@ ko:
     summary: 보관된 이미지({node.moved_image})를 사용합니다
     note: 보관된 이미지는 업데이트되지 않습니다. 유지보수되는 이미지로 이전을 계획하십시오.
     platforms:
-      helm:
+      bitnami-kafka:
         summary: >-
           image.repository에 bitnamilegacy/{node.software} 저장소를 지정하고
           차트에서 허용합니다

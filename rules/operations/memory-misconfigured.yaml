@@ -34,7 +34,14 @@ fix:
         jvmOptions:
           -Xms: {xmx}
           -Xmx: {xmx}
-    helm:
+    cp-helm-charts:
+      code: |
+        cp-kafka:
+          heapOptions: -Xms{xmx} -Xmx{xmx}
+          resources:
+            limits:
+              memory: {memory}
+    bitnami-kafka:
       code: |
         controller:  # and broker; up to chart 23, at the top level
           heapOpts: -Xms{xmx} -Xmx{xmx}

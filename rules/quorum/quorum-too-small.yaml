@@ -53,7 +53,7 @@ problems:
           note: >-
             Strimzi cannot change the controllers of an existing cluster. Create a new cluster, and
             copy the topics to it with a KafkaMirrorMaker2.
-        helm:
+        bitnami-kafka:
           code: |
             controller:
               replicaCount: 3
@@ -102,16 +102,21 @@ problems:
           summary: Set spec.zookeeper.replicas to 3 in the Kafka resource
           stages: []
           note: The operator adds one server at a time.
-        helm:
+        bitnami-kafka:
           code: |
             zookeeper:
-              replicaCount: 3
+              replicaCount: 3  # on a running ensemble, raise it by one at a time
+          stages: []
+        cp-helm-charts:
+          code: |
+            cp-zookeeper:
+              servers: 3  # on a running ensemble, raise it by one at a time
           stages: []
         cfk:
           code: |
             kind: Zookeeper
             spec:
-              replicas: 3
+              replicas: 3  # on a running ensemble, raise it by one at a time
           stages: []
         vm:
           code: |
@@ -149,7 +154,7 @@ ko:
           strimzi:
             summary: 새 클러스터에서 컨트롤러 3대를 전용 KafkaNodePool로 실행합니다
             note: Strimzi는 기존 클러스터의 컨트롤러를 바꿀 수 없습니다. 새 클러스터를 만들고 KafkaMirrorMaker2로 토픽을 복사합니다.
-          helm:
+          bitnami-kafka:
             note: >-
               운영 중인 클러스터의 컨트롤러를 이 방법으로 바꾸지 마십시오. 비어 있는 새 컨트롤러가 토픽이 없는 리더를
               선출할 수 있습니다. 새 클러스터를 만들고 MirrorMaker 2로 토픽을 복사합니다.

@@ -76,7 +76,8 @@ fix:
           text: Set {key} to the mountPath in the new manifest.
         - >-
           Claims cannot be added to an existing StatefulSet. Delete it with --cascade=orphan,
-          which keeps its pods, and create it again.
+          which keeps its pods, and create it again with updateStrategy.type: OnDelete. A rolling
+          update would empty the next pod before the previous one has its data back.
         - &kubernetes-stages-4 >-
           Delete one pod at a time, from 0 up, and wait each time until it has replicated its data
           from the others.
@@ -85,21 +86,30 @@ fix:
           text: *note-4-text
         - when: directory.locked_out_broker != ""
           text: *note-5-text
-    helm:
+    bitnami-kafka:
       summary: Enable persistence in the chart's values
       code: |
         {directory.node.software == "zookeeper" ? "zookeeper" : "controller"}:
           persistence:
             enabled: true
-      stages:
+      stages: &chart-stages
         - Copy data that has no other replica out of the pods.
         - >-
           Claims cannot be added to an existing StatefulSet. Delete it with --cascade=orphan,
-          which keeps its pods, and run `helm upgrade`.
+          which keeps its pods, and run `helm upgrade` with the update strategy OnDelete. A rolling
+          update would empty the next pod before the previous one has its data back.
         - *kubernetes-stages-4
       note:
         - when: directory.node.software == "kafka"
           text: For dedicated brokers, use broker.persistence. Up to chart 23, persistence is a top-level key.
+    cp-helm-charts:
+      summary: Enable persistence in the chart's values
+      code: |
+        cp-{directory.node.software}:
+          persistence:
+            enabled: true
+      stages: *chart-stages
+      note: []
     strimzi:
       summary: Use a KafkaNodePool with persistent-claim storage
       code: |
@@ -175,21 +185,26 @@ ko:
           - 새 매니페스트에서 {key} 값을 mountPath로 설정합니다.
           - >-
             기존 StatefulSet에는 클레임을 추가할 수 없습니다. 파드가 유지되도록
-            --cascade=orphan으로 삭제한 뒤 다시 만듭니다.
+            --cascade=orphan으로 삭제한 뒤 updateStrategy.type: OnDelete로 다시 만듭니다.
+            롤링 업데이트는 이전 파드가 데이터를 복구하기 전에 다음 파드를 비웁니다.
           - 파드를 0번부터 하나씩 삭제하고, 매번 다른 파드에서 복제를 마칠 때까지 기다립니다.
         note:
           - *ko-note-4
           - *ko-note-5
-      helm:
+      bitnami-kafka:
         summary: 차트의 values에서 persistence를 켭니다
-        stages:
+        stages: &ko-chart-stages
           - 다른 복제본이 없는 데이터를 파드 밖으로 복사합니다.
           - >-
             기존 StatefulSet에는 클레임을 추가할 수 없습니다. 파드가 유지되도록
-            --cascade=orphan으로 삭제한 뒤 `helm upgrade`를 실행합니다.
+            --cascade=orphan으로 삭제한 뒤 업데이트 전략을 OnDelete로 하여 `helm upgrade`를 실행합니다.
+            롤링 업데이트는 이전 파드가 데이터를 복구하기 전에 다음 파드를 비웁니다.
           - 파드를 0번부터 하나씩 삭제하고, 매번 다른 파드에서 복제를 마칠 때까지 기다립니다.
         note:
           - 전용 브로커에는 broker.persistence를 사용합니다. 차트 23까지는 persistence가 최상위 키입니다.
+      cp-helm-charts:
+        summary: 차트의 values에서 persistence를 켭니다
+        stages: *ko-chart-stages
       strimzi:
         summary: persistent-claim 스토리지가 있는 KafkaNodePool을 사용합니다
         stages:

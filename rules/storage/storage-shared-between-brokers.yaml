@@ -18,7 +18,7 @@ fix:
   note: The node whose data is in the shared directory has to keep it. The others start empty.
   platforms:
     kubernetes: Run the nodes as a StatefulSet with volumeClaimTemplates, which gives each pod its own volume
-    helm: Remove persistence.existingClaim, so that each pod gets its own volume
+    bitnami-kafka: Remove persistence.existingClaim, so that each pod gets its own volume
 problems:
   shared-directory:
     message: "{directory.node.name} has the same data directory ({directory.path}) as {other}."
@@ -35,7 +35,7 @@ ko:
     note: 공유 디렉터리에 데이터가 있는 노드는 그 디렉터리를 계속 사용해야 합니다. 나머지 노드는 빈 상태로 시작됩니다.
     platforms:
       kubernetes: 파드마다 볼륨이 생기도록 volumeClaimTemplates가 있는 StatefulSet으로 노드를 실행합니다
-      helm: 파드마다 볼륨이 생기도록 persistence.existingClaim을 제거합니다
+      bitnami-kafka: 파드마다 볼륨이 생기도록 persistence.existingClaim을 제거합니다
   problems:
     shared-directory:
       message: "{directory.node.name}의 데이터 디렉터리({directory.path})를 {other}에서도 사용합니다."

@@ -34,6 +34,14 @@ fix:
     - >-
       Take the controllers out of migration mode. After this, you cannot roll back to ZooKeeper.
   platforms:
+    cfk:
+      stages:
+        - Create a KRaftController, and let a KRaftMigrationJob run the migration.
+        - Finalize the job once the cluster works in dual-write mode. After this, you cannot roll back.
+    msk:
+      stages:
+        - Create a cluster in KRaft mode, unless MSK offers a migration for your version.
+        - Copy the topics and offsets with MSK Replicator or MirrorMaker 2, then move the clients.
     strimzi:
       summary: Migrate to KRaft with Strimzi 0.45, the last release that supports ZooKeeper
       stages:
@@ -61,6 +69,14 @@ ko:
       - ZooKeeper 설정을 빼고 브로커를 한 대씩 KRaft 모드로 재시작합니다.
       - 컨트롤러의 마이그레이션 모드를 끕니다. 이후에는 ZooKeeper로 되돌릴 수 없습니다.
     platforms:
+      cfk:
+        stages:
+          - KRaftController를 만들고 KRaftMigrationJob으로 마이그레이션을 실행합니다.
+          - 이중 쓰기 모드에서 정상 동작을 확인한 뒤 작업을 확정합니다. 이후에는 되돌릴 수 없습니다.
+      msk:
+        stages:
+          - MSK가 해당 버전의 마이그레이션을 제공하지 않으면 KRaft 모드 클러스터를 만듭니다.
+          - MSK Replicator나 MirrorMaker 2로 토픽과 오프셋을 복사한 뒤 클라이언트를 옮깁니다.
       strimzi:
         summary: ZooKeeper를 지원하는 마지막 릴리스인 Strimzi 0.45에서 KRaft로 마이그레이션합니다
         stages:
