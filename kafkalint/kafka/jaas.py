@@ -17,7 +17,6 @@ _TOKEN = regex(
     re.DOTALL,
 )
 _FLAGS = frozenset({"required", "requisite", "sufficient", "optional"})
-FORM = "a JAAS login needs a class, a flag, options and one semicolon"
 _ESCAPE = regex(r"\\(.)", re.DOTALL)
 
 

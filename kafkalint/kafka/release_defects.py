@@ -26,7 +26,6 @@ class Defect(NamedTuple):
     """
 
     id: str
-    effect: str
     affected: tuple[tuple[Release, Release], ...]
     fixed: tuple[str, ...]
     published: str = ""

@@ -107,7 +107,6 @@ class Endpoint(Part):
     tls_versions: Value[tuple[str, ...]] = absent()
     ciphers: Value[tuple[str, ...]] = absent()
     chain: Value[tuple[Certificate, ...]] = absent()
-    is_trusted: Value[bool] = absent()
     trust_error: str = ""
     matches_host: Value[bool] = absent()
     anonymous_operations: Value[tuple[str, ...]] = absent()

@@ -27,7 +27,6 @@ _FORMATS = {
     "jks": "JKS",
 }
 """Store formats by file extension."""
-_OF_IMAGE = "the password is read from"  # by start scripts, which set one in any case
 
 
 @check
@@ -73,8 +72,17 @@ def _store_format(listener: Listener, store: str) -> Problems:
     if (actual == _PEM) != (configured == _PEM):
         origins = all_origins([path] if kind.is_default else [kind, path])
         yield Problem("store-type-wrong", origins, store, file=file, actual=actual, configured=kind)
-    elif configured == _PEM and (password.data or _OF_IMAGE in password.reason):
+    elif configured == _PEM and (password.data or _is_set_by_image(password, listener.node)):
         yield Problem("pem-with-password", password.origins, store)
+
+
+def _is_set_by_image(password: Value[str], node: Node) -> bool:
+    # The start script reads the file that such a variable names, and always sets a password.
+    return password.is_unknown and any(
+        variable.name.endswith("STORE_CREDENTIALS")
+        and not set(variable.value.origins).isdisjoint(password.origins)
+        for variable in (node.container.variables if node.container else ())
+    )
 
 
 def _keystore_password(listener: Listener) -> Problems:

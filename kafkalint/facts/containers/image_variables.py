@@ -283,11 +283,3 @@ def port_for_broker_alone(variable: EnvironmentVariable) -> str:
     """The variable from which the image gives JMX_PORT to the broker alone; "" without one."""
     family = family_of(variable.node) if variable.name == "JMX_PORT" else None
     return "KAFKA_JMX_PORT" if family and "KAFKA_JMX_PORT" in family.own else ""
-
-
-@fact
-def exits_without_roles(node: Node) -> bool:
-    """Whether the image's start script exits because process.roles is not set."""
-    return any(
-        error.name in ("KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES") for error in node.refusals
-    )

@@ -108,12 +108,6 @@ def variable_of(node: Node, key: str) -> str:
     return name if family.is_known or is_bitnami else name.replace("KAFKA_CFG_", "KAFKA_", 1)
 
 
-def line_for(node: Node, key: str, value: str) -> str:
-    """The setting as the node's file writes it: "KAFKA_LISTENERS: …" or "listeners=…"."""
-    variable = "" if has_own_file(node) else variable_of(node, key)
-    return f"{variable}: {value}" if variable else f"{key}={value}"
-
-
 def has_own_file(node: Node) -> bool:
     """Whether a container reads its listeners from a mounted file, which beats its variables."""
     written = node.settings.get("listeners")

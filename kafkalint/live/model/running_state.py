@@ -226,7 +226,6 @@ def _endpoint(probe: Probe) -> Endpoint:
         tls_versions=or_absent(probe.tls_versions),
         ciphers=or_absent(probe.ciphers),
         chain=or_absent(chain),
-        is_trusted=or_absent(probe.trusted),
         trust_error=probe.trust_error,
         matches_host=or_absent(probe.hostname_matches),
         anonymous_operations=or_absent(
