@@ -76,7 +76,7 @@ def _store_format(listener: Listener, store: str) -> Problems:
         yield Problem("pem-with-password", password.origins, store)
 
 
-def _is_set_by_image(password: Value[str], node: Node) -> bool:
+def _is_set_by_image(password: Value[object], node: Node) -> bool:
     # The start script reads the file that such a variable names, and always sets a password.
     return password.is_unknown and any(
         variable.name.endswith("STORE_CREDENTIALS")
