@@ -101,16 +101,6 @@ phrases:
   suppressed: 제외됨
   accepted: 허용됨
   "suppressed: {}": "제외 사유: {}"
-  This takes effect at once.: 바로 적용됩니다.
-  This takes effect after a restart.: 재시작하면 적용됩니다.
-  "Restart the brokers one at a time, and wait each time until no partition is under-replicated.": 브로커를 한 대씩 재시작하고, 복제가 부족한 파티션이 없어질 때까지 기다린 뒤 다음 브로커로 넘어갑니다.
-  "This replaces the resource and deletes its data: copy the data first.": 리소스가 교체되면서 데이터가 삭제되므로 먼저 데이터를 복사합니다.
-  This can only be chosen when the cluster is created.: 클러스터를 만들 때만 선택할 수 있습니다.
-  "Apply this with `docker compose up -d`, which recreates the container.": "`docker compose up -d`를 실행하면 컨테이너가 다시 만들어지면서 적용됩니다."
-  "Recreate the brokers one at a time with `docker compose up -d SERVICE`, and wait each time until no partition is under-replicated.": "`docker compose up -d SERVICE`로 브로커를 한 대씩 다시 만들고, 복제가 부족한 파티션이 없어질 때까지 기다린 뒤 다음 브로커로 넘어갑니다."
-  "{} restarts the brokers one at a time.": "브로커 재시작은 {}에서 한 대씩 자동으로 진행합니다."
-  "This needs several stages:": "여러 단계로 나누어 진행합니다."
-  "This needs several stages: `kafkalint check --full` shows them for your cluster.": "여러 단계로 나누어 진행하며 단계별 내용은 `kafkalint check --full`에 표시됩니다."
 
   # What a cluster survives
   Losing a broker: 브로커 한 대를 잃으면

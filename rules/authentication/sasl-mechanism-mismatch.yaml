@@ -94,7 +94,7 @@ problems:
     message: >-
       All client listeners of {listener.node.name} require SCRAM, but the image formats the storage
       without users.
-    why: Nobody can authenticate, not even to create the first user.
+    why: No client can authenticate, not even to create the first user.
     fix:
       summary: Create the first user with `kafka-storage format --add-scram` before the first start
       note: >-

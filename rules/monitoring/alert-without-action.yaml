@@ -1,5 +1,5 @@
 id: alert-without-action
-title: Alert notifies nobody
+title: Alert sends no notification
 impact: upkeep
 severity: {production: high, test: low, development: off}
 for: alert
@@ -8,7 +8,7 @@ message: Alert {alert.name} sends no notification.
 references:
   - https://docs.aws.amazon.com/msk/latest/developerguide/metrics-details.html
   - https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/AlarmThatSendsEmail.html
-why: The alert is visible only in a console, and an outage lasts until somebody looks there.
+why: The alert is visible only in a console, and an outage lasts until an operator looks there.
 fix:
   summary: Send the alert to the people on call
   note:

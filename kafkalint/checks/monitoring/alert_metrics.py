@@ -6,8 +6,6 @@ MSK's metrics by monitoring level are in schemas/platforms, from the developer g
 
 from __future__ import annotations
 
-from difflib import get_close_matches
-
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.facts.managed.platform_duties import platform_of
 from kafkalint.facts.monitoring.alert_coverage import signals
@@ -77,6 +75,8 @@ def _similar_metrics(name: str, emitted: set[str]) -> tuple[str, ...]:
     if "lag" in name.lower():
         return ("MaxOffsetLag", "SumOffsetLag")
     by_lowercase = {metric.lower(): metric for metric in emitted}
+    from difflib import get_close_matches  # slow to import, and rarely needed
+
     return tuple(by_lowercase[match] for match in get_close_matches(name.lower(), by_lowercase, 1))
 
 

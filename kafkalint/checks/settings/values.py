@@ -61,12 +61,12 @@ def _literal_value(setting: Setting, text: str) -> Problems:
         if intended and corrections.is_commented(text):
             rejection = validation.Rejection("trailing-comment")
         yield _rejected(setting, rejection, intended)
-    elif (found := conflict(setting)).is_known:
-        code, key, value, expected = found.data
-        shown = Value(value, found.origins, sensitive=setting.value.sensitive)
-        yield Problem(code, found.origins, key, value=shown, expected=expected, intended="")
-    elif found.is_unknown:
-        yield found
+    elif (conflicting := conflict(setting)).is_known:
+        code, key, value, expected = conflicting.data
+        shown = Value(value, conflicting.origins, sensitive=setting.value.sensitive)
+        yield Problem(code, conflicting.origins, key, value=shown, expected=expected, intended="")
+    elif conflicting.is_unknown:
+        yield conflicting
 
 
 def _rejected(setting: Setting, rejection: validation.Rejection, intended: str) -> Problem:

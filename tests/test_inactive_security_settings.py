@@ -1,0 +1,39 @@
+"""Security settings that have no effect are not reported."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from kafkalint.pipeline import audit
+
+BROKER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk:2181\n"
+AUTHORIZER = "authorizer.class.name=kafka.security.authorizer.AclAuthorizer"
+
+
+@pytest.mark.parametrize(
+    ("rule", "inactive", "activation"),
+    [
+        ("super-users-unsafe", "super.users=User:ANONYMOUS", AUTHORIZER),
+        ("tls-weak-protocol", "ssl.enabled.protocols=TLSv1", "listeners=SSL://:9093"),
+        (
+            "tls-hostname-verification-disabled",
+            "listeners=PLAINTEXT://:9092,SSL://:9093\nssl.endpoint.identification.algorithm=",
+            "security.inter.broker.protocol=SSL",
+        ),
+        (
+            "inter-broker-principal-unauthorized",
+            f"{AUTHORIZER}\nallow.everyone.if.no.acl.found=true",
+            "allow.everyone.if.no.acl.found=false",
+        ),
+    ],
+)
+def test_setting_is_reported_only_when_it_applies(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, rule: str, inactive: str, activation: str
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    options = audit.Options(environment="production", select=(rule,))
+    for extra, count in (("", 0), (activation, 1)):
+        Path("server.properties").write_text(f"{BROKER}{inactive}\n{extra}\n")
+        assert len(audit.audit_paths(["."], options).active) == count
