@@ -1,4 +1,4 @@
-"""Write schemas/kafka/error_codes.json: how Kafka and its client libraries word each error code.
+"""Write kafka/error_codes.json: how Kafka and its client libraries word each error code.
 
     python maintenance/refresh_error_codes.py FILE...
 
@@ -15,7 +15,7 @@ import sys
 from collections import Counter, defaultdict
 from pathlib import Path
 
-TABLE = Path(__file__).resolve().parent.parent / "schemas" / "kafka" / "error_codes.json"
+TABLE = Path(__file__).resolve().parent.parent / "schemas" / "data" / "kafka" / "error_codes.json"
 _SHORTEST, _LONGEST = 13, 90  # characters of a wording
 
 _STRING = r"""(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')"""

@@ -1,4 +1,4 @@
-"""Compare schemas/kafka/vulnerabilities.json with the public CVE records of Apache Kafka.
+"""Compare schemas/data/kafka/vulnerabilities.json with the public CVE records of Apache Kafka.
 
     git clone --depth 1 https://github.com/CVEProject/cvelistV5 /tmp/cvelist
     python maintenance/refresh_vulnerabilities.py /tmp/cvelist
@@ -17,7 +17,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-TABLE = Path(__file__).resolve().parent.parent / "schemas" / "kafka" / "vulnerabilities.json"
+TABLE = (
+    Path(__file__).resolve().parent.parent / "schemas" / "data" / "kafka" / "vulnerabilities.json"
+)
 _RELEASE = re.compile(r"\d+(?:\.\d+){1,3}")
 
 

@@ -11,10 +11,10 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from kafkalint.cli.pages.rule_page import example_texts
-from kafkalint.findings import ENVIRONMENTS
+from kafkalint.engine import catalogue, requirements
+from kafkalint.engine.findings import ENVIRONMENTS
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters._prose import markdown
-from kafkalint.rules import catalogue, requirements
-from kafkalint.rules.rule import Rule
 
 BESIDE = ("schemas/report.schema.json", "schemas/config.schema.json", "SECURITY.md", "action.yml")
 """Files of the repository that pages link to."""

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from types import ModuleType
 
-from kafkalint.files.workspace import Files
-from kafkalint.formats.escapes import unescaped
-from kafkalint.source_interface import SourceFile
+from kafkalint.readers.interface import SourceFile
+from kafkalint.syntax.escapes import unescaped
+from kafkalint.workspace.workspace import Files
 
 
 def write(folder: Path, files: Mapping[str, str]) -> None:

@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from folders import commit, write
 
-from kafkalint.findings import Finding, Report, Severity
-from kafkalint.pipeline import audit
-from kafkalint.pipeline.examples import SNAPSHOT, audit_example, without_markers
-from kafkalint.pipeline.since import Earlier
-from kafkalint.rules.rule import Example, Rule
+from kafkalint.cli.pipeline import audit
+from kafkalint.cli.pipeline.examples import SNAPSHOT, audit_example, without_markers
+from kafkalint.cli.pipeline.since import Earlier
+from kafkalint.engine.findings import Finding, Report, Severity
+from kafkalint.engine.rule import Example, Rule
 
 
 class Place(NamedTuple):

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.clusters.join import assemble
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.model import Cluster, Container, Node, RelatedService, Topic
-from kafkalint.record import replace
-from kafkalint.values import Origin, Provenance, Value, unknown
+from kafkalint.readers.assembly.join import assemble
 
 ZOOKEEPER = "zk1:2181,zk2:2181,zk3:2181"
 ENSEMBLE = {"server.1": "zk1:2888:3888", "server.2": "zk2:2888:3888", "server.3": "zk3:2888:3888"}

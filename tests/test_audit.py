@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint import sources
-from kafkalint.errors import UsageError
-from kafkalint.findings import Notice
+from kafkalint import readers
+from kafkalint.cli.pipeline.audit import Options, audit_paths, read_clusters
+from kafkalint.core.errors import UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin, Value
 from kafkalint.model import Cluster, Node
-from kafkalint.pipeline.audit import Options, audit_paths, read_clusters
-from kafkalint.source_interface import Reading, SourceFile, Workspace
-from kafkalint.values import Origin, Value
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -66,7 +66,7 @@ class Source:
 def two(monkeypatch: pytest.MonkeyPatch) -> tuple[Source, Source]:
     """Two sources in the place of the real ones: for names in .outer and in .inner."""
     found = (Source("outer"), Source("inner"))
-    monkeypatch.setattr(sources, "load", lambda: list(found))
+    monkeypatch.setattr(readers, "load", lambda: list(found))
     return found
 
 

@@ -16,9 +16,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from kafkalint.cli import run
-from kafkalint.config import baseline
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine import baseline
+from kafkalint.engine.findings import Report
 
 Tree = Callable[[Mapping[str, str]], Path]
 FILE = "accepted.json"

@@ -11,10 +11,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from jsonschema import Draft202012Validator
 
-from kafkalint.errors import FileError, UsageError
-from kafkalint.findings import Severity
-from kafkalint.formats import checked_yaml
-from kafkalint.rules import catalogue
+from kafkalint.core.errors import FileError, UsageError
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import Severity
+from kafkalint.syntax import checked_yaml
 
 RULE = """\
 id: topic-unnamed

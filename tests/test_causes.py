@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint import facts
-from kafkalint.expression import checker
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.rules import catalogue, causes
-from kafkalint.rules.rule import IMPACTS
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine import catalogue, causes
+from kafkalint.engine.expression import checker
+from kafkalint.engine.rule import IMPACTS
+from kafkalint.model import facts
 
 
 def test_causes_name_rules_and_impacts_that_exist() -> None:

@@ -15,10 +15,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from kafkalint import sources
-from kafkalint.files import exclusion
+from kafkalint import readers
+from kafkalint.cli.pipeline.audit import Options, read_clusters
 from kafkalint.model import Cluster
-from kafkalint.pipeline.audit import Options, read_clusters
+from kafkalint.workspace import exclusion
 
 REALISTIC = {
     "README.md": "# Orders\n\n```yaml\nservices:\n  kafka:\n    image: apache/kafka\n```\n",
@@ -68,7 +68,7 @@ def everything_claimed() -> Iterator[None]:
     """Every file is read, and every source is given every file."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(exclusion, "skips_file", lambda name: False)
-        for source in sources.load():
+        for source in readers.load():
             patch.setattr(source, "claims", lambda path, content: True)
         yield
 
@@ -116,7 +116,7 @@ def test_the_other_way_does_drop_nothing(tmp_path: Path) -> None:
     write(tmp_path, {"a.md": "", "b.yml": "", "c.properties": ""})
     given_to: dict[str, set[str]] = {}
     with everything_claimed(), pytest.MonkeyPatch.context() as patch:
-        for source in sources.load():
+        for source in readers.load():
             patch.setattr(source, "read", _recording(source.NAME, source.read, given_to))
         patch.chdir(tmp_path)
         read_clusters(["."], Options())

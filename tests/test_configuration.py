@@ -12,9 +12,9 @@ from folders import commit, git
 from jsonschema import Draft202012Validator
 
 from kafkalint.cli import run
-from kafkalint.config.configuration import Configuration
-from kafkalint.formats import checked_yaml
-from kafkalint.rules import catalogue
+from kafkalint.cli.config.configuration import Configuration
+from kafkalint.engine import catalogue
+from kafkalint.syntax import checked_yaml
 
 Tree = Callable[[Mapping[str, str]], Path]
 RULE = "min-isr-blocks-writes"

@@ -16,9 +16,9 @@ from effort import effort
 from folders import commit, git, write
 
 from kafkalint.cli import run
-from kafkalint.pipeline import unjudged_files
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.safety import processor_time
+from kafkalint.cli.pipeline import unjudged_files
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core import processor_time
 
 pytestmark = pytest.mark.conformance
 

@@ -14,28 +14,22 @@ import pytest
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.clusters import cluster_identity
-from kafkalint.errors import TimeExceeded
-from kafkalint.facts import SUBJECTS
-from kafkalint.facts.availability import failure_outcomes
-from kafkalint.facts.topics import topic_list
-from kafkalint.files import discovery, disk, git
+from kafkalint.cli.pipeline import audit
+from kafkalint.core import processor_time
+from kafkalint.core.errors import TimeExceeded
 from kafkalint.fixes.solver import EditProver
-from kafkalint.live.snapshot import (
-    Acl,
-    Broker,
-    Config,
-    Partition,
-    Snapshot,
-    Topic,
-)
-from kafkalint.live.snapshot_files import to_json
 from kafkalint.model import Cluster
-from kafkalint.pipeline import audit
-from kafkalint.safety import processor_time
-from kafkalint.safety.redaction import Redaction
-from kafkalint.source_interface import Reading, SourceFile, Workspace
-from kafkalint.sources import compose, terraform
+from kafkalint.model.facts import SUBJECTS
+from kafkalint.model.facts.availability import failure_outcomes
+from kafkalint.model.facts.topics import topic_list
+from kafkalint.readers.assembly import identity
+from kafkalint.readers.cloud import terraform
+from kafkalint.readers.containers import compose
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic
+from kafkalint.readers.live.snapshot_files import to_json
+from kafkalint.reporters.redaction import Redaction
+from kafkalint.workspace import discovery, disk, git
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -221,7 +215,7 @@ class TestProcessorTime:
     def test_a_command_ends_that_no_other_limit_stops(self, command: str) -> None:
         program = (
             "from kafkalint import cli\n"
-            "from kafkalint.safety import process_limits\n"
+            "from kafkalint.core import process_limits\n"
             "process_limits.MOST_SECONDS = 1\n"
             "cli.run = lambda arguments: any(False for _ in range(10**10))\n"
             "cli.main()\n"
@@ -347,13 +341,13 @@ def test_a_file_that_cannot_be_recognised_leaves_the_others(
 def test_a_cluster_that_cannot_be_assembled_leaves_the_others(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    names = cluster_identity.container_names
+    names = identity.container_names
 
     def container_names(cluster: Cluster) -> frozenset[str]:
         assert "payments/compose.yml" not in cluster.files
         return names(cluster)
 
-    monkeypatch.setattr(cluster_identity, "container_names", container_names)
+    monkeypatch.setattr(identity, "container_names", container_names)
     outcome = Outcome(capsys)
 
     assert outcome.status == 1
@@ -465,7 +459,7 @@ def test_a_part_of_a_running_cluster_that_crashes_leaves_the_others(
         authorizer=True,
     )
     Path("snapshot.json").write_bytes(to_json(taken))
-    monkeypatch.setattr(f"kafkalint.live.model.live_topics.{part}", model_of)
+    monkeypatch.setattr(f"kafkalint.readers.live.model.topics.{part}", model_of)
     status = run(["live", "--from-snapshot=snapshot.json", "--format=json=report.json"])
 
     report = json.loads(Path("report.json").read_text())

@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 from folders import git
 
-from kafkalint.errors import UsageError
-from kafkalint.files import exclusion
-from kafkalint.files.discovery import Discovery, discover, looks_like_kafka
-from kafkalint.files.exclusion import Excluded
-from kafkalint.findings import Notice
-from kafkalint.formats.text import MAX_BYTES
+from kafkalint.core.errors import UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.syntax.text import MAX_BYTES
+from kafkalint.workspace import exclusion
+from kafkalint.workspace.discovery import Discovery, discover, looks_like_kafka
+from kafkalint.workspace.exclusion import Excluded
 
 Tree = Callable[[Mapping[str, str]], Path]
 KAFKA = "services:\n  kafka1:\n    image: apache/kafka:4.1.0\n"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.files import disk
+from kafkalint.workspace import disk
 
 OTHER_WAYS = {
     *("open", "io.open", "os.open", "os.stat", "os.lstat", "os.scandir", "os.listdir", "os.walk"),

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.rules import catalogue
+from kafkalint.engine import catalogue
 
 pytestmark = pytest.mark.conformance
 

@@ -6,15 +6,14 @@ from typing import Any
 
 import pytest
 
-from kafkalint import facts
-from kafkalint.errors import FileError
-from kafkalint.findings import AUTO, Finding, Severity
-from kafkalint.model import Cluster, Entity, Listener, Node, Topic
-from kafkalint.record import replace
-from kafkalint.rules import engine, subject_names
-from kafkalint.rules.rule import Rule
-from kafkalint.rules.suppression import Suppressions
-from kafkalint.values import Origin, Provenance, Span, Value, absent, unknown
+from kafkalint.core.errors import FileError
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
+from kafkalint.engine import evaluation, subject_names
+from kafkalint.engine.findings import AUTO, Finding, Severity
+from kafkalint.engine.rule import Rule
+from kafkalint.engine.suppression import Suppressions
+from kafkalint.model import Cluster, Entity, Listener, Node, Topic, facts
 
 FILE = "compose.yml"
 HEAD = """id: {id}
@@ -69,8 +68,8 @@ def cluster(*topics: Topic, nodes: tuple[Node, ...] = ()) -> Cluster:
 
 def judge(
     *rules: Rule, of: Cluster, environment: str = "production", texts: dict[str, str] | None = None
-) -> engine.Judgement:
-    return engine.judge([of], rules, environment, Suppressions((texts or {}).get))
+) -> evaluation.Judgement:
+    return evaluation.judge([of], rules, environment, Suppressions((texts or {}).get))
 
 
 ORDERS = cluster(topic("orders", written(3, 5)))
@@ -412,19 +411,19 @@ def test_environment_and_cluster_are_bound() -> None:
 
 def test_one_place_that_several_clusters_share_is_one_finding() -> None:
     base, overlay = cluster(topic("orders", written(3, 5))), cluster(topic("orders", written(3, 5)))
-    judgement = engine.judge([base, overlay], [rule()], "production")
+    judgement = evaluation.judge([base, overlay], [rule()], "production")
     (finding,) = judgement.findings
     assert finding.clusters == (base, overlay)
 
 
 def test_the_other_environment_is_counted_without_its_findings() -> None:
     """These rules are high in production and off in development."""
-    judgement = engine.judge([ORDERS], [rule()], AUTO)
+    judgement = evaluation.judge([ORDERS], [rule()], AUTO)
     chosen = judgement.environments[id(ORDERS)]
     assert (chosen.name, chosen.other) == ("production", "development")
     path = "examples/compose.yml"
     development = replace(ORDERS, id=f"{path}#kafka", files=(path,))
-    judgement = engine.judge([development], [rule()], AUTO)
+    judgement = evaluation.judge([development], [rule()], AUTO)
     chosen = judgement.environments[id(development)]
     assert (chosen.name, chosen.other) == ("development", "production")
     assert chosen.other_counts == {Severity.HIGH: 1}

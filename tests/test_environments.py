@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.pipeline.audit import Options, read_clusters
-from kafkalint.rules import environments
+from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.engine import environments
 
 BROKER = """\
   {name}:

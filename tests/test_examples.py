@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import rule_examples as examples
 
-from kafkalint.rules import catalogue
-from kafkalint.rules.rule import Rule
+from kafkalint.engine import catalogue
+from kafkalint.engine.rule import Rule
 
 RULE = """\
 id: two-partitions

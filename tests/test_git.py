@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import commit
 
-from kafkalint.files import git
+from kafkalint.workspace import git
 
 
 @pytest.fixture

@@ -7,8 +7,8 @@ import json
 import pytest
 from effort import effort
 
-from kafkalint.files.package_data import read_data
-from kafkalint.rules import catalogue, known_errors, rule_file
+from kafkalint.core.package_data import read_data
+from kafkalint.engine import catalogue, known_errors, rule_file
 
 LINES = {
     "[Producer clientId=producer-1] Got error produce response with correlation id 6 on "
@@ -118,10 +118,10 @@ def test_every_cause_names_rules_that_exist() -> None:
 
 
 def test_every_code_of_kafka_is_explained_once() -> None:
-    codes = json.loads(read_data("schemas", "kafka", "error_codes.json"))
+    codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
     explained = [
         code
-        for entry in rule_file.ours(read_data("schemas", "errors.yaml").decode()).values()
+        for entry in rule_file.ours(read_data("schemas", "data", "errors.yaml").decode()).values()
         for code in rule_file.texts(entry, "codes")
     ]
     assert sorted(explained) == sorted(codes)
@@ -129,7 +129,7 @@ def test_every_code_of_kafka_is_explained_once() -> None:
 
 def test_every_phrase_leads_to_its_error() -> None:
     """Otherwise an entry that stands before it explains such texts, and the phrase is of no use."""
-    written = rule_file.ours(read_data("schemas", "errors.yaml").decode())
+    written = rule_file.ours(read_data("schemas", "data", "errors.yaml").decode())
     for title, entry in written.items():
         for phrase in (*rule_file.texts(entry, "kafka"), *rule_file.texts(entry, "others")):
             assert first_title(phrase.replace("*", " x ")) == title, phrase

@@ -10,12 +10,12 @@ import yaml
 
 from kafkalint import reporters
 from kafkalint.cli import run
+from kafkalint.engine import catalogue, causes, requirements
 from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import columns
-from kafkalint.rules import catalogue, causes, requirements
 
 CHECKOUT = Path(__file__).parent.parent
-TABLE = yaml.safe_load((CHECKOUT / "schemas/ko.yaml").read_text(encoding="utf-8"))
+TABLE = yaml.safe_load((CHECKOUT / "schemas/data/ko.yaml").read_text(encoding="utf-8"))
 PHRASES = {str(english): str(korean) for english, korean in TABLE["phrases"].items()}
 BROKER = "broker.id=1\nlog.dirs=/tmp/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"
 

@@ -153,7 +153,8 @@ def test_command_help_is_plain() -> None:
 
 
 @pytest.mark.parametrize(
-    "pattern", ["*.md", "docs/**/*.md", "bench/*.md", "action.yml", "schemas/kafka/meanings.json"]
+    "pattern",
+    ["*.md", "docs/**/*.md", "bench/*.md", "action.yml", "schemas/data/kafka/meanings.json"],
 )
 def test_docs_are_plain(checkout: Path, pattern: str) -> None:
     paths = sorted(checkout.glob(pattern))

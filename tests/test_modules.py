@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from kafkalint import reporters, sources
-from kafkalint.files import submodules
+from kafkalint import readers, reporters
+from kafkalint.core import submodules
 
 
 def test_names_are_those_of_modules_and_packages(tmp_path: Path) -> None:
@@ -17,6 +17,6 @@ def test_names_are_those_of_modules_and_packages(tmp_path: Path) -> None:
 
 
 def test_names_agree_with_what_can_be_imported() -> None:
-    for package in (sources, reporters):
+    for package in (readers, reporters):
         for name in submodules.names(package.__path__):
             assert __import__(f"{package.__name__}.{name}")

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pathspec import GitIgnoreSpec
 
-from kafkalint.files.exclusion import PathPatterns
+from kafkalint.workspace.exclusion import PathPatterns
 
 
 @pytest.mark.parametrize(

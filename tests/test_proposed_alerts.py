@@ -9,8 +9,8 @@ import prometheus_alerts
 import pytest
 import yaml
 
-from kafkalint.kafka import signals
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.knowledge import signals
 
 pytestmark = pytest.mark.conformance
 

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.live import snapshot
-from kafkalint.rules import catalogue, requirements
+from kafkalint.engine import catalogue, requirements
+from kafkalint.readers.live import snapshot
 
 Edit = tuple[str, str, str]
 """A glob of files, a text in each of them, and its replacement."""

@@ -13,7 +13,7 @@ from rich.console import Console
 from rich.text import Text
 
 from kafkalint.cli import run
-from kafkalint.rules import requirements
+from kafkalint.engine import requirements
 
 READMES = ("README.md", "README.ko.md")
 PICTURED = "kafkalint check examples/webshop/compose.yml"

@@ -16,14 +16,14 @@ from effort import effort
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.errors import UsageError
-from kafkalint.files.workspace import Files
-from kafkalint.findings import Report
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.secrets import CREDENTIALS, is_secret, is_sensitive
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.errors import UsageError
+from kafkalint.engine.findings import Report
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, is_sensitive
 from kafkalint.reporters import Style
-from kafkalint.safety.redaction import Redaction, shown_error, without_credentials
+from kafkalint.reporters.redaction import Redaction, shown_error, without_credentials
+from kafkalint.workspace.workspace import Files
 
 pytestmark = pytest.mark.conformance
 

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 import kafkalint
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
 
 pytestmark = pytest.mark.conformance
 

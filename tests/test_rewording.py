@@ -10,12 +10,12 @@ import pytest
 import yaml
 from test_rule_wording import TEXT_KEYS
 
-from kafkalint.expression import Template
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline import examples
+from kafkalint.engine import catalogue
+from kafkalint.engine.expression import Template
+from kafkalint.engine.findings import Report
+from kafkalint.engine.rule import Rule
 from kafkalint.fixes.risk import risk
-from kafkalint.pipeline import examples
-from kafkalint.rules import catalogue
-from kafkalint.rules.rule import Rule
 
 pytestmark = pytest.mark.conformance
 

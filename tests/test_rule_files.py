@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 import rule_examples as examples
 
-from kafkalint import facts
-from kafkalint.files.package_data import data_dir
-from kafkalint.formats import checked_yaml
-from kafkalint.rules import catalogue, rule_file
-from kafkalint.rules.rule import Example, Rule
+from kafkalint.core.package_data import data_dir
+from kafkalint.engine import catalogue, rule_file
+from kafkalint.engine.rule import Example, Rule
+from kafkalint.model import facts
+from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])
 RULES = catalogue.built_in()

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 import rule_examples as examples
 
-from kafkalint.expression import Template
-from kafkalint.rules import catalogue, rule_file
-from kafkalint.rules.rule import Rule
+from kafkalint.engine import catalogue, rule_file
+from kafkalint.engine.expression import Template
+from kafkalint.engine.rule import Rule
 
 RULES = catalogue.built_in()
 TEXT_KEYS = {"title", "message", "why", "fix", "summary", "text", "note", "stages", "runbook"}

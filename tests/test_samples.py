@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
 
 
 def rules(path: str) -> set[str]:
@@ -16,7 +16,7 @@ def rules(path: str) -> set[str]:
 
 @pytest.fixture
 def sample(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
-    from kafkalint.kafka.images import distribution
+    from kafkalint.knowledge.images import distribution
 
     monkeypatch.chdir(tmp_path)
     entries = distribution._files()["kraft/controller.properties"]

@@ -7,16 +7,15 @@ from typing import Any
 
 import pytest
 
-from kafkalint import facts
 from kafkalint.cli import run
-from kafkalint.facts.nodes import node_roles
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.findings import Report
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import settings
-from kafkalint.model import Node
-from kafkalint.pipeline import audit
-from kafkalint.values import Provenance, Value, unknown
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.values import Provenance, Value, unknown
+from kafkalint.engine.findings import Report
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings
+from kafkalint.model import Node, facts
+from kafkalint.model.facts.nodes import roles
+from kafkalint.model.facts.settings.effective_settings import effective
 
 OWN = """\
 process.roles=broker,controller
@@ -196,7 +195,7 @@ class TestSources:
         report = judged(folder)
         assert [finding.subject for finding in report.findings] == ["broker kafka-1"]
         assert [said.subject for said in report.passed] == ["broker kafka-2"]
-        assert node_roles.kafka_version(report.clusters[0]).is_unknown
+        assert roles.kafka_version(report.clusters[0]).is_unknown
 
 
 class TestAgreement:

@@ -13,14 +13,14 @@ from runner import commands
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.errors import InputError
-from kafkalint.findings import Notice
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin
+from kafkalint.core.visible import visible
 from kafkalint.reporters._places import location
 from kafkalint.reporters.text import footer
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.safety.visible import visible
-from kafkalint.values import Origin
 
 Tree = Callable[[Mapping[str, str]], Path]
 

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.errors import LimitExceeded, UnreadableError
-from kafkalint.files import disk
-from kafkalint.files.workspace import Files, report_path
-from kafkalint.formats.text import MAX_BYTES
+from kafkalint.core.errors import LimitExceeded, UnreadableError
+from kafkalint.syntax.text import MAX_BYTES
+from kafkalint.workspace import disk
+from kafkalint.workspace.workspace import Files, report_path
 
 
 @pytest.fixture

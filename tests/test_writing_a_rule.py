@@ -10,10 +10,10 @@ import rule_examples as examples
 
 from kafkalint import __version__
 from kafkalint.cli import run
-from kafkalint.expression.builtin_functions import FUNCTIONS, METHODS
-from kafkalint.formats import checked_yaml
-from kafkalint.rules import catalogue
-from kafkalint.rules.rule import Rule
+from kafkalint.engine import catalogue
+from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
+from kafkalint.engine.rule import Rule
+from kafkalint.syntax import checked_yaml
 
 KEYS = list(checked_yaml.schema("rule")["properties"])
 DOCUMENT = (Path(__file__).parent.parent / "docs" / "writing-a-rule.md").read_text(encoding="utf-8")

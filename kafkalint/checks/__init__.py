@@ -11,9 +11,9 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
+from kafkalint.core.problems import Problem
+from kafkalint.core.values import Undecided, Value
 from kafkalint.model import Entity
-from kafkalint.problems import Problem
-from kafkalint.values import Undecided, Value
 
 __all__ = ["Check", "CheckResult", "Problem", "Problems", "check", "find"]
 

@@ -25,7 +25,7 @@ def main() -> NoReturn:
     """The console script."""
     import gc
 
-    from kafkalint.safety.process_limits import limit_processor_time, limited_memory
+    from kafkalint.core.process_limits import limit_processor_time, limited_memory
 
     gc.disable()  # a short life with few cycles: collecting costs more than it frees
     if {"check", "fix", "why", "init"}.intersection(sys.argv[1:2]):  # a stranger's files
@@ -53,8 +53,8 @@ def run(arguments: Sequence[str]) -> int:
 
     from kafkalint.cli.group import kafkalint
     from kafkalint.cli.terminal import silence_stdout
-    from kafkalint.errors import KafkalintError
-    from kafkalint.safety.visible import visible
+    from kafkalint.core.errors import KafkalintError
+    from kafkalint.core.visible import visible
 
     try:
         if "_KAFKALINT_COMPLETE" in os.environ:  # a shell asks for completions
@@ -71,7 +71,7 @@ def run(arguments: Sequence[str]) -> int:
         click.echo(visible(output.getvalue(), keep="\n"), nl=False, err=True)
         return problem.exit_code
     except KafkalintError as problem:
-        from kafkalint.safety.redaction import shown_error
+        from kafkalint.reporters.redaction import shown_error
 
         click.echo(f"kafkalint: {shown_error(problem)}", err=True)
         return problem.exit_status
@@ -82,8 +82,8 @@ def run(arguments: Sequence[str]) -> int:
         silence_stdout()
         return NO_READER
     except Exception as bug:
-        from kafkalint.safety import bugs
+        from kafkalint.core import crashes
 
-        click.echo(f"kafkalint: {bugs.notice(bug, 'running the command').message}", err=True)
+        click.echo(f"kafkalint: {crashes.notice(bug, 'running the command').message}", err=True)
         return BUG
     return status if isinstance(status, int) else 0

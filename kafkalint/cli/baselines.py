@@ -6,7 +6,7 @@ import click
 
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.options import together
-from kafkalint.findings import Report
+from kafkalint.engine.findings import Report
 
 baseline_options = together(
     click.option(
@@ -30,7 +30,7 @@ def accepted(report: Report, ctx: click.Context, writes: bool = True, revision: 
     known, written = ctx.params["baseline"], writes and ctx.params["write_baseline"]
     if not known and not written:
         return report
-    from kafkalint.config import baseline
+    from kafkalint.engine import baseline
 
     mandatory = configuration_of(ctx).values.get("mandatory", ())
     if not written:

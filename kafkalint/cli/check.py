@@ -12,13 +12,13 @@ import click
 from kafkalint.cli import options, outcome
 from kafkalint.cli.baselines import accepted, baseline_options
 from kafkalint.cli.configured import Command, config_options
-from kafkalint.files import disk
-from kafkalint.findings import Severity
-from kafkalint.formats.text import MAX_BYTES
-from kafkalint.record import replace
+from kafkalint.core.record import replace
+from kafkalint.engine.findings import Severity
+from kafkalint.syntax.text import MAX_BYTES
+from kafkalint.workspace import disk
 
 if TYPE_CHECKING:
-    from kafkalint.pipeline.audit import Options
+    from kafkalint.cli.pipeline.audit import Options
 
 TERRAFORM = (".tfvars", ".tfvars.json")
 """How files of variables end that are in Terraform's language."""
@@ -83,7 +83,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     outcome.check_folders(args.outputs)
     piped = _stdin(args.paths, args.stdin_filename)
 
-    from kafkalint.pipeline.audit import audit_paths
+    from kafkalint.cli.pipeline.audit import audit_paths
 
     chosen = outcome.audit_options(
         ctx,
@@ -97,7 +97,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
         return outcome.deliver(accepted(report, ctx), args)
-    from kafkalint.pipeline.since import Earlier
+    from kafkalint.cli.pipeline.since import Earlier
 
     earlier = Earlier(args.paths, chosen, args.var_files, supply)
     if args.suppressions_from:

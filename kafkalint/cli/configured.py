@@ -14,10 +14,10 @@ from click.core import ParameterSource
 from kafkalint.cli.options import together
 
 if TYPE_CHECKING:
-    from kafkalint.config.configuration import Configuration
+    from kafkalint.cli.config.configuration import Configuration
 
 _FILE, _NONE, _LOADED = (
-    f"kafkalint.config.configuration.{name}" for name in ("file", "none", "loaded")
+    f"kafkalint.cli.config.configuration.{name}" for name in ("file", "none", "loaded")
 )
 
 
@@ -54,7 +54,7 @@ def configuration_of(ctx: click.Context) -> Configuration:
 
     What says where to look is eager, and so is known when the first option is looked up here.
     """
-    from kafkalint.config.configuration import Configuration, find, read
+    from kafkalint.cli.config.configuration import Configuration, find, read
 
     if _LOADED not in ctx.meta:
         revision = ctx.params.get("suppressions_from") or ""
@@ -93,7 +93,7 @@ class _Defaults(Mapping[str, Any]):
         self._ctx = ctx
 
     def __getitem__(self, name: str) -> Any:
-        from kafkalint.config.configuration import OPTIONS
+        from kafkalint.cli.config.configuration import OPTIONS
 
         if name not in OPTIONS.values():
             raise KeyError(name)

@@ -9,10 +9,10 @@ import click
 from kafkalint.cli import options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.terminal import show, stdout_style
-from kafkalint.errors import UsageError, did_you_mean
+from kafkalint.core.errors import UsageError, did_you_mean
+from kafkalint.engine import catalogue, requirements
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import catalogue, requirements
-from kafkalint.rules.rule import Rule
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -77,7 +77,7 @@ def _show_for_paths(
     color: str,
 ) -> None:
     from kafkalint.cli.pages import deployment_page
-    from kafkalint.pipeline.audit import Options, audit_paths
+    from kafkalint.cli.pipeline.audit import Options, audit_paths
 
     rule_id, slash, code = name.partition("/")
     if (rule := catalogue.find(rule_id, rules)) is None:
@@ -121,7 +121,7 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
 
 def _nothing(name: str, rules: list[str]) -> UsageError:
     from kafkalint.cli.pages import kind_page, setting_page, variable_page
-    from kafkalint.kafka.definitions.foreign_keys import owner
+    from kafkalint.knowledge.definitions.foreign_keys import owner
 
     if variable_page.looks_like_one(name):
         remedy = did_you_mean(name, variable_page.names())

@@ -10,14 +10,14 @@ from click.core import ParameterSource
 
 from kafkalint.cli import options, outcome
 from kafkalint.cli.configured import Command, config_options
+from kafkalint.core.visible import visible, visible_name
 from kafkalint.reporters import Style
 from kafkalint.reporters._language import plural
 from kafkalint.reporters._prose import parts
 from kafkalint.reporters.text.paint import MAX_PROSE, Paint
-from kafkalint.safety.visible import visible, visible_name
 
 if TYPE_CHECKING:
-    from kafkalint.findings import Finding
+    from kafkalint.engine.findings import Finding
     from kafkalint.fixes.risk import Consent
     from kafkalint.fixes.rounds import Outcome
     from kafkalint.fixes.source_text import SourceText
@@ -52,11 +52,11 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
     Exit status: that of `kafkalint check` for the files as this command leaves them.
     """
-    from kafkalint.findings import Report
+    from kafkalint.cli.pipeline.audit import audit_paths
+    from kafkalint.core.record import replace
+    from kafkalint.engine.findings import Report
     from kafkalint.fixes import rounds
     from kafkalint.fixes.risk import Consent
-    from kafkalint.pipeline.audit import audit_paths
-    from kafkalint.record import replace
 
     args = outcome.Arguments(**params)
     chosen = outcome.audit_options(ctx, writes=True)
@@ -83,8 +83,8 @@ def _write(fixed: Outcome, around: Sequence[str], configured: Sequence[str]) -> 
     """Write the files in or beside the paths `around`, and alerts in the `configured` ones."""
     from pathlib import Path
 
-    from kafkalint.errors import UsageError
-    from kafkalint.files import disk
+    from kafkalint.core.errors import UsageError
+    from kafkalint.workspace import disk
 
     # The files beside a checked one may describe the same cluster.
     around = [*around, *(str(Path(path).parent) for path in around if Path(path).is_file())]
@@ -101,8 +101,8 @@ def _diff(fixed: Outcome) -> Iterator[str]:
     """A unified diff without context, in which secrets are hidden."""
     from difflib import SequenceMatcher
 
-    from kafkalint.files import disk
     from kafkalint.fixes.source_text import SourceText
+    from kafkalint.workspace import disk
 
     for path, content in sorted(fixed.contents.items()):
         old, new = (_lines(SourceText(path, data)) for data in (disk.content(path), content))

@@ -7,7 +7,7 @@ import importlib
 import click
 
 from kafkalint import __version__
-from kafkalint.errors import did_you_mean
+from kafkalint.core.errors import did_you_mean
 
 _COMMANDS = ("check", "fix", "live", "why", "explain", "rules", "init", "lsp")
 

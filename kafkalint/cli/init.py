@@ -7,13 +7,13 @@ from collections import Counter
 import click
 
 from kafkalint.cli import options
-from kafkalint.config import starter_configuration
-from kafkalint.config.configuration import NAME
-from kafkalint.errors import UsageError
-from kafkalint.files import disk
-from kafkalint.findings import AUTO
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.config import starter_configuration
+from kafkalint.cli.config.configuration import NAME
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.errors import UsageError
+from kafkalint.engine.findings import AUTO
 from kafkalint.reporters._language import plural
+from kafkalint.workspace import disk
 
 ALERTS = "kafka-alerts.yml"
 
@@ -55,7 +55,7 @@ def command(what: str) -> int:
 
 
 def _write_alerts() -> int:
-    from kafkalint.config import starter_alerts
+    from kafkalint.cli.config import starter_alerts
 
     if disk.exists(ALERTS):
         raise UsageError("exists already", path=ALERTS, remedy="use `kafkalint fix` to add to it")

@@ -13,18 +13,19 @@ from kafkalint.cli import options, outcome, reach
 from kafkalint.cli.baselines import accepted, baseline_options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.options import Output
-from kafkalint.errors import UnreadableError, UsageError
-from kafkalint.files import disk
-from kafkalint.findings import Notice, Report
-from kafkalint.live.snapshot import Snapshot
-from kafkalint.pipeline.audit import (
+from kafkalint.cli.pipeline.audit import (
     Options,
     audit_against,
     audit_clusters,
     load_rules,
     no_collection,
 )
-from kafkalint.rules.rule import Rule
+from kafkalint.core.errors import UnreadableError, UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.engine.findings import Report
+from kafkalint.engine.rule import Rule
+from kafkalint.readers.live.snapshot import Snapshot
+from kafkalint.workspace import disk
 
 _STANDS_FOR_BROKERS = ("msk.invalid:9098",)
 """What a client's settings are read with, until AWS says where the brokers are."""
@@ -87,7 +88,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     """
     args = outcome.Arguments(**params)
     if args.msk_policy:
-        from kafkalint.live.aws.aws_calls import policy
+        from kafkalint.readers.live.aws.calls import policy
 
         click.echo(policy())
         return 0
@@ -112,8 +113,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
             )
         snapshot = _load(args.from_snapshot)
     else:
-        from kafkalint.live.cluster_reading import UnreachableCluster
-        from kafkalint.live.model.running_state import SNAPSHOTS
+        from kafkalint.readers.live.cluster_reading import UnreachableCluster
+        from kafkalint.readers.live.model.running_state import SNAPSHOTS
 
         settings = brokers.settings(args.bootstrap)
         try:
@@ -133,8 +134,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
 def _of_msk(args: outcome.Arguments, brokers: reach.Reach, chosen: Options) -> Report:
     """What is wrong with clusters of AWS; raises UsageError and AwsProblem."""
-    from kafkalint.live import msk_audit
-    from kafkalint.live.aws.session import Session
+    from kafkalint.readers.live import msk_audit
+    from kafkalint.readers.live.aws.session import Session
 
     has_client_settings = brokers.command_config or brokers.extra
     client = brokers.settings(_STANDS_FOR_BROKERS) if has_client_settings else None
@@ -150,8 +151,8 @@ def judged(
     rules: Sequence[Rule] | None = None,
 ) -> Report:
     """What is wrong with a running cluster, and where the files at `against` differ from it."""
-    from kafkalint.live import model, notices
-    from kafkalint.safety import processor_time
+    from kafkalint.core import processor_time
+    from kafkalint.readers.live import model, notices
 
     processor_time.allow(0, len(snapshot.topics or ()))
     all_notices = [*notices.of(snapshot)]
@@ -162,7 +163,7 @@ def judged(
 
 
 def _load(path: str) -> Snapshot:
-    from kafkalint.live.snapshot_files import from_json
+    from kafkalint.readers.live.snapshot_files import from_json
 
     try:
         data = Path(path).read_bytes()
@@ -172,7 +173,7 @@ def _load(path: str) -> Snapshot:
 
 
 def _save(snapshot: Snapshot, path: str) -> None:
-    from kafkalint.live.snapshot_files import to_json
+    from kafkalint.readers.live.snapshot_files import to_json
 
     try:
         disk.write(path, to_json(snapshot).decode(), 0o600)

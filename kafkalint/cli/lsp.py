@@ -19,14 +19,14 @@ import click
 from kafkalint import __version__
 from kafkalint.cli import check, explain, options, outcome
 from kafkalint.cli.baselines import accepted
-from kafkalint.errors import KafkalintError, UsageError
-from kafkalint.files.workspace import report_path
-from kafkalint.findings import Edit, Finding, Report, Severity
+from kafkalint.core.errors import KafkalintError, UsageError
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import Edit, Finding, Report, Severity
 from kafkalint.fixes.risk import Risk, risk
 from kafkalint.reporters import Style, _language
 from kafkalint.reporters._prose import first_sentence
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import catalogue
+from kafkalint.workspace.workspace import report_path
 
 if TYPE_CHECKING:
     from lsprotocol import types
@@ -61,7 +61,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
 
     Raises KafkalintError for a mistake in that configuration.
     """
-    from kafkalint.pipeline.audit import audit_paths
+    from kafkalint.cli.pipeline.audit import audit_paths
 
     ctx = check.command.make_context("check", [path])
     contents = {report_path(name): text.encode() for name, text in texts.items()}

@@ -12,8 +12,8 @@ from typing import Any, NamedTuple, TypeVar
 import click
 
 from kafkalint import reporters
-from kafkalint.errors import did_you_mean
-from kafkalint.findings import AUTO, ENVIRONMENTS, Severity
+from kafkalint.core.errors import did_you_mean
+from kafkalint.engine.findings import AUTO, ENVIRONMENTS, Severity
 from kafkalint.reporters import _language
 
 NEVER = "never"
@@ -77,7 +77,7 @@ def kafka_version(ctx: click.Context, param: click.Parameter, value: str | None)
     """A minor version of Apache Kafka, "3.9" of "3.9.1"."""
     if value is None:
         return None
-    from kafkalint.kafka import versions
+    from kafkalint.knowledge import versions
 
     minor = versions.minor(value)
     if minor not in versions.released():
@@ -99,7 +99,7 @@ def completed_from(listed: Callable[[], Iterable[str]]) -> Callable[..., list[st
 
 def rule_names() -> list[str]:
     """The ids and groups of all rules that ship with kafkalint."""
-    from kafkalint.rules import catalogue
+    from kafkalint.engine import catalogue
 
     return sorted({name for rule in catalogue.built_in() for name in (rule.id, rule.group)})
 

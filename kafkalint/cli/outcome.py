@@ -13,21 +13,22 @@ import click
 from click.core import ParameterSource
 
 from kafkalint import reporters
-from kafkalint.checklist import Verdict
 from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.options import NEVER, Output
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
-from kafkalint.errors import InputError, UsageError
-from kafkalint.files import disk
-from kafkalint.findings import Notice, Report, Severity
+from kafkalint.core import processor_time
+from kafkalint.core.crashes import contained
+from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Verdict
+from kafkalint.engine.findings import Report, Severity
 from kafkalint.reporters import Style, _language
-from kafkalint.safety import processor_time
-from kafkalint.safety.bugs import contained
-from kafkalint.safety.visible import visible
+from kafkalint.workspace import disk
 
 if TYPE_CHECKING:
-    from kafkalint.pipeline.audit import Options
+    from kafkalint.cli.pipeline.audit import Options
 
 TO_READ = Output("text", "")
 _OF_AUDIT = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
@@ -40,7 +41,7 @@ Arguments = SimpleNamespace
 
 def audit_options(ctx: click.Context, **others: Any) -> Options:
     """What the options of a command and the configuration say of the audit."""
-    from kafkalint.pipeline.audit import Options
+    from kafkalint.cli.pipeline.audit import Options
 
     return Options(
         **{name: ctx.params[name] for name in _OF_AUDIT if name in ctx.params},
@@ -63,7 +64,7 @@ def deliver(report: Report, args: Arguments) -> int:
 def unreachable(problem: InputError, nothing: Report, args: Arguments) -> int:
     """Say why there is no cluster to judge: to people in words, to programs as a report."""
     _write_each(nothing, [output for output in args.outputs if output != TO_READ], args)
-    from kafkalint.safety.redaction import shown_error
+    from kafkalint.reporters.redaction import shown_error
 
     click.echo(f"kafkalint: {shown_error(problem)}", err=True)
     return 0 if args.allow_incomplete else problem.exit_status

@@ -7,8 +7,8 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from kafkalint.core.visible import visible
 from kafkalint.reporters.text.paint import columns, fitted
-from kafkalint.safety.visible import visible
 
 WIDTH = 78
 QUIET_SECONDS = 0.3

@@ -10,8 +10,8 @@ import click
 
 from kafkalint.cli import options
 from kafkalint.cli.progress import progress
-from kafkalint.live.client.connection_settings import Settings
-from kafkalint.live.snapshot import Snapshot
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.snapshot import Snapshot
 
 CALL_SECONDS = 10.0
 SECONDS = 60.0
@@ -63,14 +63,15 @@ class Reach(NamedTuple):
 
     def settings(self, bootstrap: tuple[str, ...]) -> Settings:
         """How to talk to these brokers. Raises UsageError."""
-        from kafkalint.live.client import client_properties, client_settings
+        from kafkalint.readers.live.client import properties as client_properties
+        from kafkalint.readers.live.client import settings as client_settings
 
         properties = client_properties.load(self.command_config, self.extra)
         return client_settings.settings(bootstrap, properties)
 
     def take(self, settings: Settings) -> Snapshot:
         """Read the cluster that `settings` lead to. Raises UnreachableCluster."""
-        from kafkalint.live import cluster_reading
+        from kafkalint.readers.live import cluster_reading
 
         Thread(target=_prepare, daemon=True).start()
         call_seconds = min(CALL_SECONDS, self.seconds / 2)
@@ -82,8 +83,8 @@ class Reach(NamedTuple):
 
 def _prepare() -> None:
     """Import what judges and reports, while the brokers answer."""
-    from kafkalint import facts
+    from kafkalint.model import facts
 
-    for name in ("kafkalint.live.model", "kafkalint.reporters.text.layout"):
+    for name in ("kafkalint.readers.live.model", "kafkalint.reporters.text.layout"):
         import_module(name)
     facts.load()

@@ -12,13 +12,13 @@ from kafkalint.cli import options
 from kafkalint.cli.configured import Command, config_options, configuration_of
 from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.terminal import prepare_stdout, show, stdout_style, write_stdout
-from kafkalint.findings import AUTO, ENVIRONMENTS
+from kafkalint.core.visible import visible
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import AUTO, ENVIRONMENTS
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import catalogue
-from kafkalint.rules.rule import Rule
-from kafkalint.safety.visible import visible
 
 _KINDS = {
     "stack.yml": "swarm",

@@ -8,7 +8,7 @@ import os
 import sys
 from collections.abc import Callable, Collection, Iterable
 
-from kafkalint.errors import UsageError
+from kafkalint.core.errors import UsageError
 from kafkalint.reporters import Style
 
 _ASCII_SYMBOLS = "kafkalint-symbols"

@@ -6,11 +6,11 @@ import os
 from collections.abc import Iterable, Mapping
 
 from kafkalint.cli.check import TERRAFORM
-from kafkalint.errors import InputError, UsageError
-from kafkalint.files.boundary import Boundary
-from kafkalint.files.workspace import Files
-from kafkalint.formats import dotenv
-from kafkalint.kafka.secrets import describes_deployment, stand_in
+from kafkalint.core.errors import InputError, UsageError
+from kafkalint.knowledge.secrets.detection import describes_deployment, stand_in
+from kafkalint.syntax import dotenv
+from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.workspace import Files
 
 TF_VAR = "TF_VAR_"
 
@@ -30,7 +30,7 @@ def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
             if text is None:
                 raise UsageError("file of --var-file does not exist", path=path)
             if path.endswith(TERRAFORM):
-                from kafkalint.sources.terraform.module_files import read_variables
+                from kafkalint.readers.cloud.terraform.module_files import read_variables
 
                 read_variables(text)
                 continue

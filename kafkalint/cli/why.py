@@ -10,13 +10,13 @@ import click
 from kafkalint.cli import options, reach
 from kafkalint.cli.live import judged
 from kafkalint.cli.outcome import Arguments
+from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.cli.terminal import show, stdout_style
-from kafkalint.errors import UsageError
-from kafkalint.findings import AUTO, Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.core.errors import UsageError
+from kafkalint.engine import known_errors
+from kafkalint.engine.findings import AUTO, Report
 from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import known_errors
 
 _MOST_TEXT = 300_000  # characters of a pasted log
 

@@ -7,10 +7,10 @@ from collections.abc import Iterator, Sequence
 from kafkalint.fixes.changes import Change
 from kafkalint.fixes.source_text import Way, indent_of
 from kafkalint.fixes.written_entry import Source, places
-from kafkalint.formats.template_tags import conditional_lines
-from kafkalint.formats.text import Text
-from kafkalint.kafka import signals
+from kafkalint.knowledge import signals
 from kafkalint.model import Cluster
+from kafkalint.syntax.template_tags import conditional_lines
+from kafkalint.syntax.text import Text
 
 
 def possible_edits(change: Change, cluster: Cluster, source: Source) -> Iterator[Way]:

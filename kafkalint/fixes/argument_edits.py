@@ -6,12 +6,12 @@ import posixpath
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
-from kafkalint.cloud.aws_shapes import shapes
+from kafkalint.core.values import Value
 from kafkalint.fixes.changes import Change
 from kafkalint.fixes.source_text import SourceText, Way, indent_of
 from kafkalint.fixes.written_entry import LITERAL, Place, Source, WrittenEntry, places
 from kafkalint.model import Cluster, Node
-from kafkalint.values import Value
+from kafkalint.readers.cloud.aws_shapes import shapes
 
 _GUARD = "lifecycle.prevent_destroy"
 """How a rule's `argument:` names what keeps a resource from being deleted, after Terraform."""

@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from kafkalint.facts.durability.replication import CONTROLLER_KEYS
-from kafkalint.facts.monitoring.alert_coverage import proposed_expression
-from kafkalint.facts.nodes.node_roles import brokers, controllers, is_broker
-from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.facts.topics import topic_list
-from kafkalint.findings import Finding
-from kafkalint.formats.numbers import whole_number
-from kafkalint.kafka import platforms
-from kafkalint.kafka.definitions import settings as kafka_settings
+from kafkalint.core.values import Origin, Value, absent
+from kafkalint.engine.findings import Finding
+from kafkalint.engine.fix_template import Entry
+from kafkalint.knowledge import platforms
+from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Entity, Listener, Node, RelatedService, Topic
-from kafkalint.rules.fix_template import Entry
-from kafkalint.values import Origin, Value, absent
+from kafkalint.model.facts.durability.replication import CONTROLLER_KEYS
+from kafkalint.model.facts.monitoring.alert_coverage import proposed_expression
+from kafkalint.model.facts.nodes.roles import brokers, controllers, is_broker
+from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.topics import topic_list
+from kafkalint.syntax.numbers import whole_number
 
 Process = Node | RelatedService
 """What has settings, and maybe a container."""

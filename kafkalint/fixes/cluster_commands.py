@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.facts.health.running_cluster import uses_eligible_replicas
-from kafkalint.facts.settings.effective_settings import is_set
-from kafkalint.facts.storage.retention import LEGAL_NAME
-from kafkalint.findings import Finding, Solution
+from kafkalint.core import shell_words
+from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, changes
-from kafkalint.kafka.config_commands import alter_arguments
-from kafkalint.kafka.definitions import settings as kafka_settings
+from kafkalint.knowledge.config_commands import alter_arguments
+from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Running
-from kafkalint.safety import shell_words
+from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
+from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.storage.retention import LEGAL_NAME
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
 """Tools that took --command-config only in Kafka 4.2, and their older name for it."""

@@ -12,15 +12,15 @@ from itertools import zip_longest
 from posixpath import commonprefix
 from typing import NamedTuple
 
-from kafkalint.facts.settings.effective_settings import variable_of
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value
 from kafkalint.fixes import alert_edits, argument_edits, service_edits
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
 from kafkalint.fixes.source_text import Replacement, SourceText, Way, indent_of
 from kafkalint.fixes.written_entry import Place, Source, places
-from kafkalint.kafka.definitions import history
+from kafkalint.knowledge.definitions import history
 from kafkalint.model import Cluster, Entity, Node, Topic
-from kafkalint.regex import regex
-from kafkalint.values import Provenance, Value
+from kafkalint.model.facts.settings.effective_settings import variable_of
 
 _SIBLINGS = 4
 """Beside how many written entries a new one is tried."""

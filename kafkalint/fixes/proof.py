@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from kafkalint.facts.nodes.node_roles import is_broker
-from kafkalint.facts.settings.broker_differences import SHARED
+from kafkalint.core.record import Record
+from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
 from kafkalint.fixes.service_edits import field_of
 from kafkalint.model import Cluster, DeclaredResource, Entity, Node
-from kafkalint.record import Record
-from kafkalint.values import Origin, Provenance, Value
+from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.model.facts.settings.broker_differences import SHARED
 
 Path = tuple[str, ...]
 Facts = dict[Path, str]

@@ -6,9 +6,9 @@ from collections.abc import Container
 from dataclasses import dataclass
 from enum import Enum
 
-from kafkalint.facts.storage.data_directories import all_directories, is_persistent
-from kafkalint.findings import Finding
+from kafkalint.engine.findings import Finding
 from kafkalint.fixes.changes import Change, changes
+from kafkalint.model.facts.storage.data_directories import all_directories, is_persistent
 
 HARMLESS_RULES = frozenset(
     {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
-from kafkalint.findings import Finding, Report, Severity
+from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
 from kafkalint.fixes.risk import Consent
 from kafkalint.fixes.solver import Solver, edited, parts

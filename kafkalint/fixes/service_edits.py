@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent
 from kafkalint.fixes.changes import LISTS, Change, Process
 from kafkalint.fixes.source_text import SourceText, Way, indent_of
 from kafkalint.fixes.written_entry import Place, Source, needs_quotes, places
 from kafkalint.model import Container, Mount, Port
-from kafkalint.regex import regex
-from kafkalint.values import Value, absent
 
 _FIELDS = {
     "stop_grace_period": "stop_grace",

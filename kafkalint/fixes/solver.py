@@ -8,16 +8,16 @@ from functools import cached_property
 from itertools import islice
 from typing import NamedTuple
 
-from kafkalint.errors import InputError, KafkalintError, TimeExceeded
-from kafkalint.facts import once
-from kafkalint.findings import Finding, Solution
+from kafkalint.core import shell_words
+from kafkalint.core.errors import InputError, KafkalintError, TimeExceeded
+from kafkalint.core.processor_time import limited
+from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes import cluster_commands, edits, proof
 from kafkalint.fixes.changes import Change, changes
 from kafkalint.fixes.source_text import Replacement, SourceText, Way
 from kafkalint.fixes.source_text import edits as edits_of
 from kafkalint.model import Cluster
-from kafkalint.safety import shell_words
-from kafkalint.safety.processor_time import limited
+from kafkalint.model.facts import once
 
 Read = Callable[[Sequence[str], Mapping[str, bytes]], Sequence[Cluster]]
 """The clusters that the files at some paths describe, with other contents for some of them."""

@@ -8,10 +8,10 @@ from collections.abc import Iterable, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from kafkalint.findings import Edit
-from kafkalint.formats.text import MARKED, Lines, Text, split_lines
-from kafkalint.regex import regex
-from kafkalint.values import Span
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Span
+from kafkalint.engine.findings import Edit
+from kafkalint.syntax.text import MARKED, Lines, Text, split_lines
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
 _GENERATED = regex(r"""\A\s*+\{(?:[^\n]*+\s*+\Z|\s*+"format_version")|\bmac"?[:=] ?"?ENC\[""")

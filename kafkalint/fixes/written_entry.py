@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin
 from kafkalint.fixes.source_text import Replacement, SourceText, Way
-from kafkalint.regex import regex
-from kafkalint.values import Origin
 
 Source = Callable[[str], SourceText | None]
 """The text of the file at a path, None where there is none that could be edited."""

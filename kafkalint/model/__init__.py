@@ -1,6 +1,6 @@
 """The deployment as Kafka engineers speak of it: clusters, nodes, listeners, topics.
 
-These classes hold what was read; what follows from it is in `kafkalint.facts`.
+These classes hold what was read; what follows from it is in `kafkalint.model.facts`.
 """
 
 from kafkalint.model.cluster import (

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from kafkalint.record import Record
-from kafkalint.values import Origin, Value
+from kafkalint.core.record import Record
+from kafkalint.core.values import Origin, Value
 
 
 class LoopbackRedirect(Record):

@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from kafkalint.core.record import Record, field
+from kafkalint.core.values import Origin, Value, absent
+from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.container import Container
 from kafkalint.model.entity import Entity, Part
@@ -13,9 +16,6 @@ from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
 from kafkalint.model.running import ConsumerGroup, Partition, Running
-from kafkalint.model.startup import StartupError
-from kafkalint.record import Record, field
-from kafkalint.values import Origin, Value, absent
 
 
 class Topic(Part):

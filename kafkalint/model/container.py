@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from kafkalint.record import Record, field
-from kafkalint.values import Origin, Value, absent
+from kafkalint.core.record import Record, field
+from kafkalint.core.values import Origin, Value, absent
 
 
 class Image(Record):
     """A container image reference.
 
     `repository` is "confluentinc/cp-kafka": registry host and tag taken off; `family` is the
-    name of the file in `schemas/images/` that describes it, "" where we do not know it.
+    name of the file in `schemas/data/images/` that describes it, "" where we do not know it.
     `is_base` where the project builds on it what it runs.
     """
 

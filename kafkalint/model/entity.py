@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Self
 
-from kafkalint.record import Record, field
-from kafkalint.safety.visible import visible
-from kafkalint.sentences import quoted_name
-from kafkalint.values import Origin
+from kafkalint.core.record import Record, field
+from kafkalint.core.sentences import quoted_name
+from kafkalint.core.values import Origin
+from kafkalint.core.visible import visible
 
 if TYPE_CHECKING:
     from kafkalint.model.cluster import Cluster

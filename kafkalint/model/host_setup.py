@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from kafkalint.values import Origin, Value, all_origins
+from kafkalint.core.values import Origin, Value, all_origins
 
 
 @dataclass(frozen=True)

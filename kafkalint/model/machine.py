@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from kafkalint.core.values import Value, absent
 from kafkalint.model.cluster import RelatedService
-from kafkalint.values import Value, absent
 
 
 class Machine(RelatedService):

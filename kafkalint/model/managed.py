@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from kafkalint.core.record import Record, field
+from kafkalint.core.values import Origin, Value, absent
 from kafkalint.model.entity import Entity
-from kafkalint.record import Record, field
-from kafkalint.values import Origin, Value, absent
 
 
 class Ingress(Entity):

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from kafkalint.core.record import field
+from kafkalint.core.values import Value, absent
 from kafkalint.model.entity import Part
-from kafkalint.record import field
-from kafkalint.values import Value, absent
 
 
 class Alert(Part):

@@ -6,11 +6,11 @@ from collections.abc import Container as Keys
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from kafkalint.core.record import Record, field, replace
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
-from kafkalint.model.startup import StartupError
-from kafkalint.record import Record, field, replace
-from kafkalint.values import Origin, Value, absent, unknown
 
 LONGEST = 10_000
 """Characters of a setting that is judged: real ones have a third of it at most."""

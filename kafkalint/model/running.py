@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from kafkalint.core.record import Record, field
+from kafkalint.core.values import Value, absent
 from kafkalint.model.entity import Part
-from kafkalint.record import Record, field
-from kafkalint.values import Value, absent
 
 
 class Partition(NamedTuple):

@@ -5,7 +5,7 @@ A reporter is a module (or package) of this package with
     def write(report, stream, style=PLAIN) -> None
 
 and is found by being here. Only the one that is asked for is imported. Secrets have
-been taken out of a report before (see `kafkalint.safety.redaction`); lines of files are quoted
+been taken out of a report before (see `kafkalint.reporters.redaction`); lines of files are quoted
 with `_lines`, which shows what is hidden in them.
 """
 
@@ -15,8 +15,8 @@ import importlib
 from collections.abc import Iterable
 from typing import NamedTuple, Protocol, TextIO
 
-from kafkalint.files import submodules
-from kafkalint.findings import Finding, Report, Severity
+from kafkalint.core import submodules
+from kafkalint.engine.findings import Finding, Report, Severity
 
 SHOWABLE = ("passed", "undecided", "suppressed", "accepted")
 

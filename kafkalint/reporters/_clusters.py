@@ -7,13 +7,13 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 
-from kafkalint.facts.nodes import node_roles
-from kafkalint.facts.nodes.platform_names import PLATFORMS
-from kafkalint.facts.quorum import voters
-from kafkalint.findings import Environment, Finding, Severity
+from kafkalint.core.visible import visible, visible_name
+from kafkalint.engine.findings import Environment, Finding, Severity
 from kafkalint.model import Cluster
+from kafkalint.model.facts.nodes import roles
+from kafkalint.model.facts.nodes.platform_names import PLATFORMS
+from kafkalint.model.facts.quorum import voters
 from kafkalint.reporters._language import plural, say
-from kafkalint.safety.visible import visible, visible_name
 
 
 def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
@@ -49,7 +49,7 @@ def _candidate_names(cluster: Cluster) -> list[str]:
 
 def details(cluster: Cluster) -> list[str]:
     """Return the platform, version and size of a cluster, and when a running one was read."""
-    version = node_roles.kafka_version(cluster)
+    version = roles.kafka_version(cluster)
     kafka = [f"Kafka {visible(version.data)}"] if version.is_known else []
     running = cluster.running
     if running is None:
@@ -60,7 +60,7 @@ def details(cluster: Cluster) -> list[str]:
 
 
 def _brokers_up(cluster: Cluster) -> list[str]:
-    brokers = node_roles.brokers(cluster)
+    brokers = roles.brokers(cluster)
     up = [node for node in brokers if node.is_up.or_else(True)]
     if len(up) == len(brokers):
         return members(cluster)
@@ -69,17 +69,17 @@ def _brokers_up(cluster: Cluster) -> list[str]:
 
 def members(cluster: Cluster) -> list[str]:
     """Return the known numbers of processes by role: "3 brokers", "5 controllers"."""
-    brokers, controllers = node_roles.brokers(cluster), node_roles.controllers(cluster)
+    brokers, controllers = roles.brokers(cluster), roles.controllers(cluster)
     if cluster.managed is not None and cluster.managed.brokers.is_absent and len(brokers) == 1:
         return []  # one node stands for as many brokers as the platform runs
     groups = {"broker": brokers, "controller": controllers}
     if brokers and brokers == controllers:
         groups = {"combined node": brokers}
-    counts = {role: node_roles.process_count(nodes).or_else(0) for role, nodes in groups.items()}
-    if zookeepers := node_roles.zookeepers(cluster):  # one file can describe all servers
+    counts = {role: roles.process_count(nodes).or_else(0) for role, nodes in groups.items()}
+    if zookeepers := roles.zookeepers(cluster):  # one file can describe all servers
         votes = voters.quorum(cluster)
         listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
-        counts["ZooKeeper server"] = max(listed, node_roles.described(zookeepers))
+        counts["ZooKeeper server"] = max(listed, roles.described(zookeepers))
     return [plural(count, role) for role, count in counts.items() if count]
 
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from kafkalint.findings import Finding, Severity, Solution
+from kafkalint.core.regex import regex
+from kafkalint.engine import requirements
+from kafkalint.engine.causes import Cause, cause_of
+from kafkalint.engine.findings import Finding, Severity, Solution
+from kafkalint.engine.problem_type import IMPACTS
 from kafkalint.model import Cluster
-from kafkalint.regex import regex
 from kafkalint.reporters import _language
 from kafkalint.reporters._prose import first_sentence, parts
-from kafkalint.rules import requirements
-from kafkalint.rules.causes import Cause, cause_of
-from kafkalint.rules.problem_type import IMPACTS
 
 _DIGITS = regex(r"\d+")
 _DESCRIBES = regex(r" (?:--)?describe\b")

@@ -1,6 +1,6 @@
 """Korean for what people read, where they ask for it. English is what the code itself says.
 
-`schemas/ko.yaml` has causes by their ids, and everything else by its English, in which
+`schemas/data/ko.yaml` has causes by their ids, and everything else by its English, in which
 "{}" stands for any text. What is missing there stays English.
 """
 
@@ -14,10 +14,10 @@ from dataclasses import replace
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from kafkalint.files.package_data import read_data
+from kafkalint.core.package_data import read_data
 
 if TYPE_CHECKING:
-    from kafkalint.findings import Finding, Report
+    from kafkalint.engine.findings import Finding, Report
 
 LANGUAGES = ("en", "ko")
 
@@ -29,7 +29,7 @@ class _Translation:
         import yaml
 
         written: dict[str, dict[str, Any]] = yaml.load(
-            read_data("schemas", f"{name}.yaml"), yaml.CBaseLoader
+            read_data("schemas", "data", f"{name}.yaml"), yaml.CBaseLoader
         )
         self.of: dict[str, Mapping[str, str]] = written["causes"]
         self.readiness: Mapping[str, Mapping[str, Any]] = written["readiness"]
@@ -108,7 +108,7 @@ def _localized(finding: Finding) -> Finding:
 
 
 def readiness_text(section: str, key: str) -> Any:
-    """Return the translation of an entry of `schemas/requirements.yaml`; None if there is none."""
+    """Return the translation of an entry of `requirements.yaml`; None if there is none."""
     return None if _spoken is None else _spoken.readiness[section].get(key)
 
 

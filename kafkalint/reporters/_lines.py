@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from kafkalint.findings import Report
-from kafkalint.regex import regex
-from kafkalint.safety.visible import visible
-from kafkalint.values import HIDDEN, MASK, Span
+from kafkalint.core.regex import regex
+from kafkalint.core.values import HIDDEN, MASK, Span
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Report
 
 _SECRET = regex(f"{MASK}+")
 _MOST_CHARACTERS = 2000

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from kafkalint.checklist import Status
-from kafkalint.facts.availability.failure_outcomes import Outcome, outcomes
-from kafkalint.facts.availability.running_losses import Loss, losses
-from kafkalint.facts.nodes.node_roles import brokers
+from kafkalint.core.values import all_of
+from kafkalint.engine.checklist import Status
 from kafkalint.model import Cluster
+from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes
+from kafkalint.model.facts.availability.running_losses import Loss, losses
+from kafkalint.model.facts.nodes.roles import brokers
 from kafkalint.reporters._language import listed, say
-from kafkalint.values import all_of
 
 _LABEL = {
     "any broker": "Losing a broker",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kafkalint.findings import Notice
+from kafkalint.core.notices import Notice
 
 LABELS = {
     "bug": "bug",

@@ -5,10 +5,10 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from kafkalint.files import disk
-from kafkalint.findings import Finding
-from kafkalint.safety.visible import visible_name
-from kafkalint.values import Origin, Span
+from kafkalint.core.values import Origin, Span
+from kafkalint.core.visible import visible_name
+from kafkalint.engine.findings import Finding
+from kafkalint.workspace import disk
 
 
 class Repository:

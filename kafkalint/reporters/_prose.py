@@ -7,7 +7,7 @@ from itertools import groupby
 from operator import itemgetter
 from textwrap import dedent
 
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
 
 _CODE = regex(r"\s|[-#$] |[\w./-]+\s?=|[\w./-]+: +\S+$")
 _OPENING = regex(r"(?![A-Z][a-z])[\w./-]+:$")

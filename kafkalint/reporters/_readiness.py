@@ -8,13 +8,13 @@ from dataclasses import dataclass, replace
 from string import Formatter
 from typing import Any
 
-from kafkalint.checklist import Status, Verdict
-from kafkalint.findings import Report, Severity
+from kafkalint.engine import requirements
+from kafkalint.engine.checklist import Status, Verdict
+from kafkalint.engine.findings import Report, Severity
+from kafkalint.engine.requirements import Requirement
 from kafkalint.model import Cluster
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import listed, plural, say
-from kafkalint.rules import requirements
-from kafkalint.rules.requirements import Requirement
 
 MARKS = {Status.MET: "✓", Status.NOT_MET: "✗", Status.UNKNOWN: "?"}
 VERDICT_MARKS = {Verdict.READY: "✓", Verdict.NOT_READY: "✗", Verdict.UNCONFIRMED: "?"}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TextIO
 
-from kafkalint.findings import Finding, Report
+from kafkalint.core.visible import visible, visible_name
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style
-from kafkalint.safety.visible import visible, visible_name
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:

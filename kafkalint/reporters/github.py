@@ -10,12 +10,12 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import TextIO
 
-from kafkalint.findings import Finding, Report, Severity
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import plural
 from kafkalint.reporters._places import Repository, origins
-from kafkalint.safety.visible import visible
 
 MOST = 10
 _LEVELS = {

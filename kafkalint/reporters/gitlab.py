@@ -7,10 +7,10 @@ from collections import Counter
 from hashlib import sha256
 from typing import TextIO
 
-from kafkalint.findings import Report, Severity
+from kafkalint.core.visible import visible_texts
+from kafkalint.engine.findings import Report, Severity
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters._places import Repository, origins
-from kafkalint.safety.visible import visible_texts
 
 _SEVERITIES = {
     Severity.CRITICAL: "critical",

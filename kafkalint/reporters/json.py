@@ -9,20 +9,13 @@ from datetime import UTC, datetime
 from typing import Any, TextIO
 
 from kafkalint import __version__
-from kafkalint.facts.nodes import node_roles
-from kafkalint.findings import (
-    Environment,
-    Finding,
-    Report,
-    Severity,
-    Solution,
-    Undecided,
-)
+from kafkalint.core.crashes import contained
+from kafkalint.core.values import Origin, Span
+from kafkalint.core.visible import visible_texts
+from kafkalint.engine.findings import Environment, Finding, Report, Severity, Solution, Undecided
 from kafkalint.model import Cluster
+from kafkalint.model.facts.nodes import roles
 from kafkalint.reporters import PLAIN, Style, _readiness
-from kafkalint.safety.bugs import contained
-from kafkalint.safety.visible import visible_texts
-from kafkalint.values import Origin, Span
 
 VERSION = 1
 
@@ -113,14 +106,14 @@ def _worked_out(cluster: Cluster, report: Report) -> dict[str, Any]:
 
 
 def _version(cluster: Cluster) -> dict[str, Any]:
-    return {"kafka_version": node_roles.kafka_version(cluster).or_else(None)}
+    return {"kafka_version": roles.kafka_version(cluster).or_else(None)}
 
 
 def _survival(cluster: Cluster) -> dict[str, Any]:
     """When a running cluster was read, and what it survives by where its replicas are."""
     if cluster.running is None:
         return {}
-    from kafkalint.facts.availability import remedies, running_losses
+    from kafkalint.model.facts.availability import remedies, running_losses
 
     taken = cluster.running.taken_at
     return {

@@ -6,11 +6,11 @@ from collections import defaultdict
 from typing import TextIO
 from xml.etree import ElementTree
 
-from kafkalint.checklist import Status
-from kafkalint.findings import Finding, Report
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Status
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _readiness
-from kafkalint.safety.visible import visible
 
 _NOT_READ = ("bug", "unreadable", "permission")
 

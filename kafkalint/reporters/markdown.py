@@ -8,15 +8,16 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import TextIO
 from urllib.parse import quote
 
-from kafkalint.checklist import Status
-from kafkalint.findings import Finding, Notice, Report
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Status
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
-from kafkalint.regex import regex
 from kafkalint.reporters import PLAIN, Style, _clusters, _notices, _readiness
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural
 from kafkalint.reporters._places import Repository, origins
-from kafkalint.safety.visible import visible
 
 ROOM = 60_000
 """Characters: GitHub refuses longer comments."""

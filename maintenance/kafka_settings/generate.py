@@ -1,10 +1,10 @@
-"""Ask every minor version of Apache Kafka for its settings and write schemas/kafka/.
+"""Ask every minor version of Apache Kafka for its settings and write schemas/data/kafka/.
 
     python maintenance/kafka_settings/generate.py [--cache FOLDER]
 
 Needs `mvn` and a JDK 17. The jars come by their Maven coordinates into Maven's own local
 repository, the class paths and answers into the cache; both are outside the checkout.
-Versions are those of `kafkalint.kafka.versions`; add a new one there first. Each is the
+Versions are those of `kafkalint.knowledge.versions`; add a new one there first. Each is the
 newest patch that Maven finds.
 """
 
@@ -24,7 +24,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 sys.path.insert(0, str(ROOT))
 
-from kafkalint.kafka import versions  # noqa: E402
+from kafkalint.knowledge import versions  # noqa: E402
 
 # A class path for each part of a version: one whose Connect is not to be had has a broker still.
 PARTS = {
@@ -212,7 +212,7 @@ def main() -> None:
     )
     arguments.add_argument("--cache", type=Path, default=Path.home() / ".cache" / "kafkalint-kafka")
     answers, patches = gather(arguments.parse_args().cache)
-    folder = ROOT / "schemas" / "kafka"
+    folder = ROOT / "schemas" / "data" / "kafka"
     for scope in sorted({scope for answer in answers.values() for scope in answer["scopes"]}):
         (folder / f"{scope}.json").write_text(lines(fold(answers, scope)))
     (folder / "synonyms.json").write_text(lines(synonyms(answers.values())))

@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from kafkalint.cloud.aws_shapes import shapes
+from kafkalint.readers.cloud.aws_shapes import shapes
 
 SIMPLE = {"integer": "number", "number": "number", "boolean": "bool"}
 

@@ -25,8 +25,8 @@ from typing import NamedTuple
 from unittest import mock
 
 from kafkalint import reporters
-from kafkalint.pipeline.audit import Options, audit_paths, no_collection
-from kafkalint.rules import catalogue
+from kafkalint.cli.pipeline.audit import Options, audit_paths, no_collection
+from kafkalint.engine import catalogue
 
 Deployment = Mapping[str, str]
 """Paths to what the files hold."""

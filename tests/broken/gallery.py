@@ -12,17 +12,9 @@ from typing import NamedTuple
 
 from effort import effort, peak_megabytes
 
-from kafkalint.errors import KafkalintError
-from kafkalint.formats import (
-    dockerfile,
-    dotenv,
-    hcl,
-    json,
-    properties,
-    template_tags,
-    yaml,
-)
-from kafkalint.formats.text import Text, decode
+from kafkalint.core.errors import KafkalintError
+from kafkalint.syntax import dockerfile, dotenv, hcl, json, properties, template_tags, yaml
+from kafkalint.syntax.text import Text, decode
 
 Reader = Callable[[Text], object]
 

@@ -13,12 +13,13 @@ import pytest
 from effort import effort
 
 from kafkalint.cli import run
-from kafkalint.config import configuration
-from kafkalint.files import discovery
-from kafkalint.findings import Notice, Report
+from kafkalint.cli.config import configuration
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.notices import Notice
+from kafkalint.engine.findings import Report
 from kafkalint.fixes import rounds
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.safety.redaction import Redaction
+from kafkalint.reporters.redaction import Redaction
+from kafkalint.workspace import discovery
 
 pytestmark = pytest.mark.conformance
 
@@ -84,7 +85,7 @@ def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) 
     folder = tree({"server.properties": BROKER, "main.tf": CLUSTER.format('"orders"')})
     program = (
         "from kafkalint import cli\n"
-        "from kafkalint.sources import terraform\n"
+        "from kafkalint.readers import terraform\n"
         "terraform.read = lambda files, workspace: bytearray(3 << 30)\n"
         "cli.main()\n"
     )

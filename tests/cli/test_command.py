@@ -14,7 +14,7 @@ import pytest
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
 
 BROKER = "process.roles=broker,controller\nnode.id=1\nmin.insync.replicas=1\n"
 PROGRAM = [sys.executable, "-m", "kafkalint"]
@@ -209,7 +209,7 @@ class TestLoading:
         assert not loaded & {"kafkalint.reporters.text", "kafkalint.cli.rules"}
 
     def test_the_version_is_told_without_the_audit(self, checkout: Path) -> None:
-        assert "kafkalint.pipeline.audit" not in self.loaded(checkout, "--version")
+        assert "kafkalint.cli.pipeline.audit" not in self.loaded(checkout, "--version")
 
 
 def test_the_module_is_the_program(checkout: Path) -> None:

@@ -6,12 +6,12 @@ import pytest
 
 from kafkalint.cli import run
 from kafkalint.cli.pages import setting_page, variable_page, wording
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.definitions.settings import Definition
+from kafkalint.engine import catalogue
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.definitions.settings import Definition
 from kafkalint.reporters import Style
 from kafkalint.reporters.text.paint import Paint, columns
-from kafkalint.rules import catalogue
 
 RULES = catalogue.built_in()
 PLAIN = Paint(Style(False, 80, frozenset()))

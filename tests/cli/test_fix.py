@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.files import disk
+from kafkalint.workspace import disk
 
 BROKER = """\
 broker.id=1

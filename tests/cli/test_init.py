@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.formats import checked_yaml
+from kafkalint.syntax import checked_yaml
 
 Tree = Callable[[Mapping[str, str]], Path]
 COMPOSE = """\

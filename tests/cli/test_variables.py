@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli import var_files
-from kafkalint.errors import UsageError
+from kafkalint.core.errors import UsageError
 
 
 def test_lines_of_variables_are_read_and_later_files_win(tmp_path: Path) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.values import Origin, Provenance, Span, Value, absent, unknown
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
 
 FILE = "server.properties"
 

@@ -13,8 +13,8 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from kafkalint.expression import Expression, ExpressionError
-from kafkalint.values import unknown
+from kafkalint.core.values import unknown
+from kafkalint.engine.expression import Expression, ExpressionError
 
 pytestmark = pytest.mark.conformance
 

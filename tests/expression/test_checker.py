@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint import facts
-from kafkalint.expression import Expression, ExpressionError, checker, expression_types
-from kafkalint.model import Cluster, Container, Node, Topic
-from kafkalint.values import Value
+from kafkalint.core.values import Value
+from kafkalint.engine.expression import Expression, ExpressionError, checker, types
+from kafkalint.model import Cluster, Container, Node, Topic, facts
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -106,15 +105,15 @@ def test_every_field_of_the_model_and_every_fact_has_a_type() -> None:
     open_fields = {
         f"{kind.__name__}.{name}"
         for kind in (Cluster, Node, Topic, Container)
-        for name, found in expression_types.fields(kind).items()
-        if found == expression_types.ANY
+        for name, found in types.fields(kind).items()
+        if found == types.ANY
     }
     assert open_fields <= {"Companion.container", "Cluster.managed", "Cluster.running"}
 
 
 def test_every_kind_of_subject_has_a_type() -> None:
     for kind in checker.kinds():
-        found = expression_types.subject_type(kind)
+        found = types.subject_type(kind)
         assert found is not None
         assert found.thing is not None, kind
 
@@ -136,4 +135,4 @@ def test_every_kind_of_subject_has_a_type() -> None:
 )
 def test_reading_annotations(annotation: str, expected: str) -> None:
     home = {"Container": Container, "Node": Node, "Value": Value}
-    assert str(expression_types.read(annotation, home)) == expected
+    assert str(types.read(annotation, home)) == expected

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 from at import default, line, lines, unresolved, unset, written
 
-from kafkalint.expression import Expression
+from kafkalint.core.values import Provenance, Value
+from kafkalint.engine.expression import Expression
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.cluster import Voter
-from kafkalint.values import Provenance, Value
 
 VALUES: dict[str, Any] = {
     "t": written(True, 1),

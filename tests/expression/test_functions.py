@@ -8,10 +8,10 @@ import pytest
 from at import written
 from effort import effort
 
-from kafkalint.expression import Expression
+from kafkalint.core.bounded_patterns import PatternError, admit
+from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.engine.expression import Expression
 from kafkalint.model import Node
-from kafkalint.safety.bounded_patterns import PatternError, admit
-from kafkalint.values import Origin, Provenance, Value
 
 
 def value(text: str, **variables: Any) -> Any:

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from kafkalint.expression import Expression, ExpressionError
+from kafkalint.engine.expression import Expression, ExpressionError
 
 
 def value(text: str, **variables: Any) -> Any:

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from at import unresolved, unset, written
 
-from kafkalint.expression import ExpressionError, Template
-from kafkalint.expression.expression import environment
-from kafkalint.sentences import joined_reasons
+from kafkalint.core.sentences import joined_reasons
+from kafkalint.engine.expression import ExpressionError, Template
+from kafkalint.engine.expression.expression import environment
 
 
 def filled(text: str, *each: dict[str, Any]) -> str:

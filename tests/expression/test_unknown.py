@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from at import default, unresolved, unset, written
 
-from kafkalint.expression import Expression
+from kafkalint.engine.expression import Expression
 
 THINGS: dict[str, Any] = {
     "t": written(True, 1),

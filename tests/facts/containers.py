@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.kafka import images
+from kafkalint.core.values import Value, known, unknown
+from kafkalint.knowledge import images
 from kafkalint.model import Cluster, Container, Image, Node, Port, RelatedService, Variable
-from kafkalint.values import Value, known, unknown
 
 from .deployments import HERE, written
 

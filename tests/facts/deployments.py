@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.checks import CheckResult
+from kafkalint.core.values import Origin, Span, Value, absent, known, unknown
 from kafkalint.model import Cluster, Container, Mount, Node, Topic
-from kafkalint.values import Origin, Span, Value, absent, known, unknown
 
 HERE = Origin("server.properties", Span(1, 1, 1, 2))
 

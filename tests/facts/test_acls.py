@@ -6,10 +6,9 @@ from typing import Any
 
 import pytest
 
-from kafkalint import facts
-from kafkalint.facts.authorization import acl_entries
-from kafkalint.model import Acl, Cluster, Topic
-from kafkalint.values import Origin, Value, known, unknown
+from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.model import Acl, Cluster, Topic, facts
+from kafkalint.model.facts.authorization import acl_entries
 
 HERE = Origin("acls.tf")
 OPEN = unknown("var.team is not known", HERE)

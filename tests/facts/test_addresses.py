@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.listeners.advertised import advertised_addresses
-from kafkalint.facts import load
-from kafkalint.facts.listeners.published_ports import has_own_network
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Provenance, Value, absent, known, unknown
 from kafkalint.model import Cluster, Container, Node, Port, RelatedService, Running, Variable
-from kafkalint.record import replace
-from kafkalint.values import Origin, Provenance, Value, absent, known, unknown
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners.published_ports import has_own_network
 
 from .deployments import HERE, cluster, kafka, outcome, written
 

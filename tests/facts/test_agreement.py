@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.topics.topic_list import agreed
 from kafkalint.model import Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.topics.topic_list import agreed
 
 from .deployments import cluster, kafka
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.monitoring.alert_conditions import alert_condition
+from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model import Alert
-from kafkalint.values import Origin, Value, known, unknown
 
 HERE = Origin("alarms.tf")
 

@@ -4,19 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts.monitoring.alert_coverage import (
-    missing_alarms,
-    notifies,
-    signals,
-)
-from kafkalint.files.workspace import Files
-from kafkalint.formats.text import Text
-from kafkalint.kafka import platforms
-from kafkalint.kafka import signals as kafka_signals
+from kafkalint.core.values import Origin, Value, known
+from kafkalint.knowledge import platforms
+from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Managed
-from kafkalint.source_interface import SourceFile
-from kafkalint.sources.prometheus.alerting_rules import read_files
-from kafkalint.values import Origin, Value, known
+from kafkalint.model.facts.monitoring.alert_coverage import missing_alarms, notifies, signals
+from kafkalint.readers.alerts.alerting_rules import read_files
+from kafkalint.readers.interface import SourceFile
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.workspace import Files
 
 HERE = Origin("alarms.tf")
 

@@ -7,14 +7,15 @@ import pytest
 from kafkalint.checks import CheckResult
 from kafkalint.checks.authorization.authorizer_class import authorizer_class
 from kafkalint.checks.authorization.super_users import broker_access, super_user_list
-from kafkalint.facts import load
-from kafkalint.facts.authentication.listener_authentication import (
+from kafkalint.model import Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.authentication.listener_authentication import (
     accepts_anonymous_clients,
     authenticates_clients,
     ignores_client_auth,
     requires_authentication,
 )
-from kafkalint.facts.authorization.authorizer import (
+from kafkalint.model.facts.authorization.authorizer import (
     ACL,
     SIMPLE,
     STANDARD,
@@ -24,8 +25,7 @@ from kafkalint.facts.authorization.authorizer import (
     is_authorizing,
     super_users,
 )
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.model import Node
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
 
 from .deployments import cluster, kafka, zookeeper
 

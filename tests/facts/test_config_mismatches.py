@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from kafkalint.checks.settings.consistency import config_drift
-from kafkalint.facts.settings.broker_differences import (
+from kafkalint.model import Cluster
+from kafkalint.model.facts.settings.broker_differences import (
     ConfigMismatch,
     common_value,
     config_mismatches,
 )
-from kafkalint.model import Cluster
 
 from .deployments import cluster, kafka
 

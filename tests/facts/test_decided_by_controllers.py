@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts.topics.topic_list import (
+from kafkalint.model import Topic
+from kafkalint.model.facts.topics.topic_list import (
     min_isr,
     partition_count,
     replication_factor,
     topics,
     unclean_election,
 )
-from kafkalint.model import Topic
 
 from .deployments import cluster, kafka, topic
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts.settings.effective_settings import effective
+from kafkalint.model.facts.settings.effective_settings import effective
 
 from .deployments import kafka
 

@@ -6,16 +6,16 @@ import pytest
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.encryption.stores import tls_stores
-from kafkalint.facts import load
-from kafkalint.facts.encryption.listener_tls import (
+from kafkalint.core.values import Value, absent, known
+from kafkalint.model import Container, Image, Listener, Mount, Node, Variable
+from kafkalint.model.facts import load
+from kafkalint.model.facts.encryption.listener_tls import (
     checks_host_names,
     client_auth,
     uses_tls,
     weak_tls,
 )
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.model import Container, Image, Listener, Mount, Node, Variable
-from kafkalint.values import Value, absent, known
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
 
 from .deployments import HERE, cluster, kafka, mount
 

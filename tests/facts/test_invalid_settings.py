@@ -7,21 +7,21 @@ import pytest
 from kafkalint.checks import CheckResult
 from kafkalint.checks.settings.keys import deprecated_key, missing_in_version, unknown_key
 from kafkalint.checks.settings.values import invalid_value
-from kafkalint.expression.builtin_functions import show
-from kafkalint.facts.nodes.possible_versions import possible_versions
-from kafkalint.facts.settings.ignored_keys import (
+from kafkalint.core.values import Origin, Provenance, Span, Value, unknown
+from kafkalint.engine.expression.builtin_functions import show
+from kafkalint.model import Node, Setting
+from kafkalint.model.facts.nodes.possible_versions import possible_versions
+from kafkalint.model.facts.settings.ignored_keys import (
     is_unknown_key,
     may_be_read_elsewhere,
     nearest_key,
 )
-from kafkalint.facts.settings.invalid_settings import (
+from kafkalint.model.facts.settings.invalid_settings import (
     invalid_settings,
     is_harmless_leftover,
     is_of_minor_importance,
     successor,
 )
-from kafkalint.model import Node, Setting
-from kafkalint.values import Origin, Provenance, Span, Value, unknown
 
 from .deployments import cluster, kafka
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from kafkalint.checks.authorization import authorizer_class as authorization
 from kafkalint.checks.quorum import ids
-from kafkalint.facts import load
-from kafkalint.facts.listeners import resolved_listeners
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners import resolved_listeners
 
 from .deployments import cluster, kafka
 

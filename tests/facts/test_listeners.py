@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.listeners.startup import listener_config
-from kafkalint.facts import load
-from kafkalint.facts.listeners.published_ports import exposure, is_bound_to_loopback
-from kafkalint.facts.listeners.resolved_listeners import Endpoint, endpoints, listeners
+from kafkalint.core.record import replace
+from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Container, Listener, Node, Port
-from kafkalint.record import replace
-from kafkalint.values import absent, known, unknown
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners.published_ports import exposure, is_bound_to_loopback
+from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints, listeners
 
 from .deployments import HERE, cluster, kafka, zookeeper
 

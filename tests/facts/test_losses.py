@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint import facts
-from kafkalint.facts.availability import failure_formulas
-from kafkalint.facts.availability.remedies import Remedy, remedies
-from kafkalint.facts.availability.running_losses import (
+from kafkalint.model import Cluster, Partition, facts
+from kafkalint.model.facts.availability import failure_formulas
+from kafkalint.model.facts.availability.remedies import Remedy, remedies
+from kafkalint.model.facts.availability.running_losses import (
     FINE,
     OFFLINE,
     REFUSES,
@@ -20,9 +20,8 @@ from kafkalint.facts.availability.running_losses import (
     losses,
     state,
 )
-from kafkalint.live import model
-from kafkalint.live import snapshot as seen
-from kafkalint.model import Cluster, Partition
+from kafkalint.readers.live import model
+from kafkalint.readers.live import snapshot as seen
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 NONE: frozenset[int] = frozenset()

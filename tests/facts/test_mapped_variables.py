@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.findings import Finding
-from kafkalint.kafka import images
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.images import naming
-from kafkalint.pipeline import audit
-from kafkalint.values import Value
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.values import Value
+from kafkalint.engine.findings import Finding
+from kafkalint.knowledge import images
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.images import naming
 
 IMAGES = {
     "confluentinc/cp-kafka:7.9.1": "3.9",

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.operations.node_operation import image_with_version, maintained_image
-from kafkalint.kafka import versions
+from kafkalint.core.record import replace
+from kafkalint.core.values import absent, known
+from kafkalint.knowledge import versions
 from kafkalint.model import Container, Image, Node
-from kafkalint.record import replace
-from kafkalint.values import absent, known
+from kafkalint.model.facts import load
+from kafkalint.model.facts.operations.node_operation import image_with_version, maintained_image
 
 from .deployments import HERE, cluster, combined, kafka, zookeeper
 

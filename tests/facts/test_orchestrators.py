@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.listeners.published_ports import exposure
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.operations.node_operation import restarts
-from kafkalint.facts.operations.stopping import stop_seconds
+from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster, Container, Node
-from kafkalint.values import Value, known
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners.published_ports import exposure
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.operations.node_operation import restarts
+from kafkalint.model.facts.operations.stopping import stop_seconds
 
 from .deployments import HERE, kafka
 

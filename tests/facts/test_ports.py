@@ -4,9 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.listeners.container_ports import is_advertised, is_of_known_image, is_open
-from kafkalint.facts.listeners.published_ports import (
+from kafkalint.core.values import absent, known
+from kafkalint.model import Node, Port, RelatedService
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners.container_ports import (
+    is_advertised,
+    is_of_known_image,
+    is_open,
+)
+from kafkalint.model.facts.listeners.published_ports import (
     PublishedPort,
     admin_interface,
     all_ports,
@@ -15,8 +21,6 @@ from kafkalint.facts.listeners.published_ports import (
     is_reachable_from_network,
     is_secured,
 )
-from kafkalint.model import Node, Port, RelatedService
-from kafkalint.values import absent, known
 
 from .containers import deployed, node, port, related_service, variables
 from .deployments import HERE, mount, written

@@ -8,8 +8,8 @@ from kafkalint.checks.listeners.inter_broker import inter_broker_config
 from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.checks.quorum.ids import unique_node_id
 from kafkalint.checks.quorum.voters import quorum_config
-from kafkalint.facts.quorum.node_ids import unused_id
 from kafkalint.model import Node
+from kafkalint.model.facts.quorum.node_ids import unused_id
 
 from .deployments import cluster, kafka, outcome
 

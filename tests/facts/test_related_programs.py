@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.containers.connect_plugins import plugin_path
-from kafkalint.containers.client_secrets import client_settings, is_unsecured
-from kafkalint.facts import load
 from kafkalint.model import Container, Image, Mount, RelatedService, Variable
+from kafkalint.model.facts import load
+from kafkalint.readers.containers.client_secrets import client_settings, is_unsecured
 
 from .deployments import HERE, written
 

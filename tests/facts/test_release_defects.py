@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.kafka.release_defects import fixed_in, known_faults, known_vulnerabilities
+from kafkalint.knowledge.release_defects import fixed_in, known_faults, known_vulnerabilities
 
 
 def _affecting(version: str) -> dict[str, bool | None]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts.settings.ignored_keys import (
+from kafkalint.model.facts.settings.ignored_keys import (
     removable_key,
     replacing_keys,
     replacing_value,

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.checks.quorum.voters import quorum_config
-from kafkalint.facts import load
-from kafkalint.facts.nodes.node_roles import is_broker, is_controller, roles
 from kafkalint.model import Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.nodes.roles import is_broker, is_controller, roles
 
 from .deployments import cluster, kafka, outcome
 

@@ -4,22 +4,21 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint import facts
 from kafkalint.checks.health.partitions import partition_health
 from kafkalint.checks.health.voters import voter_state
 from kafkalint.checks.topics.definitions import shared_racks
-from kafkalint.facts.availability import failure_outcomes
-from kafkalint.facts.health import (
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.model import Cluster, ConsumerGroup, Member, Node, Partition, Topic, facts
+from kafkalint.model.facts.availability import failure_outcomes
+from kafkalint.model.facts.health import (
     broker_balance,
     consumer_groups,
     partition_problems,
     partition_state,
     running_cluster,
 )
-from kafkalint.facts.listeners import probed_listeners
-from kafkalint.facts.storage.amounts import shown_bytes
-from kafkalint.model import Cluster, ConsumerGroup, Member, Node, Partition, Topic
-from kafkalint.values import Origin, Value, absent, known, unknown
+from kafkalint.model.facts.listeners import probed_listeners
+from kafkalint.model.facts.storage.amounts import shown_bytes
 
 HERE = Origin("", None, "x")
 

@@ -6,13 +6,11 @@ import pytest
 
 from kafkalint.checks.authentication.oauth import token_verification
 from kafkalint.checks.authentication.sasl import sasl_config
-from kafkalint.facts import load
-from kafkalint.facts.authentication.sasl import (
-    lists_users_in_jaas,
-)
-from kafkalint.facts.listeners.resolved_listeners import listeners
+from kafkalint.core.values import Value, absent, known
 from kafkalint.model import Container, Image, Listener, Node
-from kafkalint.values import Value, absent, known
+from kafkalint.model.facts import load
+from kafkalint.model.facts.authentication.sasl import lists_users_in_jaas
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
 
 from .deployments import HERE, cluster, kafka
 

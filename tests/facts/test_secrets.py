@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.authentication.readable_secrets import (
+from kafkalint.core.values import Origin, Provenance, Span, Value, known
+from kafkalint.model import Cluster, Container, Node, RelatedService, Secret, Variable
+from kafkalint.model.facts import load
+from kafkalint.model.facts.authentication.readable_secrets import (
     is_well_known,
     is_written,
     readable_secrets,
 )
-from kafkalint.facts.settings.ignored_keys import broker_key, is_topic_key, written_settings
-from kafkalint.model import Cluster, Container, Node, RelatedService, Secret, Variable
-from kafkalint.values import Origin, Provenance, Span, Value, known
+from kafkalint.model.facts.settings.ignored_keys import broker_key, is_topic_key, written_settings
 
 from .deployments import HERE, cluster, kafka, zookeeper
 

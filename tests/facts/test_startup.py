@@ -6,9 +6,9 @@ import pytest
 
 from kafkalint.checks.listeners.inter_broker import inter_broker_config
 from kafkalint.checks.listeners.startup import listener_config
-from kafkalint.facts import load
+from kafkalint.core.values import known, unknown
 from kafkalint.model import Container, Image, Node
-from kafkalint.values import known, unknown
+from kafkalint.model.facts import load
 
 from .deployments import HERE, cluster, kafka, outcome, written, zookeeper
 

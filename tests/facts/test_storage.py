@@ -4,24 +4,24 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.quorum.node_ids import gets_id_from_zookeeper
-from kafkalint.facts.storage.data_directories import (
+from kafkalint.core.record import replace
+from kafkalint.core.values import known, unknown
+from kafkalint.model import Directory, Mount, Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.quorum.node_ids import gets_id_from_zookeeper
+from kafkalint.model.facts.storage.data_directories import (
     directories,
     is_temporary,
     misplaced_mount,
     storage_kind,
 )
-from kafkalint.facts.storage.shared_directories import shared_with
-from kafkalint.facts.storage.volume_changes import (
+from kafkalint.model.facts.storage.shared_directories import shared_with
+from kafkalint.model.facts.storage.volume_changes import (
     kept_path,
     mount_target,
     new_mount,
     unshared_mount,
 )
-from kafkalint.model import Directory, Mount, Node
-from kafkalint.record import replace
-from kafkalint.values import known, unknown
 
 from .deployments import HERE, cluster, contained, kafka, mount, zookeeper
 

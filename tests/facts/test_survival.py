@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.facts import load
-from kafkalint.facts.availability import failure_outcomes
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.topics.topic_list import (
+from kafkalint.model import Cluster
+from kafkalint.model.facts import load
+from kafkalint.model.facts.availability import failure_outcomes
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.topics.topic_list import (
     min_isr_key,
     replication_factor,
     replication_key,
     topics,
 )
-from kafkalint.model import Cluster
 
 from .deployments import cluster, combined, kafka, topic, zookeeper
 

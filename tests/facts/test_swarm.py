@@ -6,16 +6,16 @@ import pytest
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.swarm.services import identical_replicas, unpinned_volume
-from kafkalint.facts import load
-from kafkalint.facts.swarm.swarm_services import (
+from kafkalint.core.values import known, unknown
+from kafkalint.model import Mount, Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.swarm.services import (
     has_many_copies,
     has_placement_label,
     rejected_options,
     unsupported_options,
     works_without_unsupported_options,
 )
-from kafkalint.model import Mount, Node
-from kafkalint.values import known, unknown
 
 from .containers import deployed, node, related_service, variables
 from .deployments import HERE, mount

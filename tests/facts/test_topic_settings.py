@@ -6,7 +6,7 @@ import pytest
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.topics.definitions import invalid_definition
-from kafkalint.facts.topics.topic_list import topics
+from kafkalint.model.facts.topics.topic_list import topics
 
 from .deployments import cluster, kafka, topic
 

@@ -7,8 +7,12 @@ import pytest
 from kafkalint.checks import CheckResult
 from kafkalint.checks.containers.startup import image_startup
 from kafkalint.checks.containers.variables import variable_mapping
-from kafkalint.facts import load
-from kafkalint.facts.containers.image_variables import (
+from kafkalint.core.values import Origin, known, unknown
+from kafkalint.knowledge import images
+from kafkalint.knowledge.startup import StartupError
+from kafkalint.model import Container, Image, Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.containers.image_variables import (
     EnvironmentVariable,
     correct_name,
     environment_variables,
@@ -16,10 +20,6 @@ from kafkalint.facts.containers.image_variables import (
     looks_like_setting,
     missing_essentials,
 )
-from kafkalint.kafka import images
-from kafkalint.model import Container, Image, Node
-from kafkalint.model.startup import StartupError
-from kafkalint.values import Origin, known, unknown
 
 from .deployments import HERE, cluster, mount, written
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.zookeeper.protection import metadata_access
-from kafkalint.facts import load
+from kafkalint.model.facts import load
 
 from .deployments import cluster, kafka, zookeeper
 

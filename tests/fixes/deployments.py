@@ -8,16 +8,16 @@ from typing import NamedTuple
 
 import rule_examples as examples
 
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.values import known
+from kafkalint.engine.catalogue import built_in
+from kafkalint.engine.findings import Report
+from kafkalint.engine.rule import Example, Rule
 from kafkalint.fixes.risk import Consent
-from kafkalint.formats import properties
-from kafkalint.formats.text import Text
-from kafkalint.kafka import images
-from kafkalint.kafka.images import naming
-from kafkalint.pipeline import audit
-from kafkalint.rules.catalogue import built_in
-from kafkalint.rules.rule import Example, Rule
-from kafkalint.values import known
+from kafkalint.knowledge import images
+from kafkalint.knowledge.images import naming
+from kafkalint.syntax import properties
+from kafkalint.syntax.text import Text
 
 Files = Mapping[str, str]
 

@@ -14,13 +14,13 @@ import pytest
 
 from kafkalint import reporters
 from kafkalint.cli.pages import error_page
-from kafkalint.findings import Report, Solution
+from kafkalint.cli.pipeline import audit
+from kafkalint.core import shell_words
+from kafkalint.core.record import replace
+from kafkalint.engine.findings import Report, Solution
 from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
-from kafkalint.live import model, snapshot, snapshot_files
-from kafkalint.pipeline import audit
-from kafkalint.record import replace
+from kafkalint.readers.live import model, snapshot, snapshot_files
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.safety import shell_words
 
 
 def solved(rule: str, **cluster: Any) -> list[Solution]:

@@ -11,8 +11,8 @@ from unittest import mock
 import pytest
 
 from kafkalint.cli import run
+from kafkalint.cli.pipeline import audit
 from kafkalint.fixes import proof, rounds, solver
-from kafkalint.pipeline import audit
 
 from .deployments import EVERYTHING
 

@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kafkalint.checklist import Status
 from kafkalint.cli import run
-from kafkalint.findings import Report
-from kafkalint.pipeline import audit
-from kafkalint.rules import catalogue, runbook
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine import catalogue, runbook
+from kafkalint.engine.checklist import Status
+from kafkalint.engine.findings import Report
 
 [RULE] = [rule for rule in catalogue.built_in() if rule.id == "no-client-authentication"]
 ZOOKEEPER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181\n"

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.findings import Report, Severity
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report, Severity
 from kafkalint.fixes import rounds
-from kafkalint.pipeline import audit
 
 from .deployments import EVERYTHING
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.findings import Severity
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import Severity
 from kafkalint.fixes import rounds
-from kafkalint.rules import catalogue
 
 from .deployments import EVERYTHING, Deployment, deployments
 

@@ -9,10 +9,10 @@ import compose_loader
 import pytest
 
 from kafkalint.cli import run
-from kafkalint.findings import Report, Severity
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report, Severity
 from kafkalint.fixes import rounds
 from kafkalint.fixes.risk import Consent
-from kafkalint.pipeline import audit
 
 from .deployments import EVERYTHING
 

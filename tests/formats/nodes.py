@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 
 def plain(node: Node | None) -> object:

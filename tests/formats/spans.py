@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from kafkalint.values import Origin, Span
+from kafkalint.core.values import Origin, Span
 
 _BREAK = re.compile(r"\r\n|\n|\r")
 

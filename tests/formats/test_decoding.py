@@ -6,8 +6,8 @@ import codecs
 
 import pytest
 
-from kafkalint.errors import LimitExceeded, UnreadableError
-from kafkalint.formats.text import MAX_BYTES, Lines, Text, decode
+from kafkalint.core.errors import LimitExceeded, UnreadableError
+from kafkalint.syntax.text import MAX_BYTES, Lines, Text, decode
 
 
 @pytest.mark.parametrize(

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import dockerfile
-from kafkalint.formats.dockerfile import Dockerfile
-from kafkalint.formats.text import Text
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import dockerfile
+from kafkalint.syntax.dockerfile import Dockerfile
+from kafkalint.syntax.text import Text
 
 BROKER = """\
 # syntax=docker/dockerfile:1

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import dotenv
-from kafkalint.formats.properties import Property
-from kafkalint.formats.text import Text
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import dotenv
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text
 
 
 def read(content: str) -> list[Property]:

@@ -9,10 +9,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from spans import cut
 
-from kafkalint.errors import InputError
-from kafkalint.formats import hcl
-from kafkalint.formats.hcl import tree
-from kafkalint.formats.text import Text
+from kafkalint.core.errors import InputError
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl import tree
+from kafkalint.syntax.text import Text
 
 pytestmark = pytest.mark.conformance
 

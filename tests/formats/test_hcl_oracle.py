@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from kafkalint.errors import SyntaxProblem
-from kafkalint.formats import hcl
-from kafkalint.formats.hcl import tree
-from kafkalint.formats.text import decode
+from kafkalint.core.errors import SyntaxProblem
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl import tree
+from kafkalint.syntax.text import decode
 
 pytestmark = pytest.mark.conformance
 
@@ -19,7 +19,7 @@ pygohcl = pytest.importorskip("pygohcl")
 CHECKOUT = Path(__file__).parents[2]
 FOLDERS = [
     CHECKOUT / "tests" / "sources",
-    CHECKOUT / "schemas" / "modules",
+    CHECKOUT / "schemas" / "data" / "modules",
     CHECKOUT.parent / "shared" / "corpus" / "files",
 ]
 FILES = sorted(

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import hcl
-from kafkalint.formats.hcl import reader, tree
-from kafkalint.formats.text import Text
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl import reader, tree
+from kafkalint.syntax.text import Text
 
 
 def body(content: str) -> tree.Body:

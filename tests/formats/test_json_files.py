@@ -9,10 +9,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import json
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import json
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 
 def plain(node: Node) -> object:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.formats.placeholders import partition, placeholder, split_list
+from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
 
 @pytest.mark.parametrize(

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import properties
-from kafkalint.formats.places import Marks
-from kafkalint.formats.properties import Property
-from kafkalint.formats.text import Text
-from kafkalint.values import Origin, Span
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.core.values import Origin, Span
+from kafkalint.syntax import properties
+from kafkalint.syntax.places import Marks
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text
 
 
 def read(content: str) -> list[Property]:

@@ -10,19 +10,11 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from spans import cut
 
-from kafkalint.errors import InputError
-from kafkalint.formats import (
-    dockerfile,
-    dotenv,
-    json,
-    placeholders,
-    properties,
-    template_tags,
-    yaml,
-)
-from kafkalint.formats.properties import Property
-from kafkalint.formats.text import Text, decode
-from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.core.errors import InputError
+from kafkalint.syntax import dockerfile, dotenv, json, placeholders, properties, template_tags, yaml
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text, decode
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 pieces = st.sampled_from(
     [

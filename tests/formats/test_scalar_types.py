@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.formats import scalar as types
-from kafkalint.formats.tree_node import Scalar
-from kafkalint.values import Span
+from kafkalint.core.values import Span
+from kafkalint.syntax import scalar as types
+from kafkalint.syntax.tree_node import Scalar
 
 
 def scalar(text: str, style: str = "") -> Scalar:

@@ -6,12 +6,12 @@ import pytest
 from nodes import plain
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import yaml
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.formats.template_tags import conditional_lines, literal_lines
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Mapping
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import yaml
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.template_tags import conditional_lines, literal_lines
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping
 
 HELM = """\
 {{- if .Values.enabled }}

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import yaml
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Entry, Mapping, Scalar, Sequence
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Scalar, Sequence
 
 COMPOSE = """\
 x-common: &common

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from nodes import plain
 
-from kafkalint.formats import yaml
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Mapping, Node
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node
 
 
 def root(content: str) -> Node | None:

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from spans import cut
 
-from kafkalint.errors import LimitExceeded
-from kafkalint.formats import properties, yaml
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Entry, Mapping, Node, Scalar, Sequence
-from kafkalint.values import Span
+from kafkalint.core.errors import LimitExceeded
+from kafkalint.core.values import Span
+from kafkalint.syntax import properties, yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 COMPOSE = """\
 # Brüder 🐳

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.errors import LimitExceeded, SyntaxProblem
-from kafkalint.formats import yaml
-from kafkalint.formats.text import Text
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
 
 
 @pytest.mark.parametrize(

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from kafkalint.formats import properties
-from kafkalint.formats.text import Text
-from kafkalint.kafka import images
-from kafkalint.kafka.images import ImageConfiguration
-from kafkalint.values import Origin, Span, Value, absent, unknown
+from kafkalint.core.values import Origin, Span, Value, absent, unknown
+from kafkalint.knowledge import images
+from kafkalint.knowledge.images import ImageConfiguration
+from kafkalint.syntax import properties
+from kafkalint.syntax.text import Text
 
 SERVICE = Origin("compose.yml", Span(1, 1, 1, 6))
 

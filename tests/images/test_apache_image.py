@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from image_container import Run, line
 
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
 
 MOUNTED = "/mnt/shared/config/server.properties"
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from image_container import Run, line
 
-from kafkalint.values import Provenance, unknown
+from kafkalint.core.values import Provenance, unknown
 
 MOUNTED = "/bitnami/kafka/config/server.properties"
 KRAFT = {

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from image_container import Run, run_container
 
-from kafkalint.files.package_data import json_table
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import settings as kafka
-from kafkalint.kafka.images import distribution
-from kafkalint.values import Value, absent
+from kafkalint.core.package_data import json_table
+from kafkalint.core.values import Value, absent
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings as kafka
+from kafkalint.knowledge.images import distribution
 
 ZOOKEEPER = {"KAFKA_ZOOKEEPER_CONNECT": "zk:2181"}
 LISTENS = {"KAFKA_LISTENERS": "PLAINTEXT://:9092"}

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from kafkalint.files.package_data import data_dir
-from kafkalint.kafka.images import family as families
-from kafkalint.kafka.images import identify, recognise
+from kafkalint.core.package_data import data_dir
+from kafkalint.knowledge.images import family as families
+from kafkalint.knowledge.images import identify, recognise
 
 
 @pytest.mark.parametrize(
@@ -211,7 +211,7 @@ def test_commands_that_still_run_the_images_own_start(
 
 
 def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:
-    folder = data_dir("schemas") / "images"
+    folder = data_dir("schemas") / "data" / "images"
     index = json.loads((folder / "index.json").read_text(encoding="utf-8"))
     described = {path.stem for path in folder.glob("*.json")} - {
         "index",
@@ -224,7 +224,7 @@ def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:
 
 
 def test_no_repository_is_in_two_lists() -> None:
-    folder = data_dir("schemas") / "images"
+    folder = data_dir("schemas") / "data" / "images"
     index = json.loads((folder / "index.json").read_text(encoding="utf-8"))
     listed = [
         member

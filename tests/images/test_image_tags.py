@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka.images import kafka_version, recognise
+from kafkalint.knowledge.images import kafka_version, recognise
 
 
 def version(repository: str, tag: str) -> str | None:

@@ -14,14 +14,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 from image_container import SERVICE
 
-from kafkalint.kafka import images, versions
-from kafkalint.kafka.definitions import settings, variable_names
-from kafkalint.kafka.images import family as families
-from kafkalint.kafka.images import image_defaults, naming
-from kafkalint.kafka.images.family import Family
-from kafkalint.values import Provenance, Value
+from kafkalint.core.values import Provenance, Value
+from kafkalint.knowledge import images, versions
+from kafkalint.knowledge.definitions import settings, variable_names
+from kafkalint.knowledge.images import defaults, naming
+from kafkalint.knowledge.images import family as families
+from kafkalint.knowledge.images.family import Family
 
-BROKERS = [family.name for family in image_defaults.known_families() if family.starts]
+BROKERS = [family.name for family in defaults.known_families() if family.starts]
 ESCAPING = {"cp-kafka", "cp-server", "cp-enterprise-kafka", "confluent-local"} | {
     "apache-kafka",
     "apache-kafka-native",

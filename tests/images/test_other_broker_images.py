@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from image_container import SERVICE, Run, line
 
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
 
 
 def refusals(applied: Any) -> list[str]:

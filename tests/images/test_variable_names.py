@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka.definitions import variable_names
-from kafkalint.kafka.images import property_of, recognise
-from kafkalint.values import Value
+from kafkalint.core.values import Value
+from kafkalint.knowledge.definitions import variable_names
+from kafkalint.knowledge.images import property_of, recognise
 
 
 def key(repository: str, variable: str, version: str = "3.9") -> str | None:

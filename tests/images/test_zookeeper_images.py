@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from image_container import Run, line
 
-from kafkalint.values import Provenance, unknown
+from kafkalint.core.values import Provenance, unknown
 
 
 def texts(applied: Any) -> dict[str, str]:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from harness.ports import free_port
 
-from kafkalint.kafka.definitions import settings
+from kafkalint.knowledge.definitions import settings
 
 FILES = Path(__file__).parent / "properties"
 

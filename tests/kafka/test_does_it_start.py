@@ -25,9 +25,9 @@ from harness.ports import free_port
 from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST, Release
 from startups import PLAIN, Case, cases
 
-from kafkalint.findings import Finding, Report, Severity
-from kafkalint.pipeline import audit
-from kafkalint.rules import catalogue
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import Finding, Report, Severity
 
 _MAP = "listener.security.protocol.map"
 LEAST_AGREEMENT = 0.98

@@ -23,12 +23,12 @@ from harness.ports import LOOPBACK
 from harness.releases import Release
 from harness.zookeeper import zookeeper
 
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.values import Value
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model import Node
-from kafkalint.pipeline import audit
-from kafkalint.values import Value
+from kafkalint.model.facts.settings.effective_settings import effective
 
 SECONDS = 120
 SOME_PORTS = (9092, 9094, 9093)  # where nothing is started

@@ -18,10 +18,10 @@ from fixes.deployments import EVERYTHING, Deployment, deployments
 from harness.host import Host
 from harness.releases import LAST_WITH_ZOOKEEPER, NEWEST, Release
 
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine import catalogue
 from kafkalint.fixes import rounds
 from kafkalint.model import Node
-from kafkalint.pipeline import audit
-from kafkalint.rules import catalogue
 
 COMPOSE_FILES = ("compose.yml", "compose.override.yml", "stack.yml")
 SOME_ZOOKEEPER = "zookeeper.connect=zk.example.com:2181\n"

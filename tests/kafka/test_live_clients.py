@@ -25,9 +25,10 @@ from harness.ports import LOOPBACK, free_port
 from harness.secured import PASSWORD, Secured
 from harness.shapes import running
 
-from kafkalint.live.client import client_properties, client_settings
-from kafkalint.live.cluster_reading import UnreachableCluster
-from kafkalint.live.snapshot import Snapshot
+from kafkalint.readers.live.client import properties
+from kafkalint.readers.live.client import settings as client_settings
+from kafkalint.readers.live.cluster_reading import UnreachableCluster
+from kafkalint.readers.live.snapshot import Snapshot
 
 LOGIN = "org.apache.kafka.common.security"
 STORE = "store-word"
@@ -36,7 +37,7 @@ STORE = "store-word"
 def look(text: str, bootstrap: str, folder: Path) -> Snapshot:
     path = folder / "client.properties"
     path.write_text(text)
-    given = client_properties.load(str(path), ())
+    given = properties.load(str(path), ())
     return looking.take_by(client_settings.settings((bootstrap,), given))
 
 

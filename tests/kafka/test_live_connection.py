@@ -15,9 +15,10 @@ from harness.ports import LOOPBACK, free_port
 from harness.secured import Secured
 from msgspec.structs import replace
 
-from kafkalint.live.client import client_properties, client_settings
-from kafkalint.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.live.connection import ConnectionProblem, connect
+from kafkalint.readers.live.client import properties
+from kafkalint.readers.live.client import settings as client_settings
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
+from kafkalint.readers.live.connection import ConnectionProblem, connect
 
 PATIENCE = 90  # seconds that nobody needs, so that
 AT_ONCE = 30  # is less than a wait in vain, even on a busy machine
@@ -33,7 +34,7 @@ def shape(newest: Kafka, untouched: Secured, say: Say) -> Secured:
 def settings(given: Mapping[str, str], folder: Path) -> Settings:
     path = folder / "client.properties"
     path.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
-    return client_settings.settings((), client_properties.load(str(path), ()))
+    return client_settings.settings((), properties.load(str(path), ()))
 
 
 @pytest.fixture

@@ -12,8 +12,8 @@ from harness import looking, shapes
 from harness.cluster import Cluster
 from harness.installation import Kafka
 
-from kafkalint.live import model, notices
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.readers.live import model, notices
 
 BROKER = ConfigResource.Type.BROKER
 

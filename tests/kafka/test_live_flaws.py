@@ -37,8 +37,8 @@ from kafka.admin import KafkaAdminClient
 from kafka.protocol.admin import AlterClientQuotasRequest, IncrementalAlterConfigsRequest
 from msgspec.structs import replace
 
-from kafkalint.facts.nodes.node_roles import kafka_version
-from kafkalint.findings import Report, Severity
+from kafkalint.engine.findings import Report, Severity
+from kafkalint.model.facts.nodes.roles import kafka_version
 
 SECONDS = 60
 PATIENCE = 120

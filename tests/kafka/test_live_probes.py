@@ -15,9 +15,9 @@ from harness.shapes import one_node
 from harness.zookeeper import with_zookeeper
 from msgspec.structs import replace
 
-from kafkalint.live.client.connection_settings import Tls
-from kafkalint.live.probing import probed_listener, targets
-from kafkalint.live.snapshot import Probe, Snapshot
+from kafkalint.readers.live.client.connection_settings import Tls
+from kafkalint.readers.live.probing import probed_listener, targets
+from kafkalint.readers.live.snapshot import Probe, Snapshot
 
 SECONDS = 60
 

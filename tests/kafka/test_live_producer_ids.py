@@ -13,7 +13,7 @@ from harness.installation import Kafka
 from kafka.protocol.producer import ProduceRequest
 from kafka.record.default_records import DefaultRecordBatchBuilder
 
-from kafkalint.live.client.single_connection import Address, BrokerConnection
+from kafkalint.readers.live.client.single_connection import Address, BrokerConnection
 
 PARTITIONS, PRODUCERS = 100, 100_000
 

@@ -25,11 +25,12 @@ from harness.installation import Kafka
 from harness.secured import PASSWORD, Secured, secured
 from harness.zookeeper import with_zookeeper
 
-from kafkalint.live.client import client_properties, client_settings
-from kafkalint.live.client.connection_settings import Settings
-from kafkalint.live.cluster_reading import GRACE_SECONDS, take
-from kafkalint.live.snapshot import Snapshot
-from kafkalint.live.snapshot_files import from_json, to_json
+from kafkalint.readers.live.client import properties
+from kafkalint.readers.live.client import settings as client_settings
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.cluster_reading import GRACE_SECONDS, take
+from kafkalint.readers.live.snapshot import Snapshot
+from kafkalint.readers.live.snapshot_files import from_json, to_json
 
 SECONDS = 60
 IMPATIENT = (40.0, 4.0)  # seconds for all and for a call, where somebody hangs
@@ -42,7 +43,7 @@ def settings(given: Mapping[str, str], folder: Path) -> Settings:
     """The settings for what a confluent-kafka client is made with, by way of a file."""
     path = folder / "client.properties"
     path.write_text("".join(f"{key}={value}\n" for key, value in given.items()))
-    return client_settings.settings((), client_properties.load(str(path), ()))
+    return client_settings.settings((), properties.load(str(path), ()))
 
 
 def look(given: Mapping[str, str], folder: Path) -> Snapshot:

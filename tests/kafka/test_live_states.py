@@ -26,10 +26,10 @@ from harness.secured import secured
 from harness.shapes import Place
 from harness.tools import Tools, java_properties
 
-from kafkalint.live import model, notices
-from kafkalint.live.cluster_reading import take
-from kafkalint.live.model import running_state
-from kafkalint.live.snapshot import Snapshot
+from kafkalint.readers.live import model, notices
+from kafkalint.readers.live.cluster_reading import take
+from kafkalint.readers.live.model import running_state
+from kafkalint.readers.live.snapshot import Snapshot
 from kafkalint.reporters import Style, load
 
 PLACES = [

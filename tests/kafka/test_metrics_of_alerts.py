@@ -18,8 +18,8 @@ from harness.ports import LOOPBACK, free_port
 from harness.releases import JMX_EXPORTER
 from harness.shapes import Place, kraft
 
-from kafkalint.formats import promql
-from kafkalint.kafka import signals
+from kafkalint.knowledge import signals
+from kafkalint.syntax import promql
 
 PROPOSED = [
     signal

@@ -13,7 +13,7 @@ import yaml
 from conftest import kafka_of
 from harness.releases import ASKED_ALONE, LAST_WITH_ZOOKEEPER, NEWEST
 
-from kafkalint.files.package_data import read_data
+from kafkalint.core.package_data import read_data
 
 _TEXT = 1
 _LENGTHS = {
@@ -35,7 +35,7 @@ _LENGTHS = {
 """Bytes of the kinds of constants that do not take four (Java's class file format, section 4.4)."""
 _IN_TWO_PLACES = (5, 6)
 RELEASES = (NEWEST, LAST_WITH_ZOOKEEPER, *ASKED_ALONE)
-ERRORS = yaml.safe_load(read_data("schemas", "errors.yaml"))
+ERRORS = yaml.safe_load(read_data("schemas", "data", "errors.yaml"))
 
 
 @pytest.mark.parametrize("title", [title for title in ERRORS if "kafka" in ERRORS[title]])

@@ -22,14 +22,13 @@ from harness.cluster import Cluster, wait_until
 from harness.installation import Kafka
 from harness.shapes import Place, kraft
 
-from kafkalint import facts
-from kafkalint.facts.durability import replication
-from kafkalint.facts.topics import topic_list
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.record import replace
+from kafkalint.core.values import known
 from kafkalint.model import Cluster as Model
-from kafkalint.model import Topic
-from kafkalint.pipeline import audit
-from kafkalint.record import replace
-from kafkalint.values import known
+from kafkalint.model import Topic, facts
+from kafkalint.model.facts.durability import replication
+from kafkalint.model.facts.topics import topic_list
 
 SECONDS = 60
 BROKERS, CONTROLLER = (1, 2), 101

@@ -31,12 +31,16 @@ from harness.looking import take
 from harness.shapes import Place, kraft
 from msgspec import structs
 
-from kafkalint import facts
-from kafkalint.facts.availability import failure_formulas, failure_outcomes, running_losses
-from kafkalint.facts.availability.racks import zone_sizes
-from kafkalint.facts.availability.remedies import remedies
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.topics.topic_list import (
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, known
+from kafkalint.model import Cluster as Model
+from kafkalint.model import Topic, facts
+from kafkalint.model.facts.availability import failure_formulas, failure_outcomes, running_losses
+from kafkalint.model.facts.availability.racks import zone_sizes
+from kafkalint.model.facts.availability.remedies import remedies
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.topics.topic_list import (
     DEFAULT_TOPIC,
     effective_min_isr,
     min_isr,
@@ -44,12 +48,7 @@ from kafkalint.facts.topics.topic_list import (
     topics,
     unclean_election,
 )
-from kafkalint.live.model import cluster as model_of
-from kafkalint.model import Cluster as Model
-from kafkalint.model import Topic
-from kafkalint.pipeline import audit
-from kafkalint.record import replace
-from kafkalint.values import Value, known
+from kafkalint.readers.live.model import cluster as model_of
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 VOTERS = (1, 2, 3)

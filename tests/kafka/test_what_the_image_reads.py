@@ -16,12 +16,12 @@ import pytest
 from conftest import Say
 from harness.installation import Kafka
 
-from kafkalint.formats import properties
-from kafkalint.formats.text import Text
-from kafkalint.kafka import images
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.images import naming
-from kafkalint.values import Origin, Value
+from kafkalint.core.values import Origin, Value
+from kafkalint.knowledge import images
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.images import naming
+from kafkalint.syntax import properties
+from kafkalint.syntax.text import Text
 
 SHIPPED = "process.roles=broker,controller\nnode.id=1\nnum.partitions=1\n"
 MOUNTED = "node.id=7\nnum.partitions=3\nlog.dirs=/mounted\n"

@@ -15,14 +15,13 @@ from harness.installation import Kafka
 from harness.shapes import one_node
 from values import of_topics
 
-from kafkalint import facts
 from kafkalint.checks.topics.definitions import invalid_definition
-from kafkalint.facts.topics import topic_list
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster as Model
-from kafkalint.model import Topic
-from kafkalint.pipeline import audit
-from kafkalint.record import replace
-from kafkalint.values import Value, known
+from kafkalint.model import Topic, facts
+from kafkalint.model.facts.topics import topic_list
 
 SECONDS = 60
 REFUSALS = {KafkaError.INVALID_CONFIG, KafkaError.INVALID_REQUEST}

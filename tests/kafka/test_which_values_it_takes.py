@@ -22,7 +22,7 @@ from startups import Case
 from test_does_it_start import RULES, Trial, audit_of, claims, write
 from values import START, alone, together
 
-from kafkalint.kafka.definitions import settings, validation
+from kafkalint.knowledge.definitions import settings, validation
 
 LIMITS = (
     (r".*Class \S+\.\S+ could not be found", "a class may lie in a jar beside Kafka's"),

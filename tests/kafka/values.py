@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from harness.releases import Release
 from startups import PLAIN, Case
 
-from kafkalint.facts.settings.conflicting_settings import _CHECKS
-from kafkalint.kafka.definitions import settings, validation
+from kafkalint.knowledge.definitions import settings, validation
+from kafkalint.model.facts.settings.conflicting_settings import _CHECKS
 
 COMBINATIONS = 200
 START = PLAIN["combined"]

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.formats.text import Text
-from kafkalint.kubernetes.objects import read
+from kafkalint.readers.kubernetes.objects import read
+from kafkalint.syntax.text import Text
 
 CLUSTER = """\
 apiVersion: kafka.strimzi.io/v1

@@ -14,9 +14,9 @@ import boto3
 from botocore.exceptions import ClientError
 from botocore.stub import validate_parameters
 
-from kafkalint.errors import InputError
-from kafkalint.live.client.connection_settings import Settings
-from kafkalint.live.snapshot import Snapshot
+from kafkalint.core.errors import InputError
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.snapshot import Snapshot
 
 Answer = Mapping[str, Any] | Exception | Callable[[dict[str, Any]], Mapping[str, Any]]
 

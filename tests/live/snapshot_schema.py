@@ -6,7 +6,7 @@ from typing import Any
 
 import msgspec
 
-from kafkalint.live.snapshot import VERSION, Snapshot
+from kafkalint.readers.live.snapshot import VERSION, Snapshot
 
 
 def schema() -> dict[str, Any]:

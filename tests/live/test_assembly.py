@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import itertools
 
-from kafkalint.live.cluster_reading import joined
-from kafkalint.live.incomplete_lists import with_incomplete_lists
-from kafkalint.live.snapshot import (
+from kafkalint.readers.live.cluster_reading import joined
+from kafkalint.readers.live.incomplete_lists import with_incomplete_lists
+from kafkalint.readers.live.snapshot import (
     Broker,
     Config,
     Group,

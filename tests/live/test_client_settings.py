@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.errors import UsageError
-from kafkalint.live.client import client_properties, client_settings, kafka_clients
-from kafkalint.live.client.connection_settings import Sasl, Settings
+from kafkalint.core.errors import UsageError
+from kafkalint.readers.live.client import kafka_clients, properties
+from kafkalint.readers.live.client import settings as client_settings
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings
 
 STORES = Path(__file__).parent / "stores"
 PLANTED = "Xu7-planted-secret"
@@ -20,7 +21,7 @@ LOGIN = "org.apache.kafka.common.security"
 def read(text: str, *extra: str, bootstrap: Sequence[str] = ("kafka-1:9093",)) -> Settings:
     path = Path("client.properties")
     path.write_text(text)
-    return client_settings.settings(bootstrap, client_properties.load(str(path), extra))
+    return client_settings.settings(bootstrap, properties.load(str(path), extra))
 
 
 @pytest.fixture(autouse=True)
@@ -325,7 +326,7 @@ class TestTls:
             "security.protocol=SSL\nssl.truststore.location=trust.jks\n"
         )
         with pytest.raises(UsageError) as refused:
-            given = client_properties.load("conf/client.properties", ())
+            given = properties.load("conf/client.properties", ())
             client_settings.settings(("a:1",), given)
         assert "conf/trust.jks" in refused.value.remedy
 
@@ -413,13 +414,13 @@ class TestReferences:
 class TestFiles:
     def test_one_that_is_not_there_is_told(self) -> None:
         with pytest.raises(UsageError, match="cannot be read") as refused:
-            client_properties.load("nowhere.properties", ())
+            properties.load("nowhere.properties", ())
         assert refused.value.path == "nowhere.properties"
 
     def test_one_that_is_broken_is_told_with_the_line(self) -> None:
         Path("broken.properties").write_text("a=b\nc=\\u12\n")
         with pytest.raises(UsageError, match="Unicode escape") as refused:
-            client_properties.load("broken.properties", ())
+            properties.load("broken.properties", ())
         assert refused.value.line == 2
 
     def test_protocols_are_those_of_kafka(self) -> None:

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from kafkalint.findings import Report
-from kafkalint.live import model, notices, snapshot, snapshot_files
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import model, notices, snapshot, snapshot_files
 
 CONFLUENT = "pkc-4r087.eu-central-1.aws.confluent.cloud"
 SERVERLESS = "b{}-1ab2.c1.kafka-serverless.eu-central-1.amazonaws.com"

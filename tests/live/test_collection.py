@@ -10,9 +10,9 @@ import kafka.errors as kafka_errors
 import pytest
 from fake_cluster import CLOSE, GARBAGE, FakeCluster, Make, making, page, partition, response, topic
 
-from kafkalint.live.client.connection_settings import Settings
-from kafkalint.live.cluster_reading import take
-from kafkalint.live.snapshot import Snapshot
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.cluster_reading import take
+from kafkalint.readers.live.snapshot import Snapshot
 
 
 @pytest.fixture

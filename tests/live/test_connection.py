@@ -15,12 +15,12 @@ import pytest
 from certificates import self_signed
 from fake_cluster import CLOSE, FakeCluster, response
 
-from kafkalint.live import connection
-from kafkalint.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.live.client.contacts import is_link_local
-from kafkalint.live.client.single_connection import MAX_PLACES, Address
-from kafkalint.live.connection import ConnectionProblem, connect
-from kafkalint.live.read_only_client import Reader
+from kafkalint.readers.live import connection
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
+from kafkalint.readers.live.client.contacts import is_link_local
+from kafkalint.readers.live.client.single_connection import MAX_PLACES, Address
+from kafkalint.readers.live.connection import ConnectionProblem, connect
+from kafkalint.readers.live.read_only_client import Reader
 
 PATIENCE, IMPATIENCE = 30.0, 1.0  # seconds, where somebody answers and where nobody does
 SLACK = 10  # seconds that a busy machine may take to notice that the time is up

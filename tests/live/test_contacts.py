@@ -16,14 +16,14 @@ from certificates import self_signed
 from fake_cluster import FakeCluster, Make, making, response
 
 from kafkalint.cli import run
-from kafkalint.live import notices
-from kafkalint.live.client import contacts
-from kafkalint.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.live.client.single_connection import Address, reach
-from kafkalint.live.cluster_reading import take
-from kafkalint.live.connection import ConnectionProblem, connect
-from kafkalint.live.probing import offered_tls, probe
-from kafkalint.live.snapshot import Broker, Config, Snapshot
+from kafkalint.readers.live import notices
+from kafkalint.readers.live.client import contacts
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
+from kafkalint.readers.live.client.single_connection import Address, reach
+from kafkalint.readers.live.cluster_reading import take
+from kafkalint.readers.live.connection import ConnectionProblem, connect
+from kafkalint.readers.live.probing import offered_tls, probe
+from kafkalint.readers.live.snapshot import Broker, Config, Snapshot
 
 
 @pytest.fixture

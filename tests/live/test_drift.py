@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from kafkalint.errors import UsageError
-from kafkalint.findings import Report
-from kafkalint.live import model, snapshot, snapshot_files
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.errors import UsageError
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import model, snapshot, snapshot_files
 from kafkalint.reporters._entries import entries
 
 STATIC = "STATIC_BROKER_CONFIG"

@@ -19,9 +19,9 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_private_key,
 )
 
-from kafkalint.live.client import kafka_clients
-from kafkalint.live.client.connection_settings import Tls
-from kafkalint.live.client.keystores import (
+from kafkalint.readers.live.client import kafka_clients
+from kafkalint.readers.live.client.connection_settings import Tls
+from kafkalint.readers.live.client.keystores import (
     ClientCertificate,
     KeystoreProblem,
     client_certificate,

@@ -31,13 +31,13 @@ from fake_cluster import (
     topic,
 )
 
-from kafkalint.live import cluster_reading, read_only_client
-from kafkalint.live.client import connection_settings
-from kafkalint.live.client.connection_settings import Sasl, Settings
-from kafkalint.live.client.single_connection import BrokerConnection
-from kafkalint.live.cluster_reading import UnreachableCluster, take
-from kafkalint.live.repeated_secrets import in_snapshot
-from kafkalint.live.snapshot import Refusal, Snapshot
+from kafkalint.readers.live import cluster_reading, read_only_client
+from kafkalint.readers.live.client import connection_settings
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings
+from kafkalint.readers.live.client.single_connection import BrokerConnection
+from kafkalint.readers.live.cluster_reading import UnreachableCluster, take
+from kafkalint.readers.live.repeated_secrets import in_snapshot
+from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
 pytestmark = pytest.mark.conformance
 

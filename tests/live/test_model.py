@@ -6,18 +6,24 @@ from typing import Any
 
 import pytest
 
-from kafkalint import facts
-from kafkalint.facts.availability.failure_outcomes import survives_broker_loss
-from kafkalint.facts.availability.racks import host_count, rack, zone_count
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import broker_count, brokers, controllers, kafka_version
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.settings import effective_settings as settings
-from kafkalint.facts.topics.topic_list import min_isr, replication_factor, topics, unclean_election
-from kafkalint.kafka.definitions import settings as kafka_settings
-from kafkalint.live import model
-from kafkalint.live.model.release import release
-from kafkalint.live.snapshot import (
+from kafkalint.core.values import Provenance
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Cluster, Node, facts
+from kafkalint.model.facts.availability.failure_outcomes import survives_broker_loss
+from kafkalint.model.facts.availability.racks import host_count, rack, zone_count
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import broker_count, brokers, controllers, kafka_version
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.settings import effective_settings as settings
+from kafkalint.model.facts.topics.topic_list import (
+    min_isr,
+    replication_factor,
+    topics,
+    unclean_election,
+)
+from kafkalint.readers.live import model
+from kafkalint.readers.live.model.release import release
+from kafkalint.readers.live.snapshot import (
     Acl,
     Broker,
     Config,
@@ -37,8 +43,6 @@ from kafkalint.live.snapshot import (
     Synonym,
     Topic,
 )
-from kafkalint.model import Cluster, Node
-from kafkalint.values import Provenance
 
 STATIC, DYNAMIC, FOR_ALL = (
     "STATIC_BROKER_CONFIG",

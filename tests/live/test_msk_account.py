@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 from aws_account import Account, Answer, out_of_reach, refused, security_groups
 
-from kafkalint.errors import UsageError
-from kafkalint.findings import Report
-from kafkalint.live import msk_audit
-from kafkalint.live.aws.aws_calls import CALLS, AwsProblem, policy
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.core.errors import UsageError
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import msk_audit
+from kafkalint.readers.live.aws.calls import CALLS, AwsProblem, policy
 
 REGION = "eu-central-1"
 ARN = f"arn:aws:kafka:{REGION}:111122223333:cluster/orders/0f1e2d3c-1"

@@ -14,9 +14,9 @@ import pytest
 from aws_account import out_of_reach, refused
 from moto import mock_aws
 
-from kafkalint.findings import Report
-from kafkalint.live import msk_audit
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import msk_audit
 
 pytestmark = pytest.mark.conformance
 

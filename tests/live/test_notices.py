@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.live import notices
-from kafkalint.live.snapshot import Broker, Refusal, Snapshot
+from kafkalint.readers.live import notices
+from kafkalint.readers.live.snapshot import Broker, Refusal, Snapshot
 
 DENIED = "CLUSTER_AUTHORIZATION_FAILED"
 

@@ -9,8 +9,9 @@ from typing import Any
 import pytest
 from msgspec.structs import fields, replace
 
-from kafkalint.live import model, notices
-from kafkalint.live.snapshot import (
+from kafkalint.cli.pipeline import audit
+from kafkalint.readers.live import model, notices
+from kafkalint.readers.live.snapshot import (
     Acl,
     Broker,
     Certificate,
@@ -35,7 +36,6 @@ from kafkalint.live.snapshot import (
     Snapshot,
     Topic,
 )
-from kafkalint.pipeline import audit
 from kafkalint.reporters import load
 
 STATIC = "STATIC_BROKER_CONFIG"

@@ -16,8 +16,8 @@ import kafka.net.sasl.scram as scram
 import pytest
 from fake_cluster import FakeCluster, Make, making, response
 
-from kafkalint.live.client.connection_settings import Sasl, Settings
-from kafkalint.live.connection import ConnectionProblem, connect
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings
+from kafkalint.readers.live.connection import ConnectionProblem, connect
 
 PASSWORD = "correct horse"
 SALT = b"salt"

@@ -9,10 +9,10 @@ import jsonschema
 import pytest
 from snapshot_schema import schema
 
-from kafkalint.errors import SyntaxProblem
-from kafkalint.kafka.secrets import LONGEST
-from kafkalint.live.collection.described_settings import config
-from kafkalint.live.snapshot import (
+from kafkalint.core.errors import SyntaxProblem
+from kafkalint.knowledge.secrets.detection import LONGEST
+from kafkalint.readers.live.collection.described_settings import config
+from kafkalint.readers.live.snapshot import (
     Acl,
     Broker,
     Config,
@@ -29,7 +29,7 @@ from kafkalint.live.snapshot import (
     Synonym,
     Topic,
 )
-from kafkalint.live.snapshot_files import from_json, to_json
+from kafkalint.readers.live.snapshot_files import from_json, to_json
 
 STATIC = "STATIC_BROKER_CONFIG"
 SNAPSHOT = Snapshot(

@@ -16,8 +16,8 @@ from urllib.parse import parse_qs, urlparse
 import pytest
 from certificates import self_signed
 
-from kafkalint.live.client.bearer_tokens import TokenProblem, token
-from kafkalint.live.client.connection_settings import LOGINS, Settings, Tokens
+from kafkalint.readers.live.client.bearer_tokens import TokenProblem, token
+from kafkalint.readers.live.client.connection_settings import LOGINS, Settings, Tokens
 
 PLANTED = "Xu7-planted-secret"
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.findings import Finding, Notice, Passed, Report, Severity, Undecided
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin, Provenance, Span, Value
+from kafkalint.engine.findings import Finding, Passed, Report, Severity, Undecided
+from kafkalint.engine.rule import Rule
 from kafkalint.model import Cluster, Node
-from kafkalint.rules.rule import Rule
-from kafkalint.safety.redaction import Redaction
-from kafkalint.values import Origin, Provenance, Span, Value
+from kafkalint.reporters.redaction import Redaction
 
 COMPOSE = """\
 services:

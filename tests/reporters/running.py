@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from kafkalint.findings import Report
-from kafkalint.live import model, notices
-from kafkalint.live.snapshot import (
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import model, notices
+from kafkalint.readers.live.snapshot import (
     Broker,
     Config,
     Partition,
@@ -13,7 +14,6 @@ from kafkalint.live.snapshot import (
     Snapshot,
     Topic,
 )
-from kafkalint.pipeline import audit
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a"}
 NOW = 1_700_000_000_000

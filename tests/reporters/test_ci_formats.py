@@ -13,8 +13,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from reports import report
 
-from kafkalint.findings import Finding, Notice, Report, Severity
-from kafkalint.record import replace
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.reporters import load, markdown
 
 

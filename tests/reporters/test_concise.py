@@ -6,9 +6,9 @@ import io
 
 from reports import report
 
-from kafkalint.record import replace
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin
 from kafkalint.reporters import load
-from kafkalint.values import Origin
 
 
 def test_a_line_has_place_severity_rule_and_message() -> None:

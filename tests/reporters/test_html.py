@@ -10,8 +10,8 @@ import pytest
 import running
 from reports import cluster, node, report
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 from kafkalint.reporters import load
 
 VOID = {"meta", "input", "br"}

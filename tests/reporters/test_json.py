@@ -12,9 +12,10 @@ import running
 from jsonschema import Draft202012Validator
 from reports import cluster, node, place, report, rule
 
-from kafkalint.findings import Notice, Report, Undecided
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin
+from kafkalint.engine.findings import Report, Undecided
 from kafkalint.reporters import load
-from kafkalint.values import Origin
 
 
 @pytest.fixture(scope="module")
@@ -56,7 +57,7 @@ def test_a_part_that_crashes_is_left_out_and_told(
         raise ValueError
 
     of_a_cluster = running.report()
-    monkeypatch.setattr(f"kafkalint.facts.{fact}", crash)
+    monkeypatch.setattr(f"kafkalint.model.facts.{fact}", crash)
     data = written(of_a_cluster)
 
     assert list(validator.iter_errors(data)) == []

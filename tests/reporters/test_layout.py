@@ -14,7 +14,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.reporters import Style, load
 
 SINGLE = """\

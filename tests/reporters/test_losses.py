@@ -7,9 +7,9 @@ import io
 import running
 from msgspec import structs
 
-from kafkalint.findings import Report
-from kafkalint.live import model
-from kafkalint.live.snapshot import Config, Refusal, Snapshot
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import model
+from kafkalint.readers.live.snapshot import Config, Refusal, Snapshot
 from kafkalint.reporters import Style, load
 from kafkalint.reporters.text import loss_table
 from kafkalint.reporters.text.paint import Paint

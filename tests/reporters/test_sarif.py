@@ -13,11 +13,12 @@ from multitool import Multitool
 from reports import COMPOSE, PATH, cluster, node, place, report, rule
 
 from kafkalint.cli import run
-from kafkalint.findings import Finding, Notice, Report, Severity, Undecided
-from kafkalint.record import replace
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Value
+from kafkalint.engine.findings import Finding, Report, Severity, Undecided
 from kafkalint.reporters import load
 from kafkalint.reporters.sarif.run import MOST_RESULTS
-from kafkalint.values import Origin, Value
 
 
 def written(report: Report) -> Any:

@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 from reports import COMPOSE, PATH, cluster, node, place, report, rule
 
-from kafkalint.findings import Finding, Report, Severity
-from kafkalint.record import replace
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Span, Value
+from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.reporters import Style, load
-from kafkalint.values import Origin, Span, Value
 
 
 def written(report: Report, **style: Any) -> str:

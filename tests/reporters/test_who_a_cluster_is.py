@@ -6,10 +6,10 @@ from io import StringIO
 
 import pytest
 
-from kafkalint.findings import Report
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster, Managed, Node
 from kafkalint.reporters import text
-from kafkalint.values import Origin, Value, absent, known, unknown
 
 HERE = Origin("main.tf")
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.kafka.definitions import corrections, validation
+from kafkalint.knowledge.definitions import corrections, validation
 
 
 @pytest.mark.parametrize(

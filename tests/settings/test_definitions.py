@@ -9,17 +9,19 @@ from typing import Any
 
 import pytest
 
-from kafkalint.files.package_data import data_dir, read_data
-from kafkalint.kafka import secrets, versions
-from kafkalint.kafka.definitions import settings, validation
-from kafkalint.values import Origin, Provenance, Value, absent, unknown
+from kafkalint.core.package_data import data_dir, read_data
+from kafkalint.core.values import Origin, Provenance, Value, absent, unknown
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings, validation
+from kafkalint.knowledge.secrets import detection
 
 _OTHERS = (
     "error_codes faults hazards history meanings owners permissions read relations releases "
     "synonyms vulnerabilities"
 )
 SCOPES = sorted(
-    {path.stem for path in (data_dir("schemas") / "kafka").glob("*.json")} - {*_OTHERS.split()}
+    {path.stem for path in (data_dir("schemas") / "data" / "kafka").glob("*.json")}
+    - {*_OTHERS.split()}
 )
 
 
@@ -373,10 +375,10 @@ def test_only_the_scope_asked_for_is_read(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def test_secrets_are_told_without_reading_anything(monkeypatch: pytest.MonkeyPatch) -> None:
-    secrets.is_sensitive.cache_clear()
+    detection.is_sensitive.cache_clear()
     for opener in (builtins, io):
         monkeypatch.setattr(opener, "open", lambda *_: pytest.fail("opened a file"))
-    assert secrets.is_sensitive("ssl.key.password")
+    assert detection.is_sensitive("ssl.key.password")
 
 
 # ---- the stored data
@@ -384,7 +386,7 @@ def test_secrets_are_told_without_reading_anything(monkeypatch: pytest.MonkeyPat
 
 @pytest.mark.parametrize("scope", SCOPES)
 def test_the_data_has_a_line_for_each_key_sorted(scope: str) -> None:
-    text = (data_dir("schemas") / "kafka" / f"{scope}.json").read_text(encoding="utf-8")
+    text = (data_dir("schemas") / "data" / "kafka" / f"{scope}.json").read_text(encoding="utf-8")
     keys = list(json.loads(text))
     assert keys == sorted(keys)
     assert len(text.splitlines()) == len(keys) + 2
@@ -395,7 +397,7 @@ def test_the_data_has_a_line_for_each_key_sorted(scope: str) -> None:
 @pytest.mark.parametrize("scope", SCOPES)
 def test_the_data_is_of_released_versions_in_order(scope: str) -> None:
     line = list(versions.released())
-    text = (data_dir("schemas") / "kafka" / f"{scope}.json").read_text(encoding="utf-8")
+    text = (data_dir("schemas") / "data" / "kafka" / f"{scope}.json").read_text(encoding="utf-8")
     for key, history in json.loads(text).items():
         places = [line.index(version) for version in history]
         assert places == sorted(places), key
@@ -405,7 +407,7 @@ def test_the_data_is_of_released_versions_in_order(scope: str) -> None:
 
 
 def test_every_version_was_read() -> None:
-    text = (data_dir("schemas") / "kafka" / "read.json").read_text(encoding="utf-8")
+    text = (data_dir("schemas") / "data" / "kafka" / "read.json").read_text(encoding="utf-8")
     read = json.loads(text)
     assert list(read) == list(versions.released())
     for version, parts in read.items():

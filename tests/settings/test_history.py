@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from kafkalint.files.package_data import read_data
-from kafkalint.kafka.definitions import history, settings
+from kafkalint.core.package_data import read_data
+from kafkalint.knowledge.definitions import history, settings
 
-TABLES = json.loads(read_data("schemas", "kafka", "history.json"))
+TABLES = json.loads(read_data("schemas", "data", "kafka", "history.json"))
 ENTRIES = [(scope, key) for scope, table in TABLES.items() for key in table]
 
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.kafka.jaas import LoginModule, modules, sections
+from kafkalint.knowledge.jaas import LoginModule, modules, sections
 
 PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule"
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.kafka.definitions import foreign_keys, settings
+from kafkalint.knowledge.definitions import foreign_keys, settings
 
 
 @pytest.mark.parametrize(

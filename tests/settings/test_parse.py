@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka.definitions import settings
-from kafkalint.values import Origin, Provenance, Span, Value, absent, unknown
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, unknown
+from kafkalint.knowledge.definitions import settings
 
 HERE = Origin("server.properties", Span(3, 1, 3, 20))
 

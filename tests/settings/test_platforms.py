@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.kafka import platforms
-from kafkalint.kafka.definitions import settings as kafka_settings
-from kafkalint.values import Provenance, Value, absent, known, unknown
+from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.knowledge import platforms
+from kafkalint.knowledge.definitions import settings as kafka_settings
 
 NAMES = sorted(
-    path.stem for path in (Path(__file__).parents[2] / "schemas" / "platforms").glob("*.json")
+    path.stem
+    for path in (Path(__file__).parents[2] / "schemas" / "data" / "platforms").glob("*.json")
 )
 OWN = {
     "custom.advertised.listeners",

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import settings
-from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.secrets.detection import is_sensitive
 
 
 @pytest.mark.parametrize(

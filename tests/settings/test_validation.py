@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka.definitions import validation
+from kafkalint.knowledge.definitions import validation
 
 
 @pytest.mark.parametrize(

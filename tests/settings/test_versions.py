@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from kafkalint.kafka import versions
-from kafkalint.values import Origin, Value, absent, unknown
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.knowledge import versions
 
 TAG = Origin("compose.yml")
 

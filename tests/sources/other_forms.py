@@ -7,9 +7,9 @@ import re
 from pathlib import Path
 from typing import Any
 
-from kafkalint.formats import yaml
-from kafkalint.formats.text import Text
-from kafkalint.formats.tree_node import Mapping, Node, Scalar, Sequence
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
 

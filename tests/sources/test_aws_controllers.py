@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.pipeline.audit import Options
-from kafkalint.pipeline.reading import read_clusters
+from kafkalint.cli.pipeline.audit import Options
+from kafkalint.cli.pipeline.reading import read_clusters
 
 ACK = """
 apiVersion: kafka.services.k8s.aws/v1alpha1

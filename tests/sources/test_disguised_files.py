@@ -8,8 +8,8 @@ import pytest
 from effort import effort
 from folders import write
 
-from kafkalint import sources
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint import readers
+from kafkalint.cli.pipeline.audit import Options, audit_paths
 
 STATEFUL_SET = """\
 apiVersion: apps/v1
@@ -76,5 +76,5 @@ def test_disguise_hides_no_cluster(
 )
 def test_recognition_takes_little(path: str, content: str) -> None:
     with effort() as spent:
-        assert not any(source.claims(path, content.encode()) for source in sources.load())
+        assert not any(source.claims(path, content.encode()) for source in readers.load())
     assert spent.seconds < 0.3

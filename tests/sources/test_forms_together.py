@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 DEPLOYMENT = Path(__file__).parent / "deployments" / "public"
 

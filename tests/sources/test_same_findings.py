@@ -15,8 +15,8 @@ from tempfile import TemporaryDirectory
 import pytest
 from other_forms import export, preview, template_in_json
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 DEPLOYMENTS = Path(__file__).parent / "deployments"
 FORMS = {

@@ -13,9 +13,9 @@ import pytest
 from aws_account import Account, Answer, out_of_reach, security_groups
 from test_same_findings import EXPECTED, findings, undecided
 
-from kafkalint.findings import Report
-from kafkalint.live import msk_audit
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import msk_audit
 
 REGION = "eu-west-1"
 ARN = f"arn:aws:kafka:{REGION}:123456789012:cluster/orders/0d0f-1"

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.authentication.sasl import (
-    HANDLER,
-    mechanisms,
-)
-from kafkalint.facts.settings.effective_settings import effective_for
-from kafkalint.kafka import versions
+from kafkalint.core.values import all_of, any_of, negate, unknown
+from kafkalint.knowledge import versions
 from kafkalint.model import Listener
-from kafkalint.values import all_of, any_of, negate, unknown
+from kafkalint.model.facts.authentication.sasl import HANDLER, mechanisms
+from kafkalint.model.facts.settings.effective_settings import effective_for
 
 _UNSECURED = "OAuthBearerUnsecured"
 _VALIDATOR = "OAuthBearerValidatorCallbackHandler"

@@ -9,7 +9,10 @@ from collections.abc import Iterable
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.authentication.sasl_users import plain_users, scram_credentials
-from kafkalint.facts.authentication.sasl import (
+from kafkalint.core.values import Origin, Value, all_origins
+from kafkalint.knowledge import jaas
+from kafkalint.model import Listener, Node
+from kafkalint.model.facts.authentication.sasl import (
     CONTROLLER_MECHANISM,
     INTER_BROKER_MECHANISM,
     KNOWN,
@@ -17,16 +20,9 @@ from kafkalint.facts.authentication.sasl import (
     login,
     mechanisms,
 )
-from kafkalint.facts.nodes.node_roles import runs
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import jaas
-from kafkalint.model import Listener, Node
-from kafkalint.values import (
-    Origin,
-    Value,
-    all_origins,
-)
+from kafkalint.model.facts.nodes.roles import runs
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.syntax.placeholders import placeholder
 
 _PASSWORDS = frozenset({"PlainLoginModule", "ScramLoginModule"})
 _FAMILIES = ("SCRAM", "OAUTH", "SASL")

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.facts.authentication.sasl import (
+from kafkalint.core.values import Value, all_origins
+from kafkalint.knowledge import jaas, versions
+from kafkalint.knowledge.jaas import LoginModule
+from kafkalint.model import Listener, Node, RelatedService
+from kafkalint.model.facts.authentication.sasl import (
     CONTROLLER_MECHANISM,
     HANDLER,
     INTER_BROKER_MECHANISM,
@@ -12,17 +16,10 @@ from kafkalint.facts.authentication.sasl import (
     mechanisms,
     rejected_user,
 )
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import brokers, is_kraft
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.settings.effective_settings import effective, effective_for
-from kafkalint.kafka import jaas, versions
-from kafkalint.kafka.jaas import LoginModule
-from kafkalint.model import Listener, Node, RelatedService
-from kafkalint.values import (
-    Value,
-    all_origins,
-)
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import brokers, is_kraft
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.settings.effective_settings import effective, effective_for
 
 _FORMATTING = ("cp-kafka", "cp-server", "apache-kafka", "apache-kafka-native")
 """Images that format the storage of a KRaft node at its first start."""

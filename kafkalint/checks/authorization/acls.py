@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.authorization.acl_entries import (
+from kafkalint.model import Acl
+from kafkalint.model.facts.authorization.acl_entries import (
     CLUSTER_RESOURCE,
     Principal,
     only_describes_topics,
     reads_groups,
 )
-from kafkalint.model import Acl
 
 
 @check

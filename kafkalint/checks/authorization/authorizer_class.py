@@ -3,16 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts import once
-from kafkalint.facts.authorization.authorizer import (
-    ACL,
-    SIMPLE,
-    STANDARD,
-    authorizer,
-)
-from kafkalint.facts.nodes.node_roles import is_kraft
-from kafkalint.kafka import versions
+from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
+from kafkalint.model.facts import once
+from kafkalint.model.facts.authorization.authorizer import ACL, SIMPLE, STANDARD, authorizer
+from kafkalint.model.facts.nodes.roles import is_kraft
 
 
 @check

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts import once
-from kafkalint.facts.authorization.authorizer import (
+from kafkalint.core.values import Value, all_origins
+from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.facts import once
+from kafkalint.model.facts.authorization.authorizer import (
     ANONYMOUS,
     MOST_SUPER_USERS,
     authorizer,
@@ -15,14 +17,9 @@ from kafkalint.facts.authorization.authorizer import (
     separated,
     super_users,
 )
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import is_kraft, runs
-from kafkalint.facts.settings.effective_settings import is_set
-from kafkalint.model import Cluster, Listener, Node
-from kafkalint.values import (
-    Value,
-    all_origins,
-)
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import is_kraft, runs
+from kafkalint.model.facts.settings.effective_settings import is_set
 
 
 @check

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.availability.failure_outcomes import (
+from kafkalint.core.values import Value, all_of
+from kafkalint.model import Cluster, Quorum, Topic
+from kafkalint.model.facts.availability.failure_outcomes import (
     quorum_of_brokers,
     survives_voter_loss,
     survives_zone_loss,
@@ -13,16 +15,9 @@ from kafkalint.facts.availability.failure_outcomes import (
     writes_survive_broker_loss,
     writes_survive_zone_loss,
 )
-from kafkalint.facts.health.partition_state import is_placed, partitions_sharing_racks
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.topics.topic_list import (
-    used_topics,
-)
-from kafkalint.model import Cluster, Quorum, Topic
-from kafkalint.values import (
-    Value,
-    all_of,
-)
+from kafkalint.model.facts.health.partition_state import is_placed, partitions_sharing_racks
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.topics.topic_list import used_topics
 
 
 @check

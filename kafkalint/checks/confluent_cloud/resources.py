@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import of
+from kafkalint.core.regex import regex
+from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
+from kafkalint.model.facts.managed.platform_duties import of
 from kafkalint.model.managed import Credential, Grant
-from kafkalint.regex import regex
-from kafkalint.values import all_origins, unknown
 
 _ADMIN_ROLE = regex(r"(?:Organization|Environment|CloudCluster)Admin")
 _MANAGERS = regex(r"(?i)admin|manager|terraform|deploy|\bci\b|provision|automation|infra|platform")

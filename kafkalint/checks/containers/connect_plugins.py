@@ -8,10 +8,10 @@ Until 3.3, everything was in the class path.
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.kafka import versions
+from kafkalint.core.regex import regex
+from kafkalint.core.values import absent, known
+from kafkalint.knowledge import versions
 from kafkalint.model import Container, RelatedService
-from kafkalint.regex import regex
-from kafkalint.values import absent, known
 
 _CONFLUENTS = regex(r"(?:\A|/)confluentinc/cp-(?:kafka|server)-connect(?:-base)?\Z")
 _DEBEZIUMS = regex(r"(?:\A|/)debezium/connect(?:-base)?\Z")

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.containers.image_variables import opened_port
-from kafkalint.facts.listeners.container_ports import listens_on
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import is_broker, is_controller
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.facts.zookeeper.zookeeper_servers import zookeeper_setting
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
-from kafkalint.kafka.images import family as images
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Undecided, all_of
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.images import family as images
 from kafkalint.model import Container, Listener, Node
-from kafkalint.model.hosts import is_loopback
-from kafkalint.regex import regex
-from kafkalint.values import Undecided, all_of
+from kafkalint.model.facts.containers.image_variables import opened_port
+from kafkalint.model.facts.listeners.container_ports import listens_on
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import is_broker, is_controller
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.zookeeper.servers import zookeeper_setting
+from kafkalint.syntax.placeholders import placeholder
 
 _TOOL = regex(
     r"(?<![\w./$-])((?:/[\w.-]+)*/)?(kafka-(?:topics|broker-api-versions|cluster))(\.sh)?\b"

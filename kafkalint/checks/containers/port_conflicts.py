@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.containers.service_ports import listening_ports, usual_port
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.zookeeper.administration import admin_port
-from kafkalint.formats.numbers import whole_number
+from kafkalint.core.values import Origin
 from kafkalint.model import Cluster, Container, Node, RelatedService
-from kafkalint.values import Origin
+from kafkalint.model.facts.containers.service_ports import listening_ports, usual_port
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.zookeeper.administration import admin_port
+from kafkalint.syntax.numbers import whole_number
 
 _ANY = frozenset({"", "0.0.0.0", "::"})
 _OWN_PORT = frozenset({"PORT", "SERVER_PORT", "HTTP_PORT"})

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.containers.startup import startup_problems
-from kafkalint.containers.related_services import unprefixed_client_settings
-from kafkalint.facts.nodes.node_roles import brokers
-from kafkalint.facts.topics.topic_list import agreed
-from kafkalint.formats.numbers import whole_number
-from kafkalint.kafka import versions
+from kafkalint.core.values import absent, all_origins
+from kafkalint.knowledge import versions
 from kafkalint.model import RelatedService
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
-from kafkalint.values import absent, all_origins
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.topics.topic_list import agreed
+from kafkalint.readers.containers.related_services import unprefixed_client_settings
+from kafkalint.syntax.numbers import whole_number
 
 _CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")
 _WITHOUT_REST_PORT = (7, 0)

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.operations.moved_tags import is_past_zookeeper
-from kafkalint.kafka import versions
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Node, RelatedService
-from kafkalint.model.startup import StartupError
+from kafkalint.model.facts.operations.moved_tags import is_past_zookeeper
 
 _MISSING = "variable-missing"
 _WURSTMEISTER, _SOCKET = "wurstmeister-kafka", "/var/run/docker.sock"

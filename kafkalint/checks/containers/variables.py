@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.containers.image_variables import (
+from kafkalint.core.values import absent, unknown
+from kafkalint.knowledge import images
+from kafkalint.knowledge.images import Family
+from kafkalint.model.facts.containers.image_variables import (
     EnvironmentVariable,
     configuration_file_origins,
     conventional_key,
@@ -14,11 +17,8 @@ from kafkalint.facts.containers.image_variables import (
     is_console_producer_limit,
     is_kafka_setting,
 )
-from kafkalint.facts.containers.misnamed_variables import COLON
-from kafkalint.facts.settings.effective_settings import image_family
-from kafkalint.kafka import images
-from kafkalint.kafka.images import Family
-from kafkalint.values import absent, unknown
+from kafkalint.model.facts.containers.misnamed_variables import COLON
+from kafkalint.model.facts.settings.effective_settings import image_family
 
 
 @check

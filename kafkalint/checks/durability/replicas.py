@@ -3,20 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.availability.failure_outcomes import is_writable
-from kafkalint.facts.durability.replication import (
+from kafkalint.core.values import all_origins
+from kafkalint.model import Topic
+from kafkalint.model.facts.availability.failure_outcomes import is_writable
+from kafkalint.model.facts.durability.replication import (
     AuxiliaryTopic,
     has_low_own_min_isr,
     takes_all_writes,
 )
-from kafkalint.facts.topics.topic_list import (
-    min_isr,
-    replication_factor,
-)
-from kafkalint.model import Topic
-from kafkalint.values import (
-    all_origins,
-)
+from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor
 
 
 @check

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.listeners import probed_listeners
+from kafkalint.core.regex import regex
 from kafkalint.model import Endpoint
-from kafkalint.regex import regex
+from kafkalint.model.facts.listeners import probed_listeners
 
 _RSA = regex(r"(?i)(?:RSA|DSA)\D*(\d+)")
 _BROKEN = frozenset({"md5", "sha1", "md2"})

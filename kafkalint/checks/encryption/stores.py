@@ -6,17 +6,13 @@ Kafka: DefaultSslEngineFactory.createKeystore and createTruststore. Java opens P
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.encryption.listener_tls import client_auth, has_truststore
-from kafkalint.facts.nodes.node_roles import runs
-from kafkalint.facts.settings.effective_settings import effective_for
-from kafkalint.facts.storage.container_paths import is_within
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins, unknown
 from kafkalint.model import Listener, Node
-from kafkalint.regex import regex
-from kafkalint.values import (
-    Value,
-    all_origins,
-    unknown,
-)
+from kafkalint.model.facts.encryption.listener_tls import client_auth, has_truststore
+from kafkalint.model.facts.nodes.roles import runs
+from kafkalint.model.facts.settings.effective_settings import effective_for
+from kafkalint.model.facts.storage.container_paths import is_within
 
 _NO_KEYSTORE = regex(r"(?i)(?:\A|/)(?:(?!key)[^/])*trust(?:(?!key)[^/])*\Z")
 _TRUSTSTORE = "javax.net.ssl.trustStore"

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.containers.addresses import servers
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.values import known
 from kafkalint.model import RelatedService
-from kafkalint.model.hosts import is_loopback
-from kafkalint.values import known
+from kafkalint.readers.containers.addresses import servers
 
 
 @check

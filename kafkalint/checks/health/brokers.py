@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.availability.racks import rack
-from kafkalint.facts.health.broker_balance import count_partitions, top_topics
-from kafkalint.facts.health.partition_state import broker_id
-from kafkalint.facts.nodes.node_roles import brokers
 from kafkalint.model import Node
+from kafkalint.model.facts.availability.racks import rack
+from kafkalint.model.facts.health.broker_balance import count_partitions, top_topics
+from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.nodes.roles import brokers
 
 
 @check

@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.storage.amounts import shown_bytes
-from kafkalint.facts.storage.disk_capacity import (
+from kafkalint.core.values import all_origins
+from kafkalint.model import Node
+from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.disk_capacity import (
     disk_bytes,
     longest_retention,
     needed_bytes,
     retained_bytes,
 )
-from kafkalint.model import Node
-from kafkalint.values import all_origins
 
 _HOUR_MS = 3_600_000
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.health.partition_problems import (
+from kafkalint.model.facts.health.partition_problems import (
     PartitionProblem,
     affected_partitions,
     topics_affected,

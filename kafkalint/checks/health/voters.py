@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.health.running_cluster import (
+from kafkalint.model import Cluster, Member
+from kafkalint.model.facts.health.running_cluster import (
     SILENT_SECONDS,
     has_active_controller,
     is_lagging,
     voters_down,
 )
-from kafkalint.facts.nodes.node_roles import controllers
-from kafkalint.model import Cluster, Member
+from kafkalint.model.facts.nodes.roles import controllers
 
 
 @check

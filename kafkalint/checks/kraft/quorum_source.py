@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.containers.addresses import QUORUM_KEYS
-from kafkalint.kafka import versions
+from kafkalint.core.values import absent, all_origins
+from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.values import absent, all_origins
+from kafkalint.readers.containers.addresses import QUORUM_KEYS
 
 
 @check

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.kubernetes.declared.resources import HelmRelease
 from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.resources import HelmRelease
 
 
 @check

@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.kafka import strimzi_operator
-from kafkalint.kubernetes.declared.strimzi import (
-    StrimziKafka,
-    StrimziResource,
-)
+from kafkalint.knowledge import strimzi_operator
 from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.strimzi import StrimziKafka, StrimziResource
 
 _CURRENT_VERSIONS = ("v1", "v1beta2")
 _SERVED_LONGER = ("KafkaTopic", "KafkaUser")

@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.kafka import strimzi_operator
-from kafkalint.kubernetes.declared.strimzi import (
-    StrimziListener,
-)
-from kafkalint.kubernetes.fields import Field
-from kafkalint.values import Value, all_origins
+from kafkalint.core.values import Value, all_origins
+from kafkalint.knowledge import strimzi_operator
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.strimzi import StrimziListener
 
 _TYPES_WITH_TLS = ("route", "ingress")
 _TYPES_WITH_HOSTS = ("ingress", "tlsroute")

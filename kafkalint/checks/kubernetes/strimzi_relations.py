@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.formats import flat_settings
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kubernetes.declared.resources import KubernetesResource
-from kafkalint.kubernetes.declared.strimzi import (
+from kafkalint.core.regex import regex
+from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.resources import KubernetesResource
+from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
     KafkaListeners,
     KafkaSuperUsers,
@@ -15,15 +16,9 @@ from kafkalint.kubernetes.declared.strimzi import (
     StrimziResource,
     UnownedResource,
 )
-from kafkalint.kubernetes.declared.strimzi_index import (
-    CLOSE,
-    CLUSTER_LABEL,
-    distance,
-    share_namespace,
-)
-from kafkalint.kubernetes.fields import Field, root
-from kafkalint.model import DeclaredResource
-from kafkalint.regex import regex
+from kafkalint.model.kubernetes.strimzi_index import CLOSE, CLUSTER_LABEL, distance, share_namespace
+from kafkalint.syntax import flat_settings
+from kafkalint.syntax.placeholders import placeholder
 
 _OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
 _LISTENER_AUTHENTICATION = {"tls": "tls", "tls-external": "tls", "scram-sha-512": "scram-sha-512"}

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.kubernetes.strimzi_listeners import invalid_listeners
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import strimzi_operator, versions
-from kafkalint.kubernetes.declared.strimzi import (
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins, derive, unknown
+from kafkalint.knowledge import strimzi_operator, versions
+from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.strimzi import (
     KEPT_BY,
     KRAFT,
     NODE_POOLS,
@@ -18,10 +21,7 @@ from kafkalint.kubernetes.declared.strimzi import (
     StrimziWorkload,
     volumes,
 )
-from kafkalint.kubernetes.fields import Field, root
-from kafkalint.model import DeclaredResource
-from kafkalint.regex import regex
-from kafkalint.values import Value, all_origins, derive, unknown
+from kafkalint.syntax.placeholders import placeholder
 
 _INVALID_IN_NAME = regex(r"[A-Z_\s]")
 _OLDEST_METADATA = (3, 3)

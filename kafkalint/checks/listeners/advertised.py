@@ -12,29 +12,33 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.advertised_ports import advertised_port
 from kafkalint.checks.listeners.local_addresses import is_only_local, local_addresses
 from kafkalint.checks.listeners.precedence import first_per_item
-from kafkalint.containers.addresses import Address
-from kafkalint.facts import once
-from kafkalint.facts.listeners.advertised_addresses import (
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback, is_private
+from kafkalint.core.regex import regex
+from kafkalint.core.values import absent, all_origins, any_of
+from kafkalint.knowledge import versions
+from kafkalint.model import Listener, Node
+from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.advertised_addresses import (
     DOCKER_MACHINE,
     is_unreachable_for_controller,
     redirected_containers,
     redirects_brokers,
 )
-from kafkalint.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.facts.listeners.bound_addresses import is_published
-from kafkalint.facts.listeners.controller_listeners import ADVERTISED
-from kafkalint.facts.listeners.host_listeners import host_name, split_advertised, split_listeners
-from kafkalint.facts.listeners.known_clients import redirected_client
-from kafkalint.facts.listeners.listener_repairs import written_text
-from kafkalint.facts.listeners.named_addresses import service_defect
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.listeners.resolved_listeners import endpoints, listeners
-from kafkalint.facts.nodes.node_roles import brokers, copies, may_run_together, runs
-from kafkalint.kafka import versions
-from kafkalint.model import Listener, Node
-from kafkalint.model.hosts import DOCKER_HOST, is_loopback, is_private
-from kafkalint.regex import regex
-from kafkalint.values import absent, all_origins, any_of
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
+from kafkalint.model.facts.listeners.bound_addresses import is_published
+from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED
+from kafkalint.model.facts.listeners.host_listeners import (
+    host_name,
+    split_advertised,
+    split_listeners,
+)
+from kafkalint.model.facts.listeners.known_clients import redirected_client
+from kafkalint.model.facts.listeners.named_addresses import service_defect
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.repairs import written_text
+from kafkalint.model.facts.listeners.resolved_listeners import endpoints, listeners
+from kafkalint.model.facts.nodes.roles import brokers, copies, may_run_together, runs
+from kafkalint.readers.containers.addresses import Address
 
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")

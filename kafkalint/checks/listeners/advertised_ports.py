@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.facts.listeners.advertised_ports import (
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.values import all_origins
+from kafkalint.model import Container, Listener, Node, Port
+from kafkalint.model.facts.listeners.advertised_ports import (
     advertised_listeners,
     is_advertised_on_loopback,
     is_published_host,
     misdirected_port,
 )
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.model import Container, Listener, Node, Port
-from kafkalint.model.hosts import is_loopback
-from kafkalint.values import all_origins
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
 
 _ADVERTISING = ("KAFKA_ADVERTISED_PORT", "KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS")
 

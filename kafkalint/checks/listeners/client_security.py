@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem
-from kafkalint.containers.addresses import servers
-from kafkalint.facts.authentication.sasl import login, mechanisms, rejected_user
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import jaas
+from kafkalint.core.hosts import is_private
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, all_origins
+from kafkalint.knowledge import jaas
 from kafkalint.model import Container, Listener, RelatedService
-from kafkalint.model.hosts import is_private
-from kafkalint.regex import regex
-from kafkalint.values import Value, absent, all_origins
+from kafkalint.model.facts.authentication.sasl import login, mechanisms, rejected_user
+from kafkalint.readers.containers.addresses import servers
+from kafkalint.syntax.placeholders import placeholder
 
 _OF_MSK = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
 _MECHANISMS = {"96": "scram-sha512", "98": "aws-iam"}

@@ -18,32 +18,32 @@ from kafkalint.checks.listeners.client_security import (
 )
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.service_urls import address_problem, service_urls
-from kafkalint.containers import client_secrets
-from kafkalint.containers.addresses import Address, places, servers
-from kafkalint.containers.related_services import unsecured_connectors
-from kafkalint.facts.listeners.advertised_addresses import redirects_containers
-from kafkalint.facts.listeners.advertised_ports import advertised_listeners, is_overridable
-from kafkalint.facts.listeners.client_connections import (
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback, misspelt
+from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
+from kafkalint.model import Container, Listener, Node, RelatedService, Variable
+from kafkalint.model.facts.listeners.advertised_addresses import redirects_containers
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners, is_overridable
+from kafkalint.model.facts.listeners.client_connections import (
     broker_called,
     broker_on_host_port,
     container_names,
     listeners_at,
 )
-from kafkalint.facts.listeners.container_ports import listens_on
-from kafkalint.facts.listeners.named_addresses import (
+from kafkalint.model.facts.listeners.container_ports import listens_on
+from kafkalint.model.facts.listeners.named_addresses import (
     SCHEME,
     named_addresses,
     service_defect,
     starts_broker,
 )
-from kafkalint.facts.listeners.published_ports import has_own_network, is_on_host_network
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.listeners.security_protocols import PROTOCOLS
-from kafkalint.facts.nodes.node_roles import is_broker
-from kafkalint.formats.numbers import whole_number
-from kafkalint.model import Container, Listener, Node, RelatedService, Variable
-from kafkalint.model.hosts import DOCKER_HOST, is_loopback, misspelt
-from kafkalint.values import Provenance, Value, all_origins, known, unknown
+from kafkalint.model.facts.listeners.published_ports import has_own_network, is_on_host_network
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS
+from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.readers.containers import client_secrets
+from kafkalint.readers.containers.addresses import Address, places, servers
+from kafkalint.readers.containers.related_services import unsecured_connectors
+from kafkalint.syntax.numbers import whole_number
 
 _OF_CONFLUENT = frozenset(
     "CONNECT_BOOTSTRAP_SERVERS KAFKA_REST_BOOTSTRAP_SERVERS KSQL_BOOTSTRAP_SERVERS"

@@ -6,14 +6,18 @@ Kafka: KafkaConfig.validateValues since 3.1; controllers may be advertised since
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.facts.listeners.controller_listeners import ADVERTISED, rejected_wildcards
-from kafkalint.facts.listeners.resolved_listeners import endpoints, hidden_part, listeners_setting
-from kafkalint.facts.nodes.node_roles import is_kraft, roles
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
+from kafkalint.core.values import Origin, absent, all_origins, unknown
+from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.values import Origin, absent, all_origins, unknown
+from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, rejected_wildcards
+from kafkalint.model.facts.listeners.resolved_listeners import (
+    endpoints,
+    hidden_part,
+    listeners_setting,
+)
+from kafkalint.model.facts.nodes.roles import is_kraft, roles
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.syntax.placeholders import placeholder
 
 _NAMES = "controller.listener.names"
 

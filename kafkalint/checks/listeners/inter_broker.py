@@ -11,11 +11,14 @@ from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.precedence import first_per_item
-from kafkalint.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
-from kafkalint.facts.listeners.host_listeners import host_name
-from kafkalint.facts.listeners.listener_repairs import written_text
-from kafkalint.facts.listeners.mapped_listeners import has_protocol
-from kafkalint.facts.listeners.resolved_listeners import (
+from kafkalint.core.values import all_origins, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Node
+from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
+from kafkalint.model.facts.listeners.host_listeners import host_name
+from kafkalint.model.facts.listeners.mapped_listeners import has_protocol
+from kafkalint.model.facts.listeners.repairs import written_text
+from kafkalint.model.facts.listeners.resolved_listeners import (
     controller_listener_names,
     endpoints,
     hidden_part,
@@ -23,13 +26,10 @@ from kafkalint.facts.listeners.resolved_listeners import (
     listeners,
     listeners_setting,
 )
-from kafkalint.facts.listeners.security_protocols import PROTOCOLS, protocol_map
-from kafkalint.facts.nodes.node_roles import broker_count, is_broker, is_kraft, runs
-from kafkalint.facts.settings.effective_settings import is_set
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
-from kafkalint.model import Node
-from kafkalint.values import all_origins, unknown
+from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS, protocol_map
+from kafkalint.model.facts.nodes.roles import broker_count, is_broker, is_kraft, runs
+from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.syntax.placeholders import placeholder
 
 _NAME = "inter.broker.listener.name"
 _PROTOCOL = "security.inter.broker.protocol"

@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.facts import once
-from kafkalint.facts.listeners.advertised_addresses import connects_to
-from kafkalint.facts.listeners.advertised_ports import (
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins, unknown
+from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.advertised_addresses import connects_to
+from kafkalint.model.facts.listeners.advertised_ports import (
     advertised_listeners,
     is_advertised_on_loopback,
     is_overridable,
 )
-from kafkalint.facts.listeners.published_ports import exposure
-from kafkalint.facts.listeners.resolved_listeners import hidden_part, listeners
-from kafkalint.facts.nodes.node_roles import brokers, runs
-from kafkalint.model import Cluster, Listener, Node
-from kafkalint.model.hosts import is_loopback
-from kafkalint.regex import regex
-from kafkalint.values import Value, all_origins, unknown
+from kafkalint.model.facts.listeners.published_ports import exposure
+from kafkalint.model.facts.listeners.resolved_listeners import hidden_part, listeners
+from kafkalint.model.facts.nodes.roles import brokers, runs
 
 _DOCKER_BRIDGE = "172.17.0.1"  # of every Docker host
 _LINK_LOCAL = regex(r"(?i)169\.254\.|\[?fe[89ab][0-9a-f]:")

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.containers.service_ports import INTERFACES
-from kafkalint.facts.listeners.advertised_ports import (
+from kafkalint.model import Container, Node
+from kafkalint.model.facts.containers.service_ports import INTERFACES
+from kafkalint.model.facts.listeners.advertised_ports import (
     advertised_listeners,
     is_advertised_on_loopback,
 )
-from kafkalint.facts.listeners.container_ports import is_open
-from kafkalint.facts.listeners.host_listeners import internal_listener
-from kafkalint.facts.listeners.published_ports import (
+from kafkalint.model.facts.listeners.container_ports import is_open
+from kafkalint.model.facts.listeners.host_listeners import internal_listener
+from kafkalint.model.facts.listeners.published_ports import (
     HostContainer,
     PublishedPort,
     admin_interface,
@@ -19,7 +20,6 @@ from kafkalint.facts.listeners.published_ports import (
     is_reachable_from_network,
     listener,
 )
-from kafkalint.model import Container, Node
 
 
 @check

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from kafkalint.checks import Problem, Problems
-from kafkalint.values import Value
+from kafkalint.core.values import Value
 
 
 def first_per_item(results: Iterable[Problem | Value[Any]]) -> Problems:

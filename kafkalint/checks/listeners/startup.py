@@ -13,11 +13,15 @@ from itertools import chain
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.listeners.controller_listeners import controller_listeners
 from kafkalint.checks.listeners.precedence import first_per_item
-from kafkalint.facts.listeners.bound_addresses import is_foreign
-from kafkalint.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
-from kafkalint.facts.listeners.mapped_listeners import listener_lists, mapped_names
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.listeners.resolved_listeners import (
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, all_origins, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Node
+from kafkalint.model.facts.listeners.bound_addresses import is_foreign
+from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
+from kafkalint.model.facts.listeners.mapped_listeners import listener_lists, mapped_names
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.resolved_listeners import (
     Endpoint,
     controller_listener_names,
     endpoints,
@@ -25,14 +29,10 @@ from kafkalint.facts.listeners.resolved_listeners import (
     inter_broker_listener,
     listeners_setting,
 )
-from kafkalint.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
-from kafkalint.facts.nodes.node_roles import is_broker, is_kraft, runs
-from kafkalint.formats.numbers import whole_number
-from kafkalint.formats.placeholders import placeholder, split_list
-from kafkalint.kafka import versions
-from kafkalint.model import Node
-from kafkalint.regex import regex
-from kafkalint.values import Value, absent, all_origins, unknown
+from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
+from kafkalint.model.facts.nodes.roles import is_broker, is_kraft, runs
+from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.placeholders import placeholder, split_list
 
 _ENDPOINT = regex(r"[^:/]*://\[?[0-9a-zA-Z\-%._:]*\]?:-?[0-9]+\Z")
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import operator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.monitoring.alert_coverage import signals
-from kafkalint.kafka import signals as kafka_signals
+from kafkalint.core.values import all_origins
+from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert
-from kafkalint.values import all_origins
+from kafkalint.model.facts.monitoring.alert_coverage import signals
 
 _OUTAGES = ("offline partitions", "partitions below min.insync.replicas", "the active controller")
 """Signals that indicate an outage in progress."""

@@ -1,20 +1,20 @@
 """Checks that the metric of an alert is reported.
 
-MSK's metrics by monitoring level are in schemas/platforms, from the developer guide
+MSK's metrics by monitoring level are in schemas/data/platforms, from the developer guide
 (metrics-details and metrics-details-express).
 """
 
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import platform_of
-from kafkalint.facts.monitoring.alert_coverage import signals
-from kafkalint.facts.monitoring.metrics_pipeline import exposes_metrics, scraped_exporters
-from kafkalint.facts.nodes.node_roles import brokers, is_kraft
-from kafkalint.kafka import signals as kafka_signals
-from kafkalint.kafka.platforms import Platform
+from kafkalint.core.values import Undecided, all_origins, any_of, known, unknown
+from kafkalint.knowledge import signals as kafka_signals
+from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Alert, Managed
-from kafkalint.values import Undecided, all_origins, any_of, known, unknown
+from kafkalint.model.facts.managed.platform_duties import platform_of
+from kafkalint.model.facts.monitoring.alert_coverage import signals
+from kafkalint.model.facts.monitoring.metrics_pipeline import exposes_metrics, scraped_exporters
+from kafkalint.model.facts.nodes.roles import brokers, is_kraft
 
 _LEVELS = ("DEFAULT", "PER_BROKER", "PER_TOPIC_PER_BROKER", "PER_TOPIC_PER_PARTITION")
 

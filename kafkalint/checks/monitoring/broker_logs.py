@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed import platform_duties
+from kafkalint.core.values import all_origins
 from kafkalint.model import Node
-from kafkalint.values import all_origins
+from kafkalint.model.facts.managed import platform_duties
 
 
 @check

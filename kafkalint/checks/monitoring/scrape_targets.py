@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.monitoring.metrics_pipeline import AGENT_PORT, exposes_metrics, scraped_node
+from kafkalint.core.regex import regex
+from kafkalint.core.values import unknown
 from kafkalint.model import ScrapeTarget
-from kafkalint.regex import regex
-from kafkalint.values import unknown
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.monitoring.metrics_pipeline import (
+    AGENT_PORT,
+    exposes_metrics,
+    scraped_node,
+)
 
 _OWN_EXPORTER = regex(r"EXPORTER|PROMETHEUS|METRICS")
 """In the names of variables that make some images expose metrics."""

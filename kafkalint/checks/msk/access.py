@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from fnmatch import fnmatchcase
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import of
+from kafkalint.core.regex import regex
+from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
+from kafkalint.model.facts.managed.platform_duties import of
 from kafkalint.model.managed import Credential, Grant
-from kafkalint.regex import regex
-from kafkalint.values import all_origins, unknown
 
 _ACTIONS = {
     "cluster": ("connect", "describecluster", "altercluster", "writedataidempotently"),

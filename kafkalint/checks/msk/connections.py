@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import of
-from kafkalint.kafka import versions
+from kafkalint.core.values import absent, any_of
+from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
+from kafkalint.model.facts.managed.platform_duties import of
 from kafkalint.model.managed import Connector
-from kafkalint.values import absent, any_of
 
 _PRIVATE_PORTS = range(9092, 9099)
 _PUBLIC_PORTS = range(9192, 9199)

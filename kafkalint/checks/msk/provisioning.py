@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import of, platform_of
-from kafkalint.facts.msk.msk_clusters import has_authentication
-from kafkalint.facts.nodes.node_roles import brokers
-from kafkalint.kafka import versions
-from kafkalint.kafka.secrets import is_secret
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster
-from kafkalint.regex import regex
-from kafkalint.values import Value, all_origins
+from kafkalint.model.facts.managed.platform_duties import of, platform_of
+from kafkalint.model.facts.msk.clusters import has_authentication
+from kafkalint.model.facts.nodes.roles import brokers
 
 _MAX_VOLUME_GIB = 16_384
 _WITHOUT_PROVISIONED_THROUGHPUT = regex(r"\.(?:t3|m5\.(?:2?x)?large|m7g\.x?large)")

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.managed.platform_duties import platform_of
-from kafkalint.formats.numbers import whole_number
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka.definitions import foreign_keys
-from kafkalint.kafka.definitions import settings as kafka_settings
-from kafkalint.kafka.platforms import ENCODED
+from kafkalint.core.values import Value, unknown
+from kafkalint.knowledge.definitions import foreign_keys
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.platforms import ENCODED
 from kafkalint.model import Setting, Topic
-from kafkalint.values import Value, unknown
+from kafkalint.model.facts.managed.platform_duties import platform_of
+from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.placeholders import placeholder
 
 
 @check

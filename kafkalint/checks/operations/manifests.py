@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.kubernetes.declared.resources import KubernetesResource
-from kafkalint.kubernetes.declared.strimzi import (
-    StrimziKafka,
-    StrimziListener,
-)
-from kafkalint.kubernetes.fields import Field
 from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.resources import KubernetesResource
+from kafkalint.model.kubernetes.strimzi import StrimziKafka, StrimziListener
 
 _WORKLOADS = ("StatefulSet", "Deployment", "DaemonSet")
 _REMOVED_APIS = {

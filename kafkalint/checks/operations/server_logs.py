@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.checks import Problem, Problems, check
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, absent, all_origins
 from kafkalint.model import RelatedService
-from kafkalint.regex import regex
-from kafkalint.values import Origin, absent, all_origins
 
 _ENDLESS = ("org.apache.log4j.DailyRollingFileAppender", "org.apache.log4j.FileAppender")
 """Log4j 1 never deletes what these write: only RollingFileAppender has a MaxBackupIndex."""

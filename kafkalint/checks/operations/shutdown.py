@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.operations.stopping import kill_directive, stop_seconds
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.facts.storage.amounts import shown_bytes
-from kafkalint.facts.storage.disk_capacity import disk_bytes
-from kafkalint.kafka import versions
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, known
+from kafkalint.knowledge import versions
 from kafkalint.model import Node, RelatedService
-from kafkalint.regex import regex
-from kafkalint.values import Value, known
+from kafkalint.model.facts.operations.stopping import kill_directive, stop_seconds
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.disk_capacity import disk_bytes
 
 _LEAST, _LEAST_OF_LARGE = 30, 600
 """Seconds to stop that any broker needs, and one whose disks are at least `_LARGE`."""

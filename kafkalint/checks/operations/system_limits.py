@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.operations.system_limits import SystemLimit
+from kafkalint.model.facts.operations.system_limits import SystemLimit
 
 _CODES = {"TimeoutStopSec": "stop-timeout", "vm.max_map_count": "memory-maps"}
 

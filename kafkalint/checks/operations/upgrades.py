@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.kafka import versions
+from kafkalint.core.values import all_origins
+from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.values import all_origins
+from kafkalint.model.facts.settings.effective_settings import effective, is_set
 
 _KEY = "inter.broker.protocol.version"
 _FORGETS_OFFSETS = (2, 1)

@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.availability import failure_formulas as failure
-from kafkalint.facts.availability.failure_outcomes import (
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.model import Quorum
+from kafkalint.model.facts.availability import failure_formulas as failure
+from kafkalint.model.facts.availability.failure_outcomes import (
     survives_zone_loss,
     votes_by_host,
     votes_by_zone,
 )
-from kafkalint.facts.availability.racks import zone_count
-from kafkalint.model import Quorum
-from kafkalint.regex import regex
-from kafkalint.values import Value
+from kafkalint.model.facts.availability.racks import zone_count
 
 _OF_POD = regex(r"[\w-]+-\d+\.[\w-]+(?:\.[\w-]+(?:\.svc(?:\.cluster\.local)?)?)?\.?")
 _OF_SERVICE = regex(r"[a-z][\w-]*")

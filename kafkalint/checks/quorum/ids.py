@@ -5,16 +5,16 @@ from __future__ import annotations
 from itertools import chain
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts import once
-from kafkalint.facts.nodes.node_roles import copies, is_kraft, is_preview, may_run_together
-from kafkalint.facts.quorum.node_ids import node_id
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
-from kafkalint.kafka.images.image_configuration import RANDOM_ID
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Undecided, Value, absent, all_of, all_origins
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.model import Cluster, Node
-from kafkalint.regex import regex
-from kafkalint.values import Undecided, Value, absent, all_of, all_origins
+from kafkalint.model.facts import once
+from kafkalint.model.facts.nodes.roles import copies, is_kraft, is_preview, may_run_together
+from kafkalint.model.facts.quorum.node_ids import node_id
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.syntax.placeholders import placeholder
 
 _UUID = regex(r"^[A-Za-z0-9_-]{22}$")
 """What kafka-storage.sh takes for a cluster id up to Kafka 3.8; later ones take any text."""

@@ -11,14 +11,17 @@ from collections.abc import Iterator
 from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.containers.addresses import QUORUM_KEYS, Address
-from kafkalint.containers.addresses import voters as voters_in
-from kafkalint.facts import once
-from kafkalint.facts.listeners.client_connections import container_names
-from kafkalint.facts.listeners.named_addresses import service_defect
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.listeners.resolved_listeners import Endpoint, endpoints
-from kafkalint.facts.nodes.node_roles import (
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Undecided, Value, absent, all_origins
+from kafkalint.knowledge import versions
+from kafkalint.model import Cluster, Container, Node, Voter
+from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.client_connections import container_names
+from kafkalint.model.facts.listeners.named_addresses import service_defect
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints
+from kafkalint.model.facts.nodes.roles import (
     is_broker,
     is_controller,
     is_kraft,
@@ -26,15 +29,12 @@ from kafkalint.facts.nodes.node_roles import (
     roles,
     runs,
 )
-from kafkalint.facts.quorum.node_ids import node_id
-from kafkalint.facts.quorum.voters import VOTER
-from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
-from kafkalint.model import Cluster, Container, Node, Voter
-from kafkalint.model.hosts import is_loopback
-from kafkalint.regex import regex
-from kafkalint.values import Undecided, Value, absent, all_origins
+from kafkalint.model.facts.quorum.node_ids import node_id
+from kafkalint.model.facts.quorum.voters import VOTER
+from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.readers.containers.addresses import QUORUM_KEYS, Address
+from kafkalint.readers.containers.addresses import voters as voters_in
+from kafkalint.syntax.placeholders import placeholder
 
 _VOTERS, _SERVERS = QUORUM_KEYS
 _ADDRESS = regex(r"^[\d.]+$|^\[")

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.settings.hazardous_settings import HazardousSetting
-from kafkalint.kafka.definitions import settings as kafka_settings
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model.facts.settings.hazardous_settings import HazardousSetting
 
 
 @check

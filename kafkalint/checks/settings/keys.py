@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.msk.msk_clusters import is_rejected_by_msk
-from kafkalint.facts.nodes.node_roles import is_kraft
-from kafkalint.facts.nodes.possible_versions import agree, possible_versions
-from kafkalint.facts.settings.effective_settings import is_set
-from kafkalint.facts.settings.ignored_keys import (
+from kafkalint.knowledge.definitions import foreign_keys, history
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Setting
+from kafkalint.model.facts.msk.clusters import is_rejected_by_msk
+from kafkalint.model.facts.nodes.possible_versions import agree, possible_versions
+from kafkalint.model.facts.nodes.roles import is_kraft
+from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.settings.ignored_keys import (
     OPTION,
     broker_key,
     is_topic_key,
@@ -15,7 +18,7 @@ from kafkalint.facts.settings.ignored_keys import (
     similar_key,
     successor_keys,
 )
-from kafkalint.facts.settings.invalid_settings import (
+from kafkalint.model.facts.settings.invalid_settings import (
     came_later,
     is_from,
     is_of_confluent,
@@ -23,9 +26,6 @@ from kafkalint.facts.settings.invalid_settings import (
     successor,
     version_origins,
 )
-from kafkalint.kafka.definitions import foreign_keys, history
-from kafkalint.kafka.definitions import settings as kafka_settings
-from kafkalint.model import Setting
 
 ELSEWHERE = frozenset({"controller.quorum.bootstrap.servers"})
 """Keys that other rules report if the version does not have them."""

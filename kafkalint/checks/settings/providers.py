@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.settings.config_providers import ConfigReference, listed_providers
-from kafkalint.formats.placeholders import placeholder
+from kafkalint.core.values import Undecided, all_origins
 from kafkalint.model import Node, RelatedService
-from kafkalint.values import (
-    Undecided,
-    all_origins,
-)
+from kafkalint.model.facts.settings.config_providers import ConfigReference, listed_providers
+from kafkalint.syntax.placeholders import placeholder
 
 _KEY = "config.providers"
 

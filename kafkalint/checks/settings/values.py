@@ -3,20 +3,16 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.possible_versions import agree, possible_versions
-from kafkalint.facts.settings.conflicting_settings import conflict
-from kafkalint.facts.settings.invalid_settings import address_typo, is_from, version_origins
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka.definitions import corrections, validation
-from kafkalint.kafka.definitions import settings as kafka_settings
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, quotable, unknown
+from kafkalint.knowledge.definitions import corrections, validation
+from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
-from kafkalint.regex import regex
-from kafkalint.values import (
-    Value,
-    quotable,
-    unknown,
-)
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.possible_versions import agree, possible_versions
+from kafkalint.model.facts.settings.conflicting_settings import conflict
+from kafkalint.model.facts.settings.invalid_settings import address_typo, is_from, version_origins
+from kafkalint.syntax.placeholders import placeholder
 
 _TOKEN = regex(r"[A-Z][A-Z0-9]+(?:_[A-Z0-9]+)*")
 _NUMBERS = ("int", "short", "long", "double")

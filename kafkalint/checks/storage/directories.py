@@ -5,11 +5,11 @@ from __future__ import annotations
 from fnmatch import fnmatchcase
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.nodes.node_roles import copies
-from kafkalint.facts.storage.container_paths import is_within
-from kafkalint.facts.storage.data_directories import misplaced_mount, shown_path, storage_kind
-from kafkalint.facts.storage.shared_directories import shared_with
 from kafkalint.model import Directory
+from kafkalint.model.facts.nodes.roles import copies
+from kafkalint.model.facts.storage.container_paths import is_within
+from kafkalint.model.facts.storage.data_directories import misplaced_mount, shown_path, storage_kind
+from kafkalint.model.facts.storage.shared_directories import shared_with
 
 _SEGMENT = "00000000000000000000.log"
 _CODES_BY_STORAGE_KIND = {

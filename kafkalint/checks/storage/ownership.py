@@ -9,10 +9,10 @@ ZooKeeper image starts as root and hands its folders over.
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.storage.data_directories import mount_of
-from kafkalint.kafka import versions
+from kafkalint.core.regex import regex
+from kafkalint.knowledge import versions
 from kafkalint.model import Directory, Node
-from kafkalint.regex import regex
+from kafkalint.model.facts.storage.data_directories import mount_of
 
 _USERS = {
     "apache-kafka": "1000",

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.storage.separated_data import DataLocation, data_places
-from kafkalint.kafka import versions
+from kafkalint.core.values import absent
+from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
-from kafkalint.values import absent
+from kafkalint.model.facts.storage.separated_data import DataLocation, data_places
 
 _CHECKS_CLUSTER_ID = "3.9"
 """The first Kafka whose kafka-storage.sh refuses a formatted directory of another cluster."""

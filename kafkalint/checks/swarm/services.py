@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.facts.quorum.node_ids import node_id
-from kafkalint.facts.storage.data_directories import directories, mount_of
-from kafkalint.facts.swarm.swarm_services import is_pinned
-from kafkalint.formats.placeholders import placeholder
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Undecided
 from kafkalint.model import Mount, Node
-from kafkalint.regex import regex
-from kafkalint.values import Undecided
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
+from kafkalint.model.facts.quorum.node_ids import node_id
+from kafkalint.model.facts.storage.data_directories import directories, mount_of
+from kafkalint.model.facts.swarm.services import is_pinned
+from kafkalint.syntax.placeholders import placeholder
 
 _ON_THE_NETWORK = regex(
     r"(?i)(?:^|[/_-])(?:nfs|efs|gluster\w*|ceph\w*|cifs|smb|shared?)(?:[/_-]|\d*$)"

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.storage.amounts import shown_bytes
-from kafkalint.facts.topics.record_sizes import RecordFlow, largest
+from kafkalint.core.regex import regex
+from kafkalint.core.values import absent, all_origins
 from kafkalint.model import Cluster, Mirror, RelatedService
-from kafkalint.regex import regex
-from kafkalint.values import (
-    absent,
-    all_origins,
-)
+from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.topics.record_sizes import RecordFlow, largest
 
 _KEEPS_NAMES = "IdentityReplicationPolicy"
 """With any other policy, MirrorMaker 2 tells copies by the source in their names."""

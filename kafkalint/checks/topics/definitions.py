@@ -8,29 +8,24 @@ from __future__ import annotations
 from typing import Any
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.health.partition_state import partitions_sharing_racks, racks
-from kafkalint.facts.nodes.node_roles import brokers
-from kafkalint.facts.nodes.possible_versions import possible_versions
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.facts.settings.hazardous_settings import topic_hazards
-from kafkalint.facts.storage.retention import LEGAL_NAME
-from kafkalint.facts.topics.topic_list import (
+from kafkalint.core.values import Value, absent, all_origins, unknown
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import foreign_keys, validation
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Topic
+from kafkalint.model.facts.health.partition_state import partitions_sharing_racks, racks
+from kafkalint.model.facts.nodes.possible_versions import possible_versions
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.settings.hazardous_settings import topic_hazards
+from kafkalint.model.facts.storage.retention import LEGAL_NAME
+from kafkalint.model.facts.topics.topic_list import (
     most_partitions,
     partition_count,
     replication_factor,
     topic_setting,
 )
-from kafkalint.formats.placeholders import placeholder
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import foreign_keys, validation
-from kafkalint.kafka.definitions import settings as kafka_settings
-from kafkalint.model import Topic
-from kafkalint.values import (
-    Value,
-    absent,
-    all_origins,
-    unknown,
-)
+from kafkalint.syntax.placeholders import placeholder
 
 _MIN_LAG, _MAX_LAG = "min.compaction.lag.ms", "max.compaction.lag.ms"
 _REMOTE, _REMOTE_SYSTEM = "remote.storage.enable", "remote.log.storage.system.enable"

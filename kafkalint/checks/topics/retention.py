@@ -3,24 +3,18 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.storage.amounts import shown_bytes, shown_time
-from kafkalint.facts.storage.retention import (
+from kafkalint.core.values import Value, all_origins
+from kafkalint.model import Topic
+from kafkalint.model.facts.storage.amounts import shown_bytes, shown_time
+from kafkalint.model.facts.storage.retention import (
     cleanup_policy,
     retention_bytes,
     retention_ms,
     segment_ms,
     written,
 )
-from kafkalint.facts.topics.state_topics import CONNECT, state_program
-from kafkalint.facts.topics.topic_list import (
-    agreed,
-    topic_setting,
-)
-from kafkalint.model import Topic
-from kafkalint.values import (
-    Value,
-    all_origins,
-)
+from kafkalint.model.facts.topics.state_topics import CONNECT, state_program
+from kafkalint.model.facts.topics.topic_list import agreed, topic_setting
 
 _CHECK = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1

@@ -6,20 +6,20 @@ from collections import Counter
 from collections.abc import Mapping
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.containers.addresses import servers
-from kafkalint.facts import once
-from kafkalint.facts.listeners.bound_addresses import is_balanced
-from kafkalint.facts.listeners.published_ports import has_own_network
-from kafkalint.facts.nodes.node_roles import brokers, zookeepers
-from kafkalint.facts.quorum.node_ids import node_id
-from kafkalint.facts.quorum.voters import SERVER, may_list_servers
-from kafkalint.facts.settings.effective_settings import text_of
-from kafkalint.facts.zookeeper.zookeeper_servers import is_true, zookeeper_setting
-from kafkalint.formats.placeholders import placeholder
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, all_origins
 from kafkalint.model import Cluster, Image, Node
-from kafkalint.model.hosts import is_loopback
-from kafkalint.regex import regex
-from kafkalint.values import Value, all_origins
+from kafkalint.model.facts import once
+from kafkalint.model.facts.listeners.bound_addresses import is_balanced
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.nodes.roles import brokers, zookeepers
+from kafkalint.model.facts.quorum.node_ids import node_id
+from kafkalint.model.facts.quorum.voters import SERVER, may_list_servers
+from kafkalint.model.facts.settings.effective_settings import text_of
+from kafkalint.model.facts.zookeeper.servers import is_true, zookeeper_setting
+from kafkalint.readers.containers.addresses import servers
+from kafkalint.syntax.placeholders import placeholder
 
 _WRITTEN_OUT = ("vm", "compose", "swarm", "kubernetes")
 """Where nothing adds settings to those that are written."""

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.facts.nodes.node_roles import brokers, zookeepers
-from kafkalint.facts.settings.effective_settings import effective
-from kafkalint.facts.zookeeper.administration import allows_every_command, publishes_admin_server
-from kafkalint.facts.zookeeper.zookeeper_servers import authenticates, zookeeper_setting
+from kafkalint.core.values import all_of
 from kafkalint.model import Cluster, Node
-from kafkalint.values import all_of
+from kafkalint.model.facts.nodes.roles import brokers, zookeepers
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.zookeeper.administration import (
+    allows_every_command,
+    publishes_admin_server,
+)
+from kafkalint.model.facts.zookeeper.servers import authenticates, zookeeper_setting
 
 _UNSAFE_SETTINGS = (
     ("fsync-disabled", "forceSync", "no"),

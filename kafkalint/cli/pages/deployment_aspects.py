@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from kafkalint.cli.pages import wording
-from kafkalint.kafka import platforms
-from kafkalint.kafka.images.family import Family
-from kafkalint.kafka.images.image_defaults import ImageDefault
-from kafkalint.kafka.platforms import Platform
-from kafkalint.kafka.secrets import is_sensitive
+from kafkalint.core.values import HIDDEN
+from kafkalint.knowledge import platforms
+from kafkalint.knowledge.images.defaults import ImageDefault
+from kafkalint.knowledge.images.family import Family
+from kafkalint.knowledge.platforms import Platform
+from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.reporters.text.paint import Paint, columns
-from kafkalint.values import HIDDEN
 
 
 def variables(defaults: Iterable[ImageDefault], paint: Paint) -> list[str]:

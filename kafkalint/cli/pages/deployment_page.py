@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kafkalint.findings import Report
+from kafkalint.engine import runbook
+from kafkalint.engine.findings import Report
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters import _language
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import runbook
-from kafkalint.rules.rule import Rule
 
 
 def lines(rule: Rule, report: Report, paint: Paint) -> Iterator[str]:

@@ -5,19 +5,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
-from kafkalint.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.findings import Finding, Report, Severity
-from kafkalint.kafka.secrets import is_sensitive
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
+from kafkalint.core.values import HIDDEN
+from kafkalint.core.visible import visible, visible_name
+from kafkalint.engine.findings import Finding, Report, Severity
+from kafkalint.engine.known_errors import KnownError, PossibleCause, Text
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.reporters import _language
 from kafkalint.reporters._entries import entries, safe_command, written
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._places import location
+from kafkalint.reporters.redaction import without_credentials
 from kafkalint.reporters.text.paint import Paint, fitted
-from kafkalint.rules.known_errors import KnownError, PossibleCause, Text
-from kafkalint.safety.redaction import without_credentials
-from kafkalint.safety.visible import visible, visible_name
-from kafkalint.values import HIDDEN
 
 _WORD = regex(r"[\w.-]{3,100}")
 _COLOUR = regex(r"\x1b\[[\d;]{0,20}m")

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters import _language, _readiness
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules.rule import Rule
 
 
 def lines(name: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kafkalint.findings import ENVIRONMENTS
+from kafkalint.cli.pipeline import examples
+from kafkalint.core.visible import visible
+from kafkalint.engine import requirements, rule_file
+from kafkalint.engine.findings import ENVIRONMENTS
+from kafkalint.engine.problem_type import ProblemType
+from kafkalint.engine.rule import Example, Rule
 from kafkalint.fixes.changes import changes
-from kafkalint.pipeline import examples
 from kafkalint.reporters import _language
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules import requirements, rule_file
-from kafkalint.rules.problem_type import ProblemType
-from kafkalint.rules.rule import Example, Rule
-from kafkalint.safety.visible import visible
 
 
 def lines(rule: Rule, paint: Paint, code: str = "") -> Iterator[str]:

@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.cli.pages import deployment_aspects, wording
-from kafkalint.kafka import versions
-from kafkalint.kafka.definitions import history, settings, zookeeper
-from kafkalint.kafka.definitions.foreign_keys import may_be_of_a_listener
-from kafkalint.kafka.definitions.settings import Definition
-from kafkalint.kafka.images import image_defaults
-from kafkalint.kafka.images.image_defaults import ImageDefault
+from kafkalint.engine.rule import Rule
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import history, settings, zookeeper
+from kafkalint.knowledge.definitions.foreign_keys import may_be_of_a_listener
+from kafkalint.knowledge.definitions.settings import Definition
+from kafkalint.knowledge.images import defaults as image_defaults
+from kafkalint.knowledge.images.defaults import ImageDefault
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules.rule import Rule
 
 _LISTENER = "listener.name."
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from kafkalint.cli.pages import deployment_aspects, setting_page
-from kafkalint.kafka import images, versions
-from kafkalint.kafka.definitions import settings, zookeeper
-from kafkalint.kafka.images import image_defaults, naming
-from kafkalint.kafka.images.family import Family
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.engine.rule import Rule
+from kafkalint.knowledge import images, versions
+from kafkalint.knowledge.definitions import settings, zookeeper
+from kafkalint.knowledge.images import defaults, naming
+from kafkalint.knowledge.images.family import Family
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.rules.rule import Rule
-from kafkalint.values import Value
 
 _VARIABLE = regex("[A-Z][A-Z0-9]*(_[A-Za-z0-9]+|_)*_[A-Za-z0-9_]*")
 _ROLES = ("broker", "zookeeper")
@@ -37,7 +37,7 @@ def names() -> list[str]:
     """The variables of the images that most are made like."""
     variables = {f"KAFKA_{_written(key)}" for key in settings.keys("broker")}
     variables |= {f"KAFKA_CFG_{_written(key)}" for key in settings.keys("broker")}
-    for family in image_defaults.known_families("zookeeper"):
+    for family in defaults.known_families("zookeeper"):
         variables |= family.keys.keys()
     return sorted(variables)
 
@@ -53,7 +53,7 @@ def keys(name: str, version: str) -> list[str]:
 
 
 def _families() -> list[Family]:
-    return [family for role in _ROLES for family in image_defaults.known_families(role)]
+    return [family for role in _ROLES for family in defaults.known_families(role)]
 
 
 def _made(family: Family, name: str, version: str) -> str:
@@ -72,7 +72,7 @@ def lines(name: str, version: str, rules: Sequence[Rule], paint: Paint) -> Itera
     rows: dict[str, list[str]] = {key: [] for key in setting_keys}
     if setting_keys:
         role = "zookeeper" if setting_keys[0] in zookeeper.known_keys() else "broker"
-        for family in image_defaults.known_families(role):
+        for family in defaults.known_families(role):
             setting = _made(family, name, version) or _otherwise(
                 family, name, setting_keys[0], version
             )

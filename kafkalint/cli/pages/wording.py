@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from kafkalint.kafka.definitions.settings import Definition
-from kafkalint.kafka.definitions.validation import RANGE, choices
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
+from kafkalint.knowledge.definitions.settings import Definition
+from kafkalint.knowledge.definitions.validation import RANGE, choices
 
 _COMMA = regex(r",(?=\S)")
 _VERSION = regex(r"\d+\.\d+(\.\d+)?-IV\d+")

@@ -8,15 +8,15 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from kafkalint import __version__
-from kafkalint.findings import Finding, Report
+from kafkalint.core.crashes import contained, up_to_crash
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style, _entries, _language, _notices, _readiness
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._lines import Lines, shown
 from kafkalint.reporters._places import location
 from kafkalint.reporters._prose import parts
 from kafkalint.reporters.html.cluster_section import sections
-from kafkalint.safety.bugs import contained, up_to_crash
-from kafkalint.safety.visible import visible
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:

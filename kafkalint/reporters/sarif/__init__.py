@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 from typing import TextIO
 
-from kafkalint.findings import Report
+from kafkalint.core.visible import visible_texts
+from kafkalint.engine.findings import Report
 from kafkalint.reporters import PLAIN, Style
-from kafkalint.safety.visible import visible_texts
 
 SCHEMA = (
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"

@@ -10,10 +10,10 @@ from urllib.parse import quote
 
 import sarif_om as om
 
-from kafkalint.findings import Edit
+from kafkalint.core.values import Origin
+from kafkalint.engine.findings import Edit
 from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._places import Repository
-from kafkalint.values import Origin
 
 
 class Places:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import sarif_om as om
 
-from kafkalint.files.package_data import json_table
-from kafkalint.findings import Finding, Report, Severity
+from kafkalint.core.package_data import json_table
+from kafkalint.engine import requirements
+from kafkalint.engine.findings import Finding, Report, Severity
+from kafkalint.engine.rule import Rule
 from kafkalint.reporters._prose import markdown, parts
 from kafkalint.reporters.markdown import escaped
-from kafkalint.rules import requirements
-from kafkalint.rules.rule import Rule
 
 LEVELS = {
     Severity.CRITICAL: "error",

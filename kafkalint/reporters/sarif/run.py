@@ -9,15 +9,16 @@ from operator import attrgetter
 import sarif_om as om
 
 from kafkalint import __version__
-from kafkalint.findings import Finding, Notice, Report, Undecided
-from kafkalint.regex import regex
+from kafkalint.core.crashes import contained
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.core.values import HIDDEN, Origin, Span
+from kafkalint.engine.findings import Finding, Report, Undecided
 from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._places import origins
 from kafkalint.reporters.json import requirements
 from kafkalint.reporters.sarif.artifact_locations import Places
 from kafkalint.reporters.sarif.rule_descriptors import LEVELS, NOTIFICATIONS, Rules
-from kafkalint.safety.bugs import contained
-from kafkalint.values import HIDDEN, Origin, Span
 
 _BRACKET = regex(r"(?<!\\)(\\*)([\[\]])")
 _PLACEHOLDER = regex(r"\{(\d+)\}")

@@ -7,7 +7,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from rich.cells import chop_cells
 from rich.text import Text
 
-from kafkalint.findings import Finding, Report
+from kafkalint.core.crashes import contained, up_to_crash
+from kafkalint.core.values import Origin, Span
+from kafkalint.core.visible import visible
+from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import _entries
 from kafkalint.reporters._entries import Entry
@@ -15,9 +18,6 @@ from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._lines import Lines, secrets, shown
 from kafkalint.reporters._places import location
 from kafkalint.reporters.text.paint import Paint, columns
-from kafkalint.safety.bugs import contained, up_to_crash
-from kafkalint.safety.visible import visible
-from kafkalint.values import Origin, Span
 
 _MAX_EXCERPT_ROWS = 3
 _MAX_SHORT_DIFF = 4  # lines

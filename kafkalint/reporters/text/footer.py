@@ -6,13 +6,14 @@ from collections.abc import Iterator, Sequence
 
 from rich.text import Text
 
-from kafkalint.findings import Notice, Report
+from kafkalint.core.notices import Notice
+from kafkalint.core.visible import visible, visible_name
+from kafkalint.engine.findings import Report
 from kafkalint.reporters import Style, _clusters, _notices
 from kafkalint.reporters._entries import entries
 from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._places import location
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.safety.visible import visible, visible_name
 
 _MAX_NOTICES = 5
 _SERIOUS_NOTICES = ("bug", "base", "unreadable", "permission")

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from kafkalint.findings import Report, Severity
+from kafkalint.core.crashes import up_to_crash
+from kafkalint.engine.findings import Report, Severity
 from kafkalint.reporters import Style, _clusters, _readiness
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import say
 from kafkalint.reporters.text import footer, overview
 from kafkalint.reporters.text.diagnostics import Diagnostics
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.safety.bugs import up_to_crash
 
 _DETAILED_ENTRIES = 3
 

@@ -8,14 +8,14 @@ from typing import NamedTuple
 from rich.table import Table
 from rich.text import Text
 
-from kafkalint.checklist import Status
-from kafkalint.facts.availability.remedies import remedies
-from kafkalint.facts.availability.running_losses import Loss, losses, unavailable_now
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Status
 from kafkalint.model import Cluster
+from kafkalint.model.facts.availability.remedies import remedies
+from kafkalint.model.facts.availability.running_losses import Loss, losses, unavailable_now
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._readiness import MARKS
 from kafkalint.reporters.text.paint import Paint
-from kafkalint.safety.visible import visible
 
 AT_MOST = 3
 """How many losses of a kind that take something have a line of their own."""

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 
 from rich.text import Text
 
-from kafkalint.findings import Report
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.reporters import Style, _clusters, _losses, _readiness
 from kafkalint.reporters._entries import entries

@@ -13,11 +13,11 @@ from rich.segment import Segment
 from rich.text import Text
 from rich.theme import Theme
 
-from kafkalint.regex import regex
+from kafkalint.core.regex import regex
+from kafkalint.core.visible import visible
 from kafkalint.reporters import Style
 from kafkalint.reporters._language import say
 from kafkalint.reporters._prose import parts
-from kafkalint.safety.visible import visible
 
 __all__ = ["MAX_PROSE", "Paint", "columns", "fitted", "padded"]
 

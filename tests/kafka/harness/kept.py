@@ -12,7 +12,7 @@ from pathlib import Path
 
 from harness.java import UnavailableError
 from harness.locks import cache
-from kafkalint.facts.storage.data_directories import TEMPORARY
+from kafkalint.model.facts.storage.data_directories import TEMPORARY
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 

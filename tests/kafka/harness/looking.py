@@ -7,12 +7,12 @@ from pathlib import Path
 from typing import NamedTuple
 
 from harness.hardened import Hardened
-from kafkalint.findings import Report
-from kafkalint.live import cluster_reading as live
-from kafkalint.live import model, notices
-from kafkalint.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.live.snapshot import Snapshot
-from kafkalint.pipeline import audit
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
+from kafkalint.readers.live import cluster_reading as live
+from kafkalint.readers.live import model, notices
+from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
+from kafkalint.readers.live.snapshot import Snapshot
 
 SECONDS, CALL_SECONDS = 180.0, 60.0  # nothing hangs, but other work may go on
 ATTEMPTS = 5

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
+from kafkalint.model.facts.quorum.voters import quorum
 
 IMAGE = "  image: {application: confluentinc/cp-server:7.9.0, init: confluentinc/init:2.11.0}\n"
 CONTROLLERS = (

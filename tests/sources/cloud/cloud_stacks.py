@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from kafkalint.cloud.assembled_text import Written
-from kafkalint.cloud.platforms import clusters
-from kafkalint.cloud.resource import Reference, Resource, Stack, identities
+from kafkalint.core.values import Origin, Span, Value, unknown
 from kafkalint.model import Cluster
-from kafkalint.values import Origin, Span, Value, unknown
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.platforms import clusters
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities
 
 PATH = "main.tf"
 

@@ -7,18 +7,17 @@ from typing import Any
 import pytest
 from cloud_stacks import GOOD_PROPERTIES, good_msk, only, ref, stack, surroundings, var
 
-from kafkalint import facts
-from kafkalint.cloud.assembled_text import Written
-from kafkalint.cloud.platforms import clusters
-from kafkalint.facts.availability.racks import rack, zone_count, zone_sizes
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import broker_count
-from kafkalint.facts.settings.effective_settings import effective, is_set
-from kafkalint.facts.settings.ignored_keys import written_settings
-from kafkalint.facts.topics.topic_list import topics
-from kafkalint.model import Cluster, Node
-from kafkalint.rules import catalogue, engine
-from kafkalint.values import Origin, Provenance, Span, Value, known, unknown
+from kafkalint.core.values import Origin, Provenance, Span, Value, known, unknown
+from kafkalint.engine import catalogue, evaluation
+from kafkalint.model import Cluster, Node, facts
+from kafkalint.model.facts.availability.racks import rack, zone_count, zone_sizes
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.settings.ignored_keys import written_settings
+from kafkalint.model.facts.topics.topic_list import topics
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.platforms import clusters
 
 facts.load()
 
@@ -36,11 +35,11 @@ def msk(properties: str | None = GOOD_PROPERTIES, **changes: Any) -> Cluster:
     return only(stack(*surroundings(properties), good_msk(**changes)))
 
 
-def verdict(cluster: Cluster, environment: str = "production") -> engine.Judgement:
-    return engine.judge([cluster], catalogue.load((), (), ()), environment)
+def verdict(cluster: Cluster, environment: str = "production") -> evaluation.Judgement:
+    return evaluation.judge([cluster], catalogue.load((), (), ()), environment)
 
 
-def rules(judgement: engine.Judgement) -> set[str]:
+def rules(judgement: evaluation.Judgement) -> set[str]:
     return {finding.rule.id for finding in judgement.findings}
 
 

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 from stacks import plain
 
-from kafkalint.cloud import aws_shapes
-from kafkalint.cloud.resource import snake
-from kafkalint.values import Value, unknown
+from kafkalint.core.values import Value, unknown
+from kafkalint.readers.cloud import aws_shapes
+from kafkalint.readers.cloud.resource import snake
 
 WRITTEN = json.loads((Path(__file__).parent / "shapes.json").read_text())
 

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 from stacks import plain
 
-from kafkalint.cloud import aws_api_answers as api
-from kafkalint.cloud.resource import Resource
-from kafkalint.values import Origin, Value
+from kafkalint.core.values import Origin, Value
+from kafkalint.readers.cloud import aws_api_answers as api
+from kafkalint.readers.cloud.resource import Resource
 
 botocore_session = pytest.importorskip("botocore.session")
 

@@ -7,22 +7,21 @@ from typing import Any
 import pytest
 from cloud_stacks import only, ref, stack
 
-from kafkalint import facts
-from kafkalint.cloud.platforms import clusters
-from kafkalint.cloud.resource import Stack
-from kafkalint.facts.availability.racks import zone_count
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.topics.topic_list import min_isr, replication_factor
-from kafkalint.model import Cluster
-from kafkalint.rules import catalogue, engine
-from kafkalint.values import Value, unknown
+from kafkalint.core.values import Value, unknown
+from kafkalint.engine import catalogue, evaluation
+from kafkalint.model import Cluster, facts
+from kafkalint.model.facts.availability.racks import zone_count
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor
+from kafkalint.readers.cloud.platforms import clusters
+from kafkalint.readers.cloud.resource import Stack
 
 facts.load()
 GUARDED = {"prevent_destroy": Value(True)}
 
 
 def rules(cluster: Cluster) -> set[str]:
-    judgement = engine.judge([cluster], catalogue.load((), (), ()), "production")
+    judgement = evaluation.judge([cluster], catalogue.load((), (), ()), "production")
     return {finding.rule.id for finding in judgement.findings}
 
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from kafkalint.cloud.resource import Reference, Resource, wrap
-from kafkalint.values import Origin, Span, Value, unknown
+from kafkalint.core.values import Origin, Span, Value, unknown
+from kafkalint.readers.cloud.resource import Reference, Resource, wrap
 
 PLACE = Origin("main.tf", Span(1, 1, 1, 10))
 INNER = Origin("main.tf", Span(3, 1, 3, 10))

@@ -9,9 +9,9 @@ import pytest
 from folders import claimed, write
 from stacks import ReadStacks
 
-from kafkalint.files.workspace import Files
-from kafkalint.sources import cloudformation
-from kafkalint.sources.cloudformation.template_clusters import read_stacks
+from kafkalint.readers.cloud import cloudformation
+from kafkalint.readers.cloud.cloudformation.template_clusters import read_stacks
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture

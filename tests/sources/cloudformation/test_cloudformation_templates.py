@@ -8,7 +8,7 @@ import pytest
 from cloudformation_reading import HEAD, named
 from stacks import ReadStacks, plain
 
-from kafkalint.sources import cloudformation
+from kafkalint.readers.cloud import cloudformation
 
 Read = Callable[..., ReadStacks]
 

@@ -9,10 +9,10 @@ from textwrap import dedent
 import pytest
 from folders import claimed, write
 
-from kafkalint.files.workspace import Files
 from kafkalint.model import Cluster, Node
-from kafkalint.source_interface import Reading
-from kafkalint.sources import compose
+from kafkalint.readers.containers import compose
+from kafkalint.readers.interface import Reading
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.facts.nodes.node_roles import broker_count
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.model.facts.nodes.roles import broker_count
 
 TASKS = """\
 - hosts: kafka

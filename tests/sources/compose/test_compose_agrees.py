@@ -8,8 +8,8 @@ from pathlib import Path
 import compose_loader
 import pytest
 
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.values import Value, absent
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.values import Value, absent
 
 pytestmark = pytest.mark.conformance
 

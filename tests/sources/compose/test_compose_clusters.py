@@ -7,8 +7,8 @@ from textwrap import dedent
 
 import pytest
 
-from kafkalint.clusters.join import assemble
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.readers.assembly.join import assemble
 
 
 def zk_broker(name, number, connect, options=""):

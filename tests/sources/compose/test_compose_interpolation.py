@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.safety.budget import Budget
-from kafkalint.sources.compose.projects.interpolation import MAX_DEPTH, VariableValue
-from kafkalint.sources.compose.projects.interpolation import interpolate as interpolate_within
-from kafkalint.values import Origin
+from kafkalint.core.budget import Budget
+from kafkalint.core.values import Origin
+from kafkalint.readers.containers.compose.projects.interpolation import MAX_DEPTH, VariableValue
+from kafkalint.readers.containers.compose.projects.interpolation import (
+    interpolate as interpolate_within,
+)
 
 
 def interpolate(text, variables):

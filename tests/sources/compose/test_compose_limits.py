@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.safety import budget
-from kafkalint.sources.compose import described_services
-from kafkalint.sources.compose.projects import project
+from kafkalint.core import budget
+from kafkalint.readers.containers.compose import described_services
+from kafkalint.readers.containers.compose.projects import project
 
 pytestmark = pytest.mark.conformance
 

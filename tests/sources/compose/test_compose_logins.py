@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
 
 JAAS = 'KafkaServer { org.example.LoginModule required password="Yz3d8"; };'
 OPTION = "-Djava.security.auth.login.config"

@@ -9,10 +9,10 @@ from effort import effort
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from kafkalint.files.boundary import Boundary
-from kafkalint.files.workspace import Files
-from kafkalint.source_interface import SourceFile
-from kafkalint.sources import compose
+from kafkalint.readers.containers import compose
+from kafkalint.readers.interface import SourceFile
+from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.workspace import Files
 
 SUPPRESSED = (HealthCheck.function_scoped_fixture, HealthCheck.too_slow)
 SERVICE = "kafka: {image: 'apache/kafka:4.1.0'}"

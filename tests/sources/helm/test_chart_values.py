@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import broker_count
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.quorum.voters import quorum
 
 Check = Callable[..., Report]
 

@@ -9,8 +9,8 @@ import pytest
 from effort import effort
 from folders import write
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 URL = "https://charts.bitnami.com/bitnami"
 DEPENDENCY = f"{{name: kafka, version: 32.4.3, repository: {URL}}}"

@@ -9,8 +9,8 @@ import pytest
 from effort import effort
 from folders import write
 
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.sources.helm.installations import MAX_INSTALLATIONS
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.readers.kubernetes.helm.installations import MAX_INSTALLATIONS
 
 pytestmark = pytest.mark.conformance
 

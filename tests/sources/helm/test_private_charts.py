@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 BITNAMI = "https://github.com/bitnami/charts/tree/main/bitnami/kafka"
 VALUES = """\

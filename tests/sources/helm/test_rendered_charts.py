@@ -11,8 +11,8 @@ import pytest
 import yaml
 from tools import require
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 CHART = Path(__file__).parent / "orders"
 RENDERED = CHART.with_suffix(".yaml")

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from folders import write
 
-from kafkalint.kubernetes.go_templates import syntax
-from kafkalint.kubernetes.go_templates.template_evaluation import Evaluator
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.safety.budget import Budget
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.budget import Budget
+from kafkalint.syntax.go_templates import syntax
+from kafkalint.syntax.go_templates.evaluation import Evaluator
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1

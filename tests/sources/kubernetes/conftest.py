@@ -9,12 +9,12 @@ from textwrap import dedent
 import pytest
 from folders import claimed, write
 
-from kafkalint.files.workspace import Files
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.pipeline.audit import Options, audit_paths
-from kafkalint.source_interface import Reading
-from kafkalint.sources import kubernetes
+from kafkalint.readers.interface import Reading
+from kafkalint.readers.kubernetes import workloads
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
@@ -26,7 +26,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Readi
         files = {path: dedent(content) for path, content in files.items()}
         write(tmp_path, files)
         workspace = Files()
-        return kubernetes.read(claimed(kubernetes, files, workspace), workspace)
+        return workloads.read(claimed(workloads, files, workspace), workspace)
 
     return reader
 

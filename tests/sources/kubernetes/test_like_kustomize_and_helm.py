@@ -12,7 +12,7 @@ from folders import write
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, VARIABLES, stateful_set
 from tools import require
 
-from kafkalint.findings import Report
+from kafkalint.engine.findings import Report
 
 pytestmark = pytest.mark.conformance
 

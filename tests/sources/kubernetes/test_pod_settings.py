@@ -8,8 +8,8 @@ import pytest
 from pod_manifests import ADVERTISED, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
 from kafkalint.model import Cluster
-from kafkalint.source_interface import Reading
-from kafkalint.sources import kubernetes
+from kafkalint.readers.interface import Reading
+from kafkalint.readers.kubernetes import workloads
 
 OWN_PROPERTIES = """\
 apiVersion: v1
@@ -122,12 +122,12 @@ def test_last_config_map_of_a_name_and_namespace_counts(read_one: Callable[..., 
 
 def test_service_need_not_speak_of_kafka() -> None:
     content = b"apiVersion: v1\nkind: Service\nspec: {selector: {a: b}, ports: [{port: 9092}]}\n"
-    assert kubernetes.claims("public.yaml", content)
+    assert workloads.claims("public.yaml", content)
 
 
 def test_config_map_need_not_speak_of_kafka() -> None:
     content = OWN_PROPERTIES.replace("kafka-config", "settings").replace("KAFKA_", "")
-    assert kubernetes.claims("settings.yaml", content.encode())
+    assert workloads.claims("settings.yaml", content.encode())
 
 
 @pytest.mark.parametrize("kind", ["configMapRef", "secretRef"])

@@ -7,11 +7,11 @@ from collections.abc import Callable
 import pytest
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
-from kafkalint.facts.listeners.published_ports import exposure
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.findings import Report
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.source_interface import Reading
+from kafkalint.model.facts.listeners.published_ports import exposure
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.readers.interface import Reading
 
 SERVICE = """\
 ---

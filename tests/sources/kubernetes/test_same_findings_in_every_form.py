@@ -9,7 +9,7 @@ from textwrap import indent
 import pytest
 from pod_manifests import ADVERTISED, HEADLESS, POD_INDEX, POD_NAME, VARIABLES, stateful_set
 
-from kafkalint.findings import Report
+from kafkalint.engine.findings import Report
 
 SHARED = {
     "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": "2",

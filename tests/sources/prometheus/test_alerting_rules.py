@@ -9,10 +9,10 @@ from textwrap import indent
 
 import pytest
 
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 from kafkalint.fixes import rounds
 from kafkalint.fixes.risk import Consent
-from kafkalint.pipeline.audit import Options, audit_paths
 
 RULES = """\
 groups:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
 
 RULES = """\
 groups:

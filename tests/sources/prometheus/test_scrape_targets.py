@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.config.configuration import Configuration
-from kafkalint.facts.monitoring.metrics_pipeline import unscraped_controllers
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.config.configuration import Configuration
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.model.facts.monitoring.metrics_pipeline import unscraped_controllers
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
 COMPOSE = f"""\

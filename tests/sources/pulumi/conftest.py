@@ -9,10 +9,10 @@ import pytest
 from folders import claimed, write
 from stacks import ReadStacks
 
-from kafkalint.files.workspace import Files
-from kafkalint.findings import Notice
-from kafkalint.sources import pulumi
-from kafkalint.sources.pulumi.pulumi_clusters import read_stacks
+from kafkalint.core.notices import Notice
+from kafkalint.readers.cloud import pulumi
+from kafkalint.readers.cloud.pulumi.clusters import read_stacks
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture

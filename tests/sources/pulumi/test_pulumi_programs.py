@@ -8,7 +8,7 @@ import pytest
 from pulumi_reading import named
 from stacks import ReadStacks, plain
 
-from kafkalint.sources import pulumi
+from kafkalint.readers.cloud import pulumi
 
 Read = Callable[..., ReadStacks]
 

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from folders import claimed, write
 
-from kafkalint.files.workspace import Files
-from kafkalint.source_interface import Reading
-from kafkalint.sources import server_properties
+from kafkalint.readers.interface import Reading
+from kafkalint.readers.properties import brokers
+from kafkalint.workspace.workspace import Files
 
 ReadFolder = Callable[..., Reading]
 
@@ -23,6 +23,6 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ReadFolder:
     def reader(files: Mapping[str, str], variables: Mapping[str, str] | None = None) -> Reading:
         write(tmp_path, files)
         workspace = Files(variables)
-        return server_properties.read(claimed(server_properties, files, workspace), workspace)
+        return brokers.read(claimed(brokers, files, workspace), workspace)
 
     return reader

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.sources.server_properties import nearby_zookeeper
-from kafkalint.sources.server_properties import property_file_clusters as reading
+from kafkalint.readers.properties.brokers import clusters as reading
+from kafkalint.readers.properties.brokers import nearby_zookeeper
 
 
 def combined(number, voters, extra=""):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
 
 
 def only_node(reading):

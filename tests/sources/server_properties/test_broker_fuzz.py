@@ -6,10 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.files.workspace import Files
-from kafkalint.formats.text import Text
-from kafkalint.source_interface import SourceFile
-from kafkalint.sources import server_properties, zookeeper
+from kafkalint.readers.interface import SourceFile
+from kafkalint.readers.properties import brokers, zookeeper
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.workspace import Files
 
 pytestmark = pytest.mark.conformance
 
@@ -47,7 +47,7 @@ def test_any_text(texts):
         contents={path: text.encode("utf-8", "replace") for path, text in texts.items()}
     )
     files = [SourceFile(path, Text(path, text)) for path, text in texts.items()]
-    for source in (server_properties, zookeeper):
+    for source in (brokers, zookeeper):
         reading = source.read(files, workspace)
         taken = {path for cluster in reading.clusters for path in cluster.files}
         for path in taken - reading.consumed:

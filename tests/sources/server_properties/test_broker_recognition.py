@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.kafka.definitions import settings
-from kafkalint.sources import server_properties
-from kafkalint.sources.server_properties import server_properties_files
+from kafkalint.knowledge.definitions import settings
+from kafkalint.readers.properties import brokers
+from kafkalint.readers.properties.brokers import files
 
 ZOOKEEPER_BROKER = "broker.id=0\nlog.dirs=/var/lib/kafka\nzookeeper.connect=zk1:2181\n"
 COMBINED = """\
@@ -225,19 +225,13 @@ def test_a_brokers_unreadable_file_is_reported_whatever_stands_beside_its_settin
 
 
 def test_every_key_that_tells_a_broker_is_one_of_kafkas():
-    unknown = {
-        k
-        for k in server_properties_files.OWN | server_properties_files.SHARED
-        if not settings.exists_in_any_version(k)
-    }
+    unknown = {k for k in files.OWN | files.SHARED if not settings.exists_in_any_version(k)}
     assert unknown == set()
 
 
-@pytest.mark.parametrize(
-    "key", sorted(server_properties_files.OWN | server_properties_files.SHARED)
-)
+@pytest.mark.parametrize("key", sorted(files.OWN | files.SHARED))
 def test_no_file_that_would_be_read_goes_unclaimed(key):
-    assert server_properties.claims("server.properties", f"x=1\n{key} = 1\n".encode())
+    assert brokers.claims("server.properties", f"x=1\n{key} = 1\n".encode())
 
 
 def test_a_file_that_java_refuses_is_reported_where_it_is_a_brokers(read):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
 
 ROLE = "roles/kafka/templates/server.properties.j2"
 DEFAULTS = "roles/kafka/defaults/main.yml"

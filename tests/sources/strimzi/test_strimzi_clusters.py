@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.facts.listeners.published_ports import exposure
-from kafkalint.facts.listeners.resolved_listeners import listeners
-from kafkalint.facts.nodes.node_roles import broker_count
-from kafkalint.facts.quorum.voters import quorum
-from kafkalint.findings import Report
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.pipeline import audit
-from kafkalint.sources import strimzi
+from kafkalint.model.facts.listeners.published_ports import exposure
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.readers.kubernetes import strimzi
 
 KAFKA = """\
 apiVersion: kafka.strimzi.io/v1

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from terraform_folders import Evaluate, Folders, Read, read_folder
 
-from kafkalint.values import Value
+from kafkalint.core.values import Value
 
 
 @pytest.fixture

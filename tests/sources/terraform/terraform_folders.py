@@ -6,13 +6,13 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from kafkalint.cloud.resource import Resource, Stack, plain
-from kafkalint.files.workspace import Files
-from kafkalint.source_interface import SourceFile
-from kafkalint.sources import terraform
-from kafkalint.sources.terraform.root_module import RootModule
-from kafkalint.sources.terraform.terraform_clusters import _deep_calls, read_stacks
-from kafkalint.values import Value
+from kafkalint.core.values import Value
+from kafkalint.readers.cloud import terraform
+from kafkalint.readers.cloud.resource import Resource, Stack, plain
+from kafkalint.readers.cloud.terraform.clusters import _deep_calls, read_stacks
+from kafkalint.readers.cloud.terraform.root_module import RootModule
+from kafkalint.readers.interface import SourceFile
+from kafkalint.workspace.workspace import Files
 
 
 class Folders:

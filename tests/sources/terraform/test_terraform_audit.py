@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from folders import git
 
-from kafkalint.findings import Report
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.findings import Report
 
 Audit = Callable[..., Report]
 

@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 from terraform_folders import Evaluate, Read
 
-from kafkalint.cloud.assembled_text import Written
-from kafkalint.cloud.platforms import clusters
-from kafkalint.cloud.resource import Reference, plain
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.platforms import clusters
+from kafkalint.readers.cloud.resource import Reference, plain
 
 DECLARED = """
 variable "size" {}

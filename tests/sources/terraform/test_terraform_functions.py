@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 import terraform_installed
 
-from kafkalint.cloud.resource import plain
-from kafkalint.formats import hcl
-from kafkalint.formats.text import Text
-from kafkalint.sources.terraform.evaluation.evaluator import evaluate, evaluate_or_unknown
-from kafkalint.sources.terraform.evaluation.expression_scope import Scope
-from kafkalint.sources.terraform.evaluation.functions import table
-from kafkalint.sources.terraform.evaluation.terraform_values import EvaluationError
+from kafkalint.readers.cloud.resource import plain
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate, evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.functions import table
+from kafkalint.readers.cloud.terraform.evaluation.values import EvaluationError
+from kafkalint.syntax import hcl
+from kafkalint.syntax.text import Text
 
 CASES: list[tuple[str, Any]] = json.loads(
     Path(__file__).with_name("functions.json").read_text(encoding="utf-8")

@@ -15,9 +15,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from terraform_folders import Folders, read_folder
 
-from kafkalint.cloud.resource import Reference
-from kafkalint.sources.terraform.evaluation.functions import table
-from kafkalint.values import Value
+from kafkalint.core.values import Value
+from kafkalint.readers.cloud.resource import Reference
+from kafkalint.readers.cloud.terraform.evaluation.functions import table
 
 pytestmark = pytest.mark.conformance
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from terraform_folders import Read, read_folder
 
-from kafkalint.cloud.assembled_text import Written
-from kafkalint.cloud.resource import Reference
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.resource import Reference
 
 MODULE = """\
 variable "brokers" {

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from terraform_folders import Read
 
-from kafkalint.cloud.resource import Reference
-from kafkalint.sources.terraform.published_modules import address
-from kafkalint.values import Provenance
+from kafkalint.core.values import Provenance
+from kafkalint.readers.cloud.resource import Reference
+from kafkalint.readers.cloud.terraform.published_modules import address
 
 MSK = """\
 module "kafka" {

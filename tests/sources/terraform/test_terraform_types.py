@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 import terraform_installed
 
-from kafkalint.cloud.resource import plain
-from kafkalint.files.workspace import Files
-from kafkalint.sources.terraform.module import Module
-from kafkalint.sources.terraform.root_module import ModuleLoader, RootModule
-from kafkalint.sources.terraform.supplied_variables import SuppliedVariables
+from kafkalint.readers.cloud.resource import plain
+from kafkalint.readers.cloud.terraform.module import Module
+from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
+from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables
+from kafkalint.workspace.workspace import Files
 
 ROOT = """\
 variable "clusters" {

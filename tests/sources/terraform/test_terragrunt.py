@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from terraform_folders import Read
 
-from kafkalint.findings import AUTO, Report
-from kafkalint.pipeline import audit
-from kafkalint.sources import terraform
+from kafkalint.cli.pipeline import audit
+from kafkalint.engine.findings import AUTO, Report
+from kafkalint.readers.cloud import terraform
 
 MODULE = """\
 variable "name" {}

@@ -10,10 +10,10 @@ from typing import Any
 import pytest
 from terraform_documents import Answer
 
-from kafkalint.files.workspace import Files
-from kafkalint.findings import Notice
-from kafkalint.sources import terraform_json
-from kafkalint.sources.terraform_json.plan_clusters import read_file
+from kafkalint.core.notices import Notice
+from kafkalint.readers.cloud.terraform import plans
+from kafkalint.readers.cloud.terraform.plans.clusters import read_file
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture
@@ -30,7 +30,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Answe
         for name, text in files.items():
             (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_text(text)
-        assert terraform_json.claims(path, content.encode())
+        assert plans.claims(path, content.encode())
         workspace = Files()
         notices: list[Notice] = []
         text = workspace.read(path)

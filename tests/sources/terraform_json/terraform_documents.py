@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any, NamedTuple
 
-from kafkalint.cloud.resource import Resource, Stack
-from kafkalint.findings import Notice
-from kafkalint.values import Value
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Value
+from kafkalint.readers.cloud.resource import Resource, Stack
 
 CLUSTER = "aws_msk_cluster.orders"
 

@@ -9,8 +9,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from kafkalint.files import disk
-from kafkalint.pipeline.audit import Options, audit_paths
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.workspace import disk
 
 PLAN = Path(__file__).parent.parent / "deployments" / "public" / "plan" / "plan.json"
 

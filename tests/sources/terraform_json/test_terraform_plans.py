@@ -10,7 +10,7 @@ import pytest
 from stacks import plain
 from terraform_documents import CLUSTER, Answer, change, plan, resource
 
-from kafkalint.sources import terraform_json
+from kafkalint.readers.cloud.terraform import plans
 
 Read = Callable[..., Answer]
 
@@ -24,7 +24,7 @@ Read = Callable[..., Answer]
     ],
 )
 def test_terraforms_json_is_claimed_whatever_its_name(content: str) -> None:
-    assert terraform_json.claims("out", content.encode())
+    assert plans.claims("out", content.encode())
 
 
 @pytest.mark.parametrize(
@@ -39,7 +39,7 @@ def test_terraforms_json_is_claimed_whatever_its_name(content: str) -> None:
     ],
 )
 def test_other_files_are_not(path: str, content: str) -> None:
-    assert not terraform_json.claims(path, content.encode())
+    assert not plans.claims(path, content.encode())
 
 
 def test_values_are_those_of_the_plan(read: Read) -> None:

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 from folders import claimed, write
 
-from kafkalint.files.workspace import Files
-from kafkalint.source_interface import Reading
-from kafkalint.sources import zookeeper
+from kafkalint.readers.interface import Reading
+from kafkalint.readers.properties import zookeeper
+from kafkalint.workspace.workspace import Files
 
 
 @pytest.fixture

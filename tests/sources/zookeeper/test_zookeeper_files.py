@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from kafkalint.sources import zookeeper
-from kafkalint.sources.zookeeper.zoo_cfg_files import OWN
+from kafkalint.readers.properties import zookeeper
+from kafkalint.readers.properties.zookeeper.files import OWN
 
 ALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
 TIMED = ALONE + "initLimit=10\nsyncLimit=5\n"

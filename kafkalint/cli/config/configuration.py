@@ -1,0 +1,326 @@
+"""`.kafkalint.yaml`: what a team has decided about its deployments.
+
+The nearest one above the checked paths counts, up to the root of their repository. Patterns and
+paths in it start from its folder; `schemas/config.schema.json` says what it may hold.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from kafkalint.core.errors import FileError, InputError, UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import Record, field, replace
+from kafkalint.engine import catalogue
+from kafkalint.engine.findings import FOR_PRODUCTION, Environment
+from kafkalint.engine.suppression import Entry
+from kafkalint.workspace import disk
+from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.environment_files import PRODUCTION, telling_word
+from kafkalint.workspace.exclusion import PathPatterns
+
+if TYPE_CHECKING:
+    from kafkalint.engine.rule import Rule
+    from kafkalint.model import Cluster
+    from kafkalint.syntax.checked_yaml import Path
+
+NAME = ".kafkalint.yaml"
+
+OPTIONS = {
+    "select": "select",
+    "ignore": "ignore",
+    "fail-on": "fail_on",
+    "kafka-version": "kafka_version",
+    "rules": "rules_dirs",
+    "baseline": "baseline",
+    "bootstrap": "bootstrap",
+    "command-config": "command_config",
+    "environment": "environment",
+}
+"""Keys that set an option of the command line, and the name of its parameter. The last three are
+those of a cluster below `live`."""
+
+
+class Configuration(Record):
+    """The content of one file; without a `path` there is none.
+
+    `folder` is absolute: what patterns and paths start from. `notices` say what does not count.
+    """
+
+    path: str = ""
+    folder: str = ""
+    text: str = ""
+    values: Mapping[str, Any] = field(default_factory=dict)
+    is_all_checked: bool = False  # all files below its folder: what matches nothing is a mistake
+    notices: tuple[Notice, ...] = ()
+
+    def __post_init__(self) -> None:
+        # Compile the patterns now, so that an invalid one is reported before the audit starts.
+        _ = self.environments, self.clusters, self.excluded, self.suppressions, self.alerts
+
+    @cached_property
+    def environments(self) -> Mapping[str, PathPatterns]:
+        """The files of each environment."""
+        return self._patterns_by_name("environments")
+
+    @cached_property
+    def clusters(self) -> Mapping[str, PathPatterns]:
+        """The files of each named cluster."""
+        return self._patterns_by_name("clusters")
+
+    @cached_property
+    def excluded(self) -> tuple[PathPatterns, ...]:
+        """The files that are not checked."""
+        return (self._patterns("exclude"),) if "exclude" in self.values else ()
+
+    @cached_property
+    def suppressions(self) -> Sequence[Entry]:
+        """The entries of `suppress`."""
+        return [*map(self._suppression, range(len(self.values.get("suppress", ()))))]
+
+    @cached_property
+    def alerts(self) -> tuple[str, ...]:
+        """The paths of alerting rules, relative to the working directory."""
+        paths = self.values.get("alerts", ())
+        return tuple(_shown(os.path.join(self.folder, path)) for path in paths)
+
+    @cached_property
+    def zones(self) -> Mapping[str, str]:
+        """The zone of each host."""
+        return {
+            host: zone for zone, hosts in self.values.get("zones", {}).items() for host in hosts
+        }
+
+    def _patterns_by_name(self, key: str) -> Mapping[str, PathPatterns]:
+        return {name: self._patterns(key, name) for name in self.values.get(key, ())}
+
+    def error(self, where: Path, message: str, name: str = "") -> FileError:
+        """A mistake in the value at `where`, or in the key `name` there."""
+        from kafkalint.syntax import checked_yaml
+
+        return checked_yaml.error(self.path, self.text, where, message, -len(name))
+
+    def _line(self, *where: str | int) -> int:
+        from kafkalint.syntax import checked_yaml
+
+        return checked_yaml.line_of(self.path, self.text, where)
+
+    def options(self, cluster: str = "") -> dict[str, Any]:
+        """What the file sets of the command line's options, by the names of their parameters.
+
+        `cluster` is a running cluster that the file names. Raises UsageError for another one.
+        """
+        values = {**self.values}
+        if cluster:
+            values |= self._running(cluster)
+        options = {name: values[key] for key, name in OPTIONS.items() if key in values}
+        if "rules" in values:
+            folders = enumerate(values["rules"])
+            options["rules_dirs"] = [self._inside(("rules", at), folder) for at, folder in folders]
+        if "baseline" in values:
+            options["baseline"] = self._inside(("baseline",), values["baseline"])
+        return options
+
+    def option_error(self, option: str, message: str) -> FileError:
+        """A mistake in what sets `option`."""
+        return self.error((next(key for key, name in OPTIONS.items() if name == option),), message)
+
+    def _running(self, name: str) -> Mapping[str, Any]:
+        clusters = self.values.get("live", {})
+        if name not in clusters:
+            names = f"it has {', '.join(clusters)}" if clusters else "add it below `live:`"
+            where = self.path or NAME
+            # The name is not repeated: `-X sasl.password PASSWORD` makes one of a password.
+            raise UsageError(f"{where} has no running cluster of that name", remedy=names)
+        cluster = {**clusters[name], "bootstrap": [clusters[name]["bootstrap"]]}
+        if "command-config" in cluster:
+            cluster["command-config"] = _shown(os.path.join(self.folder, cluster["command-config"]))
+        return cluster
+
+    def _inside(self, where: Path, written: str) -> str:
+        """A path of the file, seen from the working directory; it may not lead elsewhere."""
+        path = os.path.normpath(os.path.join(self.folder, written))
+        if Boundary([self.folder]).objection(path):
+            raise self.error(where, f"'{written}' is outside the repository")
+        return _shown(path)
+
+    def applied_to(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+        """Return the clusters with the zones of machines and the threshold that the file sets."""
+        if not self.zones and "min-isr" not in self.values:
+            return tuple(clusters)
+        threshold = int(self.values.get("min-isr", 2))
+        return tuple(replace(x, zones=self.zones, required_min_isr=threshold) for x in clusters)
+
+    def unmatched(self, paths: Collection[str]) -> Iterator[Notice]:
+        """Clusters that it lists, of which no file is among `paths`."""
+        for name, patterns in self.clusters.items():
+            if not any(map(patterns.match, paths)):
+                line = self._line("clusters", name)
+                message = f"no Kafka file here matches the patterns of cluster '{name}'"
+                yield Notice("suppression", self.path, line, message)
+
+    def environment(self, cluster: Cluster) -> Environment | None:
+        """What the file says that a cluster is for: the first that names one of its files.
+
+        A folder for production stays so, wherever the modules lie that it calls.
+        """
+        is_folder = cluster.path not in cluster.files
+        own = [each for each in cluster.own_files if self.environment_name(each) in FOR_PRODUCTION]
+        for name, patterns in self.environments.items():
+            if any(map(patterns.match, own if is_folder and own else cluster.files)):
+                return Environment(name, f"it matches {patterns} in {self.path}")
+        return None
+
+    def environment_name(self, path: str) -> str:
+        """What the file says that a path is for; "" if nothing."""
+        return next((name for name, each in self.environments.items() if each.match(path)), "")
+
+    def is_for_production(self, path: str) -> bool:
+        """Whether the file says so of a path, or else a word of that path does."""
+        name = self.environment_name(path)
+        return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
+
+    def judge_by(self, rules: Sequence[Rule]) -> None:
+        """Give `rules` the severities of the file. Raises FileError for an unknown rule."""
+        keys = ("select", "ignore", "severity", "mandatory")
+        used = [name for key in keys for name in self.values.get(key, ())]
+        known = catalogue.selectors(rules, [*used, *(entry.rule for entry in self.suppressions)])
+        for key in keys:
+            for at, name in enumerate(names := self.values.get(key, ())):
+                if name not in known:
+                    problem = catalogue.no_such(name, known)
+                    message = f"{problem.message}; {problem.remedy}"
+                    if isinstance(names, dict):
+                        raise self.error((key, name), message, name)
+                    raise self.error((key, at), message)
+        for index, entry in enumerate(self.suppressions):
+            if entry.rule not in known:
+                problem = catalogue.no_such(entry.rule, known)
+                where = ("suppress", index, "rule")
+                raise self.error(where, f"{problem.message}; {problem.remedy}")
+        for rule in rules:
+            rule.configure_severities(self.values.get("severity", {}))
+
+    def _suppression(self, index: int) -> Entry:
+        entry = self.values["suppress"][index]
+        files = self._patterns("suppress", index, "files") if "files" in entry else None
+        reason = " ".join(
+            [entry["reason"], *(f"until {day}" for day in [entry.get("until")] if day)]
+        )
+        line = self._line("suppress", index)
+        return Entry(line, entry["rule"], entry.get("subject", "*"), files, reason)
+
+    def _patterns(self, *where: str | int) -> PathPatterns:
+        """The patterns at `where`. Raises FileError where one is broken."""
+        patterns: Any = self.values
+        for key in where:
+            patterns = patterns[key]
+        for index, pattern in enumerate(patterns):
+            try:
+                PathPatterns([pattern])
+            except UsageError as problem:
+                raise self.error((*where, index), problem.message) from None
+        return PathPatterns(patterns, self.folder)
+
+
+def read(path: str, revision: str = "") -> Configuration:
+    """The configuration in the file that the user named, seen from the working directory.
+
+    With a Git `revision`, as it is there. Raises UsageError where there is none.
+    """
+    try:
+        content = _committed(path, revision) if revision else disk.content(path)
+    except FileNotFoundError:
+        content = None
+    except InputError as problem:
+        raise UsageError(problem.message, path=path) from None
+    if content is None:
+        where = f" in {revision}" if revision else ""
+        raise UsageError(f"configuration file does not exist{where}", path=path)
+    return _parsed(_shown(path), os.getcwd(), content)
+
+
+def find(paths: Sequence[str], revision: str = "") -> Configuration:
+    """The nearest file above all of `paths`, as it is in the Git `revision` if one is given.
+
+    Raises FileError for a mistake in it.
+    """
+    folder = _common_folder(paths)
+    top = _highest(folder, revision)
+    notices: tuple[Notice, ...] = ()
+    while True:
+        path = os.path.join(folder, NAME)
+        present = _content(path, top) if disk.exists(path) else None
+        content = _committed(path, revision) if revision else present
+        if content is not None:
+            parsed = _parsed(_shown(path), folder, content)
+            notices += _changes(path, revision, present != content)
+            is_all_checked = folder in map(os.path.abspath, paths)
+            return replace(parsed, notices=notices, is_all_checked=is_all_checked)
+        if present is not None:
+            notices += _changes(path, revision, True)
+        if folder == top:
+            return Configuration(notices=notices)
+        folder = os.path.dirname(folder)
+
+
+def _shown(path: str) -> str:
+    """`path` from the working directory."""
+    return os.path.relpath(path).replace(os.sep, "/")
+
+
+def _common_folder(paths: Sequence[str]) -> str:
+    folders = [
+        path if os.path.isdir(path) else os.path.dirname(path)
+        for path in map(os.path.abspath, paths)
+    ]
+    return os.path.commonpath(folders) if folders else os.getcwd()
+
+
+def _highest(folder: str, revision: str) -> str:
+    """The last folder to look in: the repository's, or the working directory without one.
+
+    A pull request can make any folder a submodule or a link to one: the `revision`'s own counts.
+    """
+    here, own = os.getcwd(), disk.repository(".")
+    if revision and own and os.path.join(folder, "").startswith(os.path.join(own, "")):
+        return own
+    is_below = os.path.join(folder, "").startswith(os.path.join(here, ""))
+    return disk.repository(folder) or (here if is_below else folder)
+
+
+def _content(path: str, top: str) -> bytes:
+    """Raises UsageError where the file leads out of the folder `top` or cannot be read."""
+    try:
+        return Boundary([top]).content(path)
+    except (InputError, OSError) as problem:
+        reason = problem.message if isinstance(problem, InputError) else disk.say(problem)
+        raise UsageError(reason, path=_shown(path)) from None
+
+
+def _committed(path: str, revision: str) -> bytes | None:
+    from kafkalint.workspace import git
+
+    return git.committed(revision, path)
+
+
+def _changes(path: str, revision: str, is_changed: bool) -> tuple[Notice, ...]:
+    """What to say of a file that is another one in `revision`."""
+    if not revision or not is_changed:
+        return ()
+    message = f"changes since {revision} are ignored"
+    return (Notice("suppression", _shown(path), 0, message),)
+
+
+def _parsed(path: str, folder: str, content: bytes) -> Configuration:
+    from kafkalint.syntax import checked_yaml
+
+    try:
+        text = content.decode()
+    except UnicodeDecodeError:
+        raise FileError("cannot be read: not UTF-8 text", path=path) from None
+    values = checked_yaml.validate(path, text, "config") if text.strip() else {}
+    return Configuration(path, folder, text, values)

@@ -1,0 +1,52 @@
+"""A first file of alerting rules, on the metrics that the exporters of a deployment report."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from kafkalint.fixes.alert_edits import rule
+from kafkalint.knowledge import signals
+from kafkalint.model import Cluster
+from kafkalint.model.facts.monitoring.alert_coverage import (
+    proposed_expression,
+    recommended,
+    watched_signals,
+)
+from kafkalint.model.facts.nodes.roles import OPERATORS
+
+FIRST = ("under-replicated partitions", "offline partitions", "consumer lag")
+"""The signals that have rules of their own."""
+_RESOURCE = """\
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: kafka
+spec:
+"""
+
+
+def expressions(clusters: Sequence[Cluster]) -> dict[str, str]:
+    """Signals that nothing watches yet, with the expressions of alerts; "" if none is possible."""
+    unwatched = {
+        signal: [
+            each
+            for each in clusters
+            if signal in (*FIRST, *recommended(each))
+            and watched_signals(each)[signal].or_else(False) is not True
+        ]
+        for signal in signals.load()
+    }
+    return {
+        signal: next(filter(None, (proposed_expression(each, signal) for each in group)), "")
+        for signal, group in unwatched.items()
+        if group
+    }
+
+
+def text(clusters: Sequence[Cluster], alerts: dict[str, str]) -> str:
+    """The file: a resource where an operator runs Kafka, otherwise a rule file of Prometheus."""
+    is_resource = any(cluster.platform in (*OPERATORS, "kubernetes") for cluster in clusters)
+    lines = ["groups:", "  - name: kafka", "    rules:"]
+    lines += [f"      {line}" for signal in alerts for line in rule(signal, alerts[signal])]
+    indent = "  " if is_resource else ""
+    return (_RESOURCE if is_resource else "") + "".join(f"{indent}{line}\n" for line in lines)

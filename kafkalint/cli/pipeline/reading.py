@@ -1,0 +1,308 @@
+"""From paths to clusters: finds the files, has each source read its own, joins what they say."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from kafkalint import readers
+from kafkalint.cli.pipeline import indirect_files
+from kafkalint.core import crashes, processor_time
+from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value
+from kafkalint.core.visible import visible
+from kafkalint.engine import environments
+from kafkalint.engine.findings import AUTO
+from kafkalint.model import Alert, Cluster, ScrapeTarget
+from kafkalint.readers import Source
+from kafkalint.readers.assembly import join, named_files
+from kafkalint.readers.cloud.terraform import plans
+from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.properties import brokers
+from kafkalint.syntax.escapes import unescaped
+from kafkalint.workspace import discovery
+from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.environment_files import DEVELOPMENT, telling_word
+from kafkalint.workspace.exclusion import Excluded
+from kafkalint.workspace.git import TrackedFiles
+from kafkalint.workspace.workspace import Files
+
+if TYPE_CHECKING:
+    from kafkalint.cli.pipeline.audit import Options
+
+STANDARD_INPUT = "-"
+
+_OVERWRITTEN = (
+    "differs from what Git tracks and is new, so it is judged without the files around it: "
+    "check before steps change it"
+)
+_PACKED = "packed charts are not read: check the output of `helm template`"
+
+
+def read_clusters(
+    paths: Sequence[str], options: Options, tracked: TrackedFiles | None = None
+) -> tuple[tuple[Cluster, ...], tuple[Notice, ...], Files]:
+    """The clusters described at `paths`, what there is to say about the files, and these.
+
+    `tracked` is what Git has said already, which a stranger's patterns can make it slow to say.
+    Raises UsageError for paths that do not exist.
+    """
+    stdin = _standard_input(paths, options)
+    on_disk = [path for path in paths if path != STANDARD_INPUT]
+    supplied = (*options.var_files, *options.private_files)
+    boundary = Boundary(
+        [*on_disk, *stdin], supplied, options.contents, options.suppressions_from, tracked
+    )
+    files = Files(options.variables, stdin, options.var_files, boundary)
+    if options.suppressions_from:  # a stranger's functions could show it in pieces
+        files.concealed.update(files.supplied_texts(only_private=True))
+    known = {source.NAME: source for source in readers.load()}
+    notices: list[Notice] = []
+    claims = _claims(known, notices)
+    configuration = options.configuration
+    excluded = Excluded(options.exclude, configuration.excluded)
+    discovered = discovery.discover(
+        on_disk,
+        claims,
+        excluded,
+        stdin,
+        options.gitignore,
+        boundary,
+        options.beside,
+        configuration.alerts,
+        lambda path: configuration.environment_name(path) or _purpose(path),
+    )
+    notices += discovered.notices
+    files.is_excerpt = bool(discovered.named_files)
+    processor_time.allow(len(discovered.files))
+    claimed: dict[str, list[SourceFile]] = {name: [] for name in known}
+    for take in (indirect_files.rendered, indirect_files.listed):
+        for name, taken in take(discovered, excluded, files, claims, notices):
+            claimed[name].append(taken)
+    for file in discovered.files:
+        if any(chart.covers(file.path) for chart in files.charts):
+            continue
+        with crashes.contained(notices, "decoding it", file.path):
+            try:
+                text = files.take(file.path, file.written)
+            except InputError as problem:
+                notices.append(
+                    _unread_notice(file, problem, known, file.path in discovered.named_files)
+                )
+                continue
+            if not file.named:
+                files.beside |= {file.path}
+            for name in file.sources:
+                claimed[name].append(SourceFile(file.path, text, file.named))
+    readings = _Readings(known, claimed, discovered.named_files, files, options)
+    nothing: tuple[Cluster, ...] = ()
+    assembled = crashes.skip_crash(
+        lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
+        [indirect_files.with_value_files(each, files) for each in readings.clusters()],
+        nothing,
+        lambda error, cluster: notices.append(
+            crashes.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)
+        ),
+    )
+    alerts, targets = readings.monitoring()
+    if alerts or targets:
+        from kafkalint.readers.assembly import watched
+
+        with_alerts = watched.watched(assembled, alerts, configuration.alerts)
+        assembled = watched.scraped(with_alerts, targets, configuration.alerts)
+    if addresses := readings.sought():
+        from kafkalint.readers.assembly import sought
+
+        assembled = sought.connect(assembled, addresses)
+    judged = readings.judged(configuration.applied_to(assembled))
+    clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
+    with crashes.contained(notices, "choosing the environments of mounted files"):
+        mounted = _mounted_elsewhere(claimed.get(brokers.NAME, ()), judged, options)
+        options = replace(options, standalone=options.standalone | mounted)
+    if options.standalone != readings.standalone:
+        return read_clusters(paths, options, files.tracked)
+    judged_files = {path for cluster in clusters for path in cluster.files}
+    notices += [
+        Notice("skipped", path, 0, _PACKED)
+        for path in discovered.packed_charts
+        if f"{path.rpartition('charts/')[0]}Chart.yaml" not in judged_files
+    ]
+    left_out = {each for each in files.left_out if not excluded.ignores(each.path)}
+    all_notices = sorted(boundary.notices({*notices, *readings.notices(clusters), *left_out}))
+    # On one line each: what a file says must not look like advice below it.
+    shown = tuple([notice._replace(message=visible(notice.message)) for notice in all_notices])
+    return clusters, shown, files
+
+
+def _mounted_elsewhere(
+    files: Iterable[SourceFile], clusters: Sequence[Cluster], options: Options
+) -> set[str]:
+    """Those of `files` that are for production, and that only other environments use."""
+    configuration = options.configuration
+    paths = {file.path for file in files if configuration.is_for_production(file.path)}
+    if not paths or options.environment != AUTO:
+        return set()
+    users = [each for each in clusters if not paths.isdisjoint(each.used_files)]
+    kept = [
+        each.used_files
+        for each in users
+        if (configuration.environment(each) or environments.choose(each)).is_production
+    ]
+    return {path for each in users for path in paths & each.used_files}.difference(*kept)
+
+
+def _unread_notice(
+    file: discovery.ClaimedFile, problem: InputError, known: Mapping[str, Source], is_named: bool
+) -> Notice:
+    for name in file.sources:
+        refusal = getattr(known[name], "refusal", None)
+        kind, message = refusal(file.content) if refusal is not None else ("", "")
+        if kind:
+            return Notice("unreadable" if is_named else kind, file.path, problem.line, message)
+    may_deploy = discovery.looks_like_kafka(file.path) or discovery.is_read_by_name(file.path)
+    kind = "unreadable" if may_deploy or b"kafka" in file.content.lower() else "skipped"
+    return Notice(kind, file.path, problem.line, problem.message)
+
+
+class _Readings:
+    """What each source makes of its files, without what another one reads as a part of its own."""
+
+    def __init__(
+        self,
+        known: Mapping[str, Source],
+        claimed: Mapping[str, Sequence[SourceFile]],
+        named_paths: frozenset[str],
+        files: Files,
+        options: Options,
+    ) -> None:
+        self.known = known
+        self.believes_plans = not options.suppressions_from  # else a stranger wrote them
+        self.standalone = options.standalone
+        self.files = files
+        self.claimed = claimed
+        self.named = {
+            file.path for claimed_files in claimed.values() for file in claimed_files if file.named
+        }
+        claimed_paths = {file.path for claimed_files in claimed.values() for file in claimed_files}
+        self.named_parts = named_paths - claimed_paths
+        self.readings: dict[str, Reading] = {}
+        self.crashes: list[Notice] = []
+        read: dict[str, list[SourceFile]] = {}
+        for name in (*claimed, *claimed):  # what a later source takes, an earlier one reads again
+            taken = self._taken_from(name)
+            left = [file for file in claimed[name] if file.path not in taken]
+            if (left and read.get(name) != left) or (name in read and not left):
+                self.readings[name] = self._read(name, left)
+                read[name] = left
+
+    def clusters(self) -> list[Cluster]:
+        """All that was read, asked about or not: what is not may be the rest of what is."""
+        return [
+            replace(cluster, reader=name)
+            for name, reading in self.readings.items()
+            for cluster in reading.clusters
+        ]
+
+    def monitoring(self) -> tuple[list[Alert], list[ScrapeTarget]]:
+        """All alerts and scrape targets that no file gives to a cluster."""
+        readings = self.readings.values()
+        return (
+            [alert for reading in readings for alert in reading.alerts],
+            [target for reading in readings for target in reading.scrape_targets],
+        )
+
+    def sought(self) -> list[Value[str]]:
+        """The addresses at which programs look for Kafka."""
+        return [address for reading in self.readings.values() for address in reading.sought]
+
+    def judged(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+        """The clusters that a file which the user named is part of."""
+        return tuple(cluster for cluster in clusters if self._is_named(cluster))
+
+    def notices(self, clusters: Iterable[Cluster]) -> list[Notice]:
+        """The notices, except for files that are neither named nor part of `clusters`.
+
+        What one combination of files leaves out may be judged in another.
+        """
+        beside = {file.path for files in self.claimed.values() for file in files} - self.named
+        beside = beside.difference(*(cluster.files for cluster in clusters))
+        notices = [notice for reading in self.readings.values() for notice in reading.notices]
+        judged = {
+            ("skipped", node.anchor.path, node.anchor.line)
+            for cluster in clusters
+            for node in cluster.nodes
+        }
+        notices = [notice for notice in notices if notice[:3] not in judged]
+        return [notice for notice in notices if notice.path not in beside] + self.crashes
+
+    def _read(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
+        groups: dict[str, list[SourceFile]] = {}
+        for file in claimed_files:
+            groups.setdefault(self.files.trust_group(file.path), []).append(file)
+        whole = Reading()
+        for path in groups.keys() & {file.path for file in claimed_files}:
+            whole.cut_short(path, _OVERWRITTEN)
+        for group, together in groups.items():
+            self.files.is_private = bool(group)
+            whole.add(self._read_together(name, together))
+        self.files.is_private = False
+        return whole
+
+    def _read_together(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
+        return crashes.skip_crash(
+            lambda files: self.known[name].read(files, self.files),
+            claimed_files,
+            Reading(),
+            lambda error, file: self.crashes.append(
+                crashes.notice(error, f"reading it as {name}", file.path)
+            ),
+        )
+
+    def _taken_from(self, name: str) -> set[str]:
+        """The files that are parts of what other sources describe, if any of that is judged."""
+        return {
+            path
+            for other, reading in self.readings.items()
+            if other != name and self.judged(reading.clusters)
+            if self.believes_plans or other != plans.NAME
+            for path in reading.consumed
+            if name != brokers.NAME or path not in self.standalone
+        }
+
+    def _is_named(self, cluster: Cluster) -> bool:
+        if not self.named.isdisjoint(cluster.files):
+            return True
+        return bool(self.named_parts) and not self.named_parts.isdisjoint(cluster.used_files)
+
+
+def _purpose(path: str) -> str:
+    """What its words say that it is for: a link can put a file of development into production."""
+    word = telling_word(path).lower()
+    return word and ("development" if word in DEVELOPMENT else "production")
+
+
+def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Claims:
+    claims_by_source = tuple((name, source.claims) for name, source in known.items())
+
+    def claims(path: str, content: bytes) -> tuple[str, ...]:
+        content = unescaped(content)
+        try:
+            return tuple([name for name, claim in claims_by_source if claim(path, content)])
+        except Exception as error:
+            notices.append(crashes.notice(error, "recognising it", path))
+            return ()
+
+    return claims
+
+
+def _standard_input(paths: Sequence[str], options: Options) -> dict[str, bytes]:
+    if STANDARD_INPUT not in paths:
+        return {}
+    if options.stdin is None or not options.stdin_filename:
+        raise UsageError(
+            'the path "-" reads standard input, which needs a file name',
+            remedy="kafkalint check --stdin-filename docker-compose.yml - < FILE",
+        )
+    return {options.stdin_filename: options.stdin}

@@ -1,0 +1,101 @@
+"""Names and addresses of machines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known
+
+_LOOPBACK = frozenset({"localhost", "localhost.localdomain", "::1", "[::1]"})
+DOCKER_HOST = frozenset(
+    {
+        "host.docker.internal",
+        "gateway.docker.internal",
+        "docker.for.mac.localhost",
+        "docker.for.mac.host.internal",
+        "docker.for.win.localhost",
+    }
+)
+"""The names by which containers find the machine that runs them."""
+_PRIVATE = frozenset("corp home internal intranet lan local localdomain private svc test".split())
+"""Domain suffixes that cannot be registered, so that no public authority signs for them."""
+_PRIVATE_ADDRESS = regex(r"(?:10|127|192\.168|172\.(?:1[6-9]|2\d|3[01]))\.[\d.]+\Z")
+SERVERS = regex(
+    r"""(?ix)
+      (?:(?<![a-z]) | (?<=kafka))
+      (?: bootstrap[_.-]?(?:servers?|ur[il]s?) | broker[_.-]?(?:s|list|connect|ur[il]s?)
+        | kafka[_.-](?:servers?|hosts?|ur[il]s?|address(?:es)?|endpoints?) | -b )
+      ["']? \s* (?:=>|[=:\s]) \s* (?:-\s+|\[\s*)? ["']?
+      (?P<servers> (?:[a-z_]+://)?[\w.-]+:\d+ (?:,\s*(?:[a-z_]+://)?[\w.-]+:\d+)* ) (?![\w/:.-])
+    """
+)
+"""Where a variable, a command line or a configuration in one of them names the first address."""
+_SHORTEST = 4  # letters of a word that can be told from another one with a slip in it
+
+
+def is_zone_label(key: str) -> bool:
+    """Return whether a label of Kubernetes or Swarm holds the availability zone of a machine."""
+    name = key.lower().replace("_", "-").rpartition("/")[2].rpartition(".")[2]
+    return name in ("zone", "zone-id", "availability-zone", "az")
+
+
+def is_loopback(host: str) -> bool:
+    """Only the machine (or container) itself is behind it: localhost, 127.0.0.0/8, ::1."""
+    host = host.strip().lower()
+    return host in _LOOPBACK or host.startswith("127.")
+
+
+def is_private(host: str) -> bool:
+    """Whether its name or address means something in its own network only."""
+    host = host.strip().lower()
+    is_own = host.rpartition(".")[2] in _PRIVATE or "." not in host
+    return is_own or _PRIVATE_ADDRESS.match(host) is not None
+
+
+def is_address(host: str) -> bool:
+    """Whether it is an IPv4 address, and no name."""
+    return host.replace(".", "").isdecimal()
+
+
+def is_private_address(host: str) -> bool:
+    """Whether it is an address that other networks have as well."""
+    return _PRIVATE_ADDRESS.match(host) is not None
+
+
+def misspelt(host: str, names: Iterable[str]) -> str:
+    """The one of `names` that `host` misspells; "" if it is one of them, or like none."""
+    known = [name.lower() for name in names]
+    if host in known or "." in host:
+        return ""
+    return next((name for name in known if "." not in name and _is_alike(host, name)), "")
+
+
+def _is_alike(one: str, other: str) -> bool:
+    """Whether a separator is the difference, or a letter too many, too few or at a wrong place.
+
+    Another letter or number is often another machine: kafka-a and kafka-b.
+    """
+    words, others = (name.replace("_", "-").split("-") for name in (one, other))
+    if len(words) != len(others):
+        return "".join(words) == "".join(others)
+    pairs = (sorted(pair, key=len) for pair in zip(words, others, strict=True))
+    return all(short == long or _is_slip(short, long) for short, long in pairs)
+
+
+def _is_slip(short: str, long: str) -> bool:
+    if len(short) < _SHORTEST:
+        return False
+    if len(short) == len(long):
+        differing = "".join(a + b for a, b in zip(short, long, strict=True) if a != b)
+        return len(differing) == 4 and differing.isalpha() and differing == differing[::-1]
+    return any(a.isalpha() and long[:i] + long[i + 1 :] == short for i, a in enumerate(long))
+
+
+_FILE_SERVER = regex(r"(?i)nfs|efs|cephfs|gluster|azure-?file|smb|cifs|sshfs")
+
+
+def file_server(name: Value[str]) -> Value[str]:
+    """The kind of file server that a storage class or volume driver is named after, if any."""
+    kind = _FILE_SERVER.search(name.or_else("") or "")
+    return known(kind[0].lower(), *name.origins) if kind else absent()

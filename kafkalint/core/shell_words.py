@@ -1,0 +1,24 @@
+"""Text from outside as words of a command, which sh, bash, zsh and fish all read alike."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable
+
+from kafkalint.core.regex import regex
+
+_ESCAPE = regex(r"\\(?=[\\']|\Z)")
+"""A backslash that is an escape for fish, even between single quotes."""
+
+
+def quote(text: str) -> str:
+    """`text` as one word. Without quotes, zsh expands `=ls`, and fish `%self`."""
+    return "\\\\".join(
+        f"'{part}'" if part[:1] in ("=", "%") and shlex.quote(part) == part else shlex.quote(part)
+        for part in _ESCAPE.split(text)
+    )
+
+
+def join(words: Iterable[str]) -> str:
+    """A command of these words."""
+    return " ".join(map(quote, words))

@@ -1,0 +1,153 @@
+"""The rules at hand: those that ship with kafkalint and those of the user's own folders."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean
+from kafkalint.core.package_data import data_path, read_data
+from kafkalint.engine.rule import Rule
+from kafkalint.workspace import disk
+from kafkalint.workspace.boundary import Boundary
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from kafkalint.cli.config.configuration import Configuration
+
+_FORMER_GROUPS = {"compose": "containers", "hygiene": "settings"}
+"""Groups that were renamed: command lines and files of users go on working."""
+
+
+def load(
+    folders: Sequence[str] = (),
+    select: Sequence[str] = (),
+    ignore: Sequence[str] = (),
+    configuration: Configuration | None = None,
+    base: str = "",
+) -> list[Rule]:
+    """Built-in rules and those in `folders`, narrowed to the ids and groups asked for.
+
+    `configuration` sets severities. `base` is as for `Boundary`: a stranger wrote what came later.
+
+    Raises FileError for a broken rule, UsageError for a folder, id or group that is not there.
+    """
+    rules = built_in()
+    for folder in folders:
+        rules += user_rules(folder, {rule.id: rule for rule in rules}, base)
+    if configuration is not None:
+        configuration.judge_by(rules)
+    known = selectors(rules, (*select, *ignore))
+    select, ignore = _current(select, known), _current(ignore, known)
+    for name in (*select, *ignore):
+        if name not in known:
+            raise no_such(name, known)
+    return [rule for rule in rules if _narrow(rule, {*select}, {*ignore})]
+
+
+def selectors(rules: Sequence[Rule], names: Iterable[str]) -> set[str]:
+    """Return all ids and groups, and `rule/code` for the rules that `names` refer to that way."""
+    qualified = {name.partition("/")[0] for name in names if "/" in name}
+    codes = {f"{rule.id}/{code}" for rule in rules if rule.id in qualified for code in rule.codes}
+    return codes.union(*((rule.id, rule.group) for rule in rules))
+
+
+def _narrow(rule: Rule, select: set[str], ignore: set[str]) -> bool:
+    """Disable the codes of a rule that the user excludes, and return whether any are left."""
+
+    def is_enabled(code: str) -> bool:
+        names = rule.selectors(code)
+        return (not select or not select.isdisjoint(names)) and ignore.isdisjoint(names)
+
+    if not any(name.startswith(f"{rule.id}/") for name in select | ignore):
+        return is_enabled(rule.id)
+    rule.disabled_codes = frozenset(code for code in rule.codes if not is_enabled(code))
+    return len(rule.disabled_codes) < len(rule.codes)
+
+
+def _current(names: Sequence[str], known: set[str]) -> list[str]:
+    """The names, with today's name for a group that was renamed."""
+    return [name if name in known else _FORMER_GROUPS.get(name, name) for name in names]
+
+
+def find(name: str, rules: Iterable[Rule]) -> Rule | None:
+    """The rule called `name`."""
+    return next((rule for rule in rules if rule.id == name), None)
+
+
+def built_in() -> list[Rule]:
+    """The rules that ship with kafkalint, by group and id."""
+    root = data_path("rules")
+    rules: list[Rule] = []
+    for group in sorted(os.listdir(root)):
+        folder = os.path.join(root, group)
+        for name in sorted(os.listdir(folder)) if os.path.isdir(folder) else ():
+            if name.endswith(".yaml"):
+                text = read_data("rules", group, name).decode()
+                rules.append(Rule(f"rules/{group}/{name}", group, text))
+    return rules
+
+
+def user_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
+    """The rules in `folder` and below, checked entirely. Raises FileError, UsageError."""
+    from pathlib import Path
+
+    root = Path(folder)
+    try:
+        boundary = Boundary([folder], base=base)  # a checkout may hold links to what is no rule
+        paths = sorted(_rule_files(root, boundary))
+    except OSError:
+        raise UsageError(f"rules folder '{folder}' does not exist") from None
+    if not paths:
+        raise UsageError(f"no rules in '{folder}'", remedy="rules are files named <id>.yaml")
+    rules: list[Rule] = []
+    for path in paths:
+        group = path.parent.name if path.parent != root else root.resolve().name
+        rule = user_rule(path, group, boundary)
+        if rule.id in taken:
+            raise rule.error(
+                ("id",), f"rule id '{rule.id}' is already used by {taken[rule.id].path}"
+            )
+        taken[rule.id] = rule
+        rules.append(rule)
+    for rule in rules:
+        for index, name in enumerate(rule.yields_to):
+            if name not in taken:
+                raise rule.error(("yields-to", index), f"unknown rule '{name}'")
+    return rules
+
+
+def _rule_files(folder: Path, boundary: Boundary) -> Iterator[Path]:
+    for entry in boundary.entries(str(folder)):
+        if entry.is_folder and not entry.is_link:
+            yield from _rule_files(folder / entry.name, boundary)
+        elif entry.name.endswith((".yaml", ".yml")):
+            yield folder / entry.name
+
+
+def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
+    """The rule in the file `path`, checked against the schema and the model. Raises FileError."""
+    from kafkalint.syntax.checked_yaml import validate
+
+    try:
+        text = boundary.content(str(path)).decode()
+    except UnicodeDecodeError:
+        raise FileError("cannot be read: not UTF-8 text", path=str(path)) from None
+    except OSError as problem:
+        raise FileError(f"cannot be read: {disk.say(problem)}", path=str(path)) from None
+    except InputError as problem:
+        raise FileError(problem.message, path=str(path)) from None
+    validate(str(path), text, "rule")
+    rule = Rule(str(path), group, text, built_in=False)
+    if path.stem != rule.id:
+        raise rule.error(("id",), f"the file of rule '{rule.id}' must be named {rule.id}.yaml")
+    rule.validate()
+    return rule
+
+
+def no_such(name: str, known: Iterable[str]) -> UsageError:
+    """No rule and no group in `known` is called `name`."""
+    remedy = did_you_mean(name, known) or "`kafkalint rules` lists them"
+    return UsageError(f"unknown rule or group '{name}'", remedy=remedy)

@@ -1,0 +1,70 @@
+"""For which environment a cluster is judged where the user leaves that to kafkalint."""
+
+from __future__ import annotations
+
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback
+from kafkalint.engine.findings import Environment
+from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.facts.listeners.advertised_addresses import DOCKER_MACHINE
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
+from kafkalint.model.facts.nodes.roles import brokers, copies
+from kafkalint.workspace.environment_files import PRODUCTION, telling_word
+
+
+def choose(cluster: Cluster) -> Environment:
+    """Development where the path or the advertised addresses say so, otherwise production."""
+    if cluster.running is not None:
+        return Environment("production", "it is a running cluster")
+    return _by_path(cluster) or _by_addresses(cluster)
+
+
+def of_workflow(cluster: Cluster) -> Environment | None:
+    """Development for what a workflow starts, whatever the user says of the others."""
+    reason = "a workflow starts it for its tests"
+    return Environment("development", reason) if cluster.is_job_service else None
+
+
+def _by_path(cluster: Cluster) -> Environment | None:
+    """What the last telling word of the path means.
+
+    One file for production, such as an overlay, is enough to make the cluster one for production.
+    """
+    for path in (*cluster.files, cluster.path):
+        word = telling_word(path if path == cluster.path else path.rpartition("/")[2])
+        if word.lower() in PRODUCTION:
+            return Environment("production", f"its path contains '{word}'")
+    word = telling_word(cluster.path)
+    return Environment("development", f"its path contains '{word}'") if word else None
+
+
+def _by_addresses(cluster: Cluster) -> Environment:
+    """Development for brokers in Compose that clients can only reach on this machine."""
+    nodes = brokers(cluster)
+    if cluster.platform != "compose" or not nodes:
+        return Environment("production", "no sign of development")
+    outside = [each.advertised_host for node in nodes for each in _advertised_outside(node)]
+    if not outside:
+        is_one = sum(copies(node).or_else(2) for node in nodes) == 1
+        reason = "it advertises no address for clients outside Docker"
+        return Environment("production", reason if is_one else "it has several brokers")
+    for host in outside:
+        if not host.is_known:
+            reason = "an advertised address is unknown"
+            return Environment("production", reason, next(iter(host.origins), None))
+        if not is_loopback(host.data) and host.data.lower() not in {*DOCKER_HOST, DOCKER_MACHINE}:
+            reason = f"it advertises {host.data}"
+            return Environment("production", reason, next(iter(host.origins), None))
+    reason = f"it advertises only {outside[0].data}"
+    return Environment("development", reason, next(iter(outside[0].origins), None))
+
+
+def _advertised_outside(broker: Node) -> list[Listener]:
+    """Its listeners for clients outside Docker: the address is no container's."""
+    containers = [node.container for node in broker.cluster.nodes if node.container is not None]
+    inside = {"", *(name.lower() for container in containers for name in container.names)}
+    return [
+        listener
+        for listener in advertised_listeners(broker)
+        if not listener.advertised_host.is_known
+        or listener.advertised_host.data.lower() not in inside
+    ]

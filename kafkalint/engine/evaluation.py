@@ -1,0 +1,424 @@
+"""Clusters and rules to findings, what stayed undecided, and what passed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property, partial
+from typing import NamedTuple
+
+from kafkalint.core import crashes, processor_time
+from kafkalint.core.errors import UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.problems import Problem
+from kafkalint.core.sentences import joined_reasons
+from kafkalint.core.values import Origin, UnknownDefault, Value, absent
+from kafkalint.engine import causes, environments, subject_names
+from kafkalint.engine.expression.errors import ExpressionError
+from kafkalint.engine.expression.evidence import Evidence
+from kafkalint.engine.expression.expression import Expression, allow_work, environment
+from kafkalint.engine.expression.tree import Environment as ExpressionScope
+from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severity, Undecided
+from kafkalint.engine.rule import Rule
+from kafkalint.engine.suppression import Suppressions
+from kafkalint.model import Cluster, Entity, facts
+
+_SERIOUS = (Severity.HIGH, Severity.CRITICAL)
+
+IsShown = Callable[[Cluster, Sequence[Origin]], bool]
+"""Whether the report shows what is found in a cluster at these places."""
+
+
+class Judgement(NamedTuple):
+    """Findings: as `causes.lead` sorts them. The others: by cluster and rule.
+
+    `implied` are the failures that are no findings because another rule speaks for them.
+    `notices` are the checks that crashed, `environments` are those that
+    were chosen here, by `id(cluster)`.
+    """
+
+    findings: list[Finding]
+    implied: list[Finding]
+    undecided: list[Undecided]
+    passed: list[Passed]
+    notices: list[Notice]
+    environments: dict[int, Environment]
+
+
+class _Subject:
+    """What rules are judged on: an entity, and the environment in which it is their subject."""
+
+    def __init__(self, kind: str, entity: Entity, prepared: ExpressionScope) -> None:
+        self.kind = kind
+        self.entity = entity
+        self.environment = prepared
+
+    @cached_property
+    def name(self) -> str:
+        """What it is called; most subjects need it for several rules, or for none."""
+        return subject_names.describe(self.kind, self.entity)
+
+    @property
+    def mark(self) -> str:
+        """What identifies it across runs."""
+        return subject_names.stable(self.kind, self.entity, self.name, self.environment["cluster"])
+
+
+class _Outcome(NamedTuple):
+    """A rule that fails or is undecided for a subject; `reason` and no severity where undecided."""
+
+    rule: Rule
+    subject: _Subject
+    evidence: Evidence
+    locations: tuple[Origin, ...]
+    severity: Severity | None
+    scope: ExpressionScope  # the subject's, with the values of the problem
+    code: str = ""
+    item: str = ""
+    reason: str = ""
+    accepted: str | None = None  # why the configuration accepts it
+
+
+def judge(
+    clusters: Iterable[Cluster],
+    rules: Sequence[Rule],
+    environment_name: str,
+    suppressions: Suppressions | None = None,
+    is_shown: IsShown = lambda cluster, locations: True,
+    configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
+) -> Judgement:
+    """Judge every cluster by every rule; `environment_name` may be AUTO.
+
+    Then the environment that is `configured` for a cluster counts before any guess. What is not
+    shown is not counted either.
+    """
+    judgement = Judgement([], [], [], [], [], {})
+    suppressions = suppressions or Suppressions()
+    for cluster in clusters:
+        is_auto = environment_name == AUTO
+        decided = configured(cluster) if is_auto else Environment(environment_name, "")
+        chosen = environments.of_workflow(cluster) or decided or environments.choose(cluster)
+        if is_auto:
+            judgement.environments[id(cluster)] = chosen
+        with crashes.contained(judgement.notices, "judging it", cluster.anchor.path):
+            processor_time.require()
+            own = _ClusterJudge(cluster, chosen.name, judgement.notices, is_shown)
+            own.judge_all(rules)
+            other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
+            judgement.passed.extend(own.passed)
+            judgement.findings.extend(own.findings(suppressions))
+            judgement.implied.extend(own.findings(suppressions, implied=True))
+            judgement.undecided.extend(own.undecided())
+            if is_auto:
+                judgement.environments[id(cluster)] = other
+    judgement.findings[:] = causes.lead(_merged(sorted(judgement.findings, key=causes.order)))
+    return judgement
+
+
+def _with_other(chosen: Environment, judge: _ClusterJudge, rules: Sequence[Rule]) -> Environment:
+    """`chosen` with what the other choice would report; only rules that are off are judged anew."""
+    other = "development" if chosen.name == "production" else "production"
+    counts = judge.counts_for(other, [rule for rule in rules if not _is_on(rule, chosen.name)])
+    return chosen._replace(other=other, other_counts=counts)
+
+
+def _is_on(rule: Rule, environment_name: str) -> bool:
+    return rule.severity.get(environment_name) is not None or rule.has_variable_severity
+
+
+def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
+    """`findings`, with those of one rule at one place in several clusters as one: the worst."""
+    merged: dict[object, Finding] = {}
+    for finding in findings:
+        place = finding.locations[0]
+        key: object = finding.identity
+        if place.path:
+            key = (finding.rule.id, finding.problem_key, place, finding.suppressed)
+        known = merged.get(key)
+        if known is None:
+            merged[key] = finding
+        elif finding.cluster in known.clusters:
+            merged[finding.identity] = finding
+        else:
+            marks = tuple(sorted((*known.marks, *finding.marks)))
+            merged[key] = known._replace(also_in=(*known.also_in, finding.cluster), marks=marks)
+    return merged.values()
+
+
+class _ClusterJudge:
+    """Judges one cluster."""
+
+    def __init__(
+        self,
+        cluster: Cluster,
+        environment_name: str,
+        notices: list[Notice],
+        is_shown: IsShown,
+    ) -> None:
+        self._cluster = cluster
+        self._name = environment_name
+        self._notices = notices
+        self._is_shown = is_shown
+        self._things = {cluster.anchor, *(node.anchor for node in cluster.nodes)}
+        self._failed: list[_Outcome] = []
+        self._unreported: list[_Outcome] = []  # failures that are off in this environment
+        self._undecided: list[_Outcome] = []
+        self.passed: list[Passed] = []
+
+    def judge_all(self, rules: Sequence[Rule]) -> None:
+        """Judge everything in the cluster by those of `rules` that are on."""
+        by_kind: dict[str, list[Rule]] = {}
+        for rule in rules:
+            if _is_on(rule, self._name) and (rule.check or self._matters(rule.impact)):
+                by_kind.setdefault(rule.kind, []).append(rule)
+        for kind, concerned in by_kind.items():
+            with crashes.contained(
+                self._notices, f"listing each {kind}", self._cluster.anchor.path
+            ):
+                self._judge(kind, concerned)
+
+    def _matters(self, impact: str) -> bool:
+        # A cluster that a CI job starts for a few minutes only has to work.
+        return impact == "broken" or not self._cluster.is_job_service
+
+    def counts_for(self, other: str, rules: Sequence[Rule]) -> Counter[Severity]:
+        """How many findings there would be in another environment, by severity.
+
+        `rules` are those that this one did not judge.
+        """
+        judge = _ClusterJudge(self._cluster, other, [], self._is_shown)
+        judge.judge_all(rules)
+        for case in (*self._failed, *self._unreported):
+            severity = case.rule.problem(case.code).severity_on(case.scope, other)
+            if severity is not None:
+                judge._failed.append(case._replace(severity=severity))
+        return Counter(cases[0].severity for cases in judge._kept() if cases[0].severity)
+
+    def _judge(self, kind: str, rules: Sequence[Rule]) -> None:
+        if not facts.is_kind(kind):
+            raise rules[0].error(("for",), f"unknown kind '{kind}'")
+        for entity in facts.subjects(kind, self._cluster):
+            prepared = environment(cluster=self._cluster, environment=self._name)
+            prepared[rules[0].variable] = entity
+            self._evaluate(rules, _Subject(kind, entity, prepared))
+
+    def _evaluate(self, rules: Sequence[Rule], subject: _Subject) -> None:
+        """Judge one subject: most rules hold or do not apply, which has to cost next to nothing."""
+        scope = subject.environment
+        for rule in rules:
+            allow_work(scope)
+            try:
+                applies = True if rule.when is None else rule.when.run(scope)
+                if applies is not False:
+                    self._apply(rule, subject, applies)
+            except UsageError:
+                raise
+            except Exception as error:
+                if isinstance(error, ExpressionError):
+                    rule.validate()  # raises where the rule itself is wrong
+                place = subject.entity.anchor
+                notice = crashes.notice(error, f"checking {rule.id}", place.path, place.line)
+                self._notices.append(notice)
+
+    def _apply(self, rule: Rule, subject: _Subject, applies: object) -> None:
+        """Record the verdict of a rule whose condition gave `applies`: True or an unknown."""
+        scope = subject.environment
+        problems: Sequence[Problem] = ()
+        if rule.check is None:
+            holds = rule.require.run(scope)
+        else:
+            result = rule.check(subject.entity)
+            problems = result.problems
+            holds = False if problems else result.unknown or True
+        if holds is True:
+            if rule.check is None or self._is_expected(rule):
+                self.passed.append(Passed(rule, self._cluster, subject.name))
+        elif applies is not True:
+            self._leave_undecided(rule, subject, rule.when, applies)
+        elif holds is not False:
+            self._leave_undecided(rule, subject, None if rule.check else rule.require, holds)
+        else:
+            for problem in problems or [Problem("")]:
+                self._fail(rule, subject, problem)
+
+    def _is_expected(self, rule: Rule) -> bool:
+        return rule.severity.get(self._name) is not None and self._matters(rule.impact)
+
+    def _fail(self, rule: Rule, subject: _Subject, problem: Problem) -> None:
+        problem_type = rule.problem(problem.code)
+        if problem.code in rule.disabled_codes or not self._matters(problem_type.impact):
+            return
+        # Keyword arguments, so that a value with the name of the subject is an error.
+        scope = dict(**subject.environment, **problem.values, item=problem.item)
+        severity = problem_type.severity_on(scope, self._name)
+        evidence = _evidence(problem) if rule.check else rule.require.evidence(scope)
+        locations = evidence.origins
+        if not locations and rule.when is not None and rule.check is None:
+            locations = rule.when.evidence(scope).origins
+        locations = locations or (subject.entity.anchor,)
+        outcome = _Outcome(
+            rule, subject, evidence, locations, severity, scope, problem.code, problem.item
+        )
+        (self._failed if severity else self._unreported).append(outcome)
+
+    def _leave_undecided(
+        self, rule: Rule, subject: _Subject, expression: Expression | None, result: object
+    ) -> None:
+        if not self._is_expected(rule):
+            return
+        scope, value = subject.environment, result if isinstance(result, Value) else absent()
+        origins = expression.evidence(scope).origins if expression else value.origins
+        locations, reason = origins or (subject.entity.anchor,), value.reason or "not set"
+        self._undecided.append(
+            _Outcome(rule, subject, Evidence(), locations, None, scope, reason=reason)
+        )
+
+    def findings(self, suppressions: Suppressions, implied: bool = False) -> list[Finding]:
+        """The failures that no other rule speaks for, or the others; those of one place as one."""
+        if suppressions.entries:
+            self._failed = [_with_reason(case, suppressions) for case in self._failed]
+        ordinals: dict[str, int] = {}
+        return [self._finding(cases, ordinals, suppressions) for cases in self._kept(implied)]
+
+    def _kept(self, implied: bool = False) -> Iterable[list[_Outcome]]:
+        """The failures that no other rule speaks for, or the others; each place together."""
+        reported = _ReportedSubjects(self._failed)
+        return self._shown(case for case in self._failed if reported.already(case) is implied)
+
+    def _shown(self, cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
+        groups = _by_place(cases)
+        return (group for group in groups if self._is_shown(self._cluster, _locations(group)))
+
+    def undecided(self) -> list[Undecided]:
+        """What stayed undecided, that of one place and reason as one."""
+        return [
+            Undecided(
+                cases[0].rule,
+                self._cluster,
+                _subjects(cases),
+                str(cases[0].reason),
+                _locations(cases),
+                all(isinstance(case.reason, UnknownDefault) for case in cases),
+                tuple(case.subject.environment for case in cases),
+            )
+            for cases in self._shown(self._undecided)
+        ]
+
+    def _finding(
+        self, cases: list[_Outcome], ordinals: dict[str, int], suppressions: Suppressions
+    ) -> Finding:
+        first = cases[0]
+        rule, place = first.rule, first.locations[0]
+        problem, scopes = rule.problem(first.code), [case.scope for case in cases]
+        defaults = joined_reasons(reason for case in cases for reason in case.evidence.reasons)
+        message, fix = problem.title, ""
+        with crashes.contained(self._notices, f"writing the message of {rule.id}", place.path):
+            message = problem.render_message(scopes, defaults)
+            fix = problem.fix_for(self._cluster).render(scopes).strip()
+        mark = "\n".join((rule.id, self._cluster.id, first.subject.name, place.path, place.logical))
+        ordinal = ordinals[mark] = ordinals.get(mark, 0) + 1
+        reason = first.accepted
+        if reason is None:
+            reason = suppressions.reason(rule.selectors(first.code), place.path, place.line)
+        return Finding(
+            rule=rule,
+            severity=first.severity or Severity.LOW,
+            cluster=self._cluster,
+            subject=_subjects(cases),
+            message=message,
+            fix=fix,
+            locations=_locations(cases),
+            identity=f"{mark}\n{ordinal}",
+            suppressed=reason,
+            needs_base=reason is not None and not _is_at_home(first, self._cluster, suppressions),
+            subjects=tuple(scopes),
+            code=first.code,
+            item=first.item,
+            defaults=defaults,
+            marks=tuple(sorted({case.subject.mark for case in cases})),
+            impact=problem.impact_on(first.scope),
+            is_default=self._cluster.running is None
+            and all(self._things.issuperset(case.evidence.written) for case in cases),
+        )
+
+
+def _evidence(problem: Problem) -> Evidence:
+    evidence = Evidence()
+    evidence.written = dict.fromkeys(problem.origins)
+    for value in problem.values.values():
+        if isinstance(value, Value) and value.is_known and value.reason:
+            evidence.reasons[value.reason] = None
+    return evidence
+
+
+class _ReportedSubjects:
+    """Which rules have a finding on which subject, for `yields-to`."""
+
+    def __init__(self, cases: Iterable[_Outcome]) -> None:
+        # By rule id and whether the finding is serious; serious ones are listed under both keys.
+        self._failed: dict[tuple[str, bool], set[Entity]] = {}
+        for case in cases:
+            for is_serious in {False, case.severity in _SERIOUS}:
+                self._failed.setdefault((case.rule.id, is_serious), set()).add(case.subject.entity)
+
+    def already(self, case: _Outcome) -> bool:
+        """Return whether it yields to a finding; a serious one only does to another serious one."""
+        entity = case.subject.entity
+        own = {entity, getattr(entity, "node", None), case.subject.environment["cluster"]}
+        return any(
+            isinstance(entity, Cluster) or not own.isdisjoint(subjects)
+            for other in case.rule.yields_to
+            if (subjects := self._failed.get((other, case.severity in _SERIOUS)))
+        )
+
+
+def _by_place(cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
+    """Cases of one rule, severity and reason whose primary location is the same.
+
+    A running cluster has no lines that several subjects share: there, those go together of which
+    the same is said.
+    """
+    groups: dict[tuple[object, ...], list[_Outcome]] = {}
+    for case in cases:
+        place = case.locations[0]
+        key = (case.rule.id, int(case.severity or 0), case.reason, case.accepted, place.path)
+        where = (place.span or place.logical) if place.path else _message_values(case)
+        groups.setdefault((*key, case.code, case.item, where), []).append(case)
+    return groups.values()
+
+
+def _message_values(case: _Outcome) -> tuple[str, ...]:
+    """What the message of a failure says of its subject, but for names."""
+    if case.severity is None:
+        return ()
+    entity = case.subject.entity
+    names = (entity.name, getattr(getattr(entity, "node", None), "name", ""))
+    values = case.rule.problem(case.code).message.values(case.scope)
+    return tuple(text for text in values if text not in names)
+
+
+def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
+    rule, path = case.rule, case.locations[0].path
+    reason = suppressions.reason_for(rule.selectors(case.code), case.subject.name, path)
+    return case._replace(accepted=reason)
+
+
+def _is_at_home(case: _Outcome, cluster: Cluster, suppressions: Suppressions) -> bool:
+    """Whether the configuration accepts it for the subject's own file, not only for one it uses."""
+    if case.accepted is None:
+        return False
+    rule, name, path = case.rule, case.subject.name, case.subject.entity.anchor.path
+    is_part = any(each.anchor.path == path for each in (cluster, *cluster.nodes))
+    homes = (cluster.own_files, cluster.entry_files) if is_part and cluster.files else ([path],)
+    reason_for = partial(suppressions.reason_for, rule.selectors(case.code), name)
+    return all(any(map(reason_for, files)) for files in homes)
+
+
+def _subjects(cases: Sequence[_Outcome]) -> str:
+    return subject_names.of_all(cases[0].rule.kind, [case.subject.name for case in cases])
+
+
+def _locations(cases: Sequence[_Outcome]) -> tuple[Origin, ...]:
+    if len(cases) == 1:
+        return cases[0].locations
+    return tuple(dict.fromkeys(origin for case in cases for origin in case.locations))

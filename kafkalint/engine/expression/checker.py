@@ -1,0 +1,259 @@
+"""Names, fields and types of an expression, checked before anything runs.
+
+A rule that passes here cannot meet an unknown name or field, and its operators are given
+what they work on. What the annotations leave open (`any`) is left to run time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core import bounded_patterns
+from kafkalint.engine.expression import tree as syntax
+from kafkalint.engine.expression import types as expression_types
+from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS
+from kafkalint.engine.expression.errors import ExpressionError, suggest
+from kafkalint.engine.expression.operations import OPERATORS
+from kafkalint.engine.expression.types import ANY, BOOL, DOUBLE, INT, NULL, STRING, Type, list_of
+from kafkalint.model import facts
+
+Scope = dict[str, Type]
+
+_ORDERED = frozenset({"int", "double"})
+
+
+def kinds() -> list[str]:
+    """The kinds of subjects, sorted."""
+    return sorted(facts.SUBJECTS)
+
+
+def scope(kind: str, variable: str) -> Scope | None:
+    """The variables of a rule `for: kind`; None where there is no such kind."""
+    subject = expression_types.subject_type(kind)
+    if subject is None:
+        return None
+    from kafkalint.model import Cluster
+
+    return {variable: subject, "cluster": expression_types.of_thing(Cluster), "environment": STRING}
+
+
+def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
+    """The type of `tree`. Raises ExpressionError where it does not fit together."""
+    actual = _type(tree, names)
+    if wanted != "any" and actual.kind not in (wanted, "any"):
+        raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end)
+    return actual
+
+
+def _type(tree: syntax.Tree, names: Scope) -> Type:
+    return _TYPE[type(tree)](tree, names)
+
+
+def _literal(tree: syntax.Literal, names: Scope) -> Type:
+    by_type = {int: INT, float: DOUBLE, str: STRING, bool: BOOL}
+    return by_type.get(type(tree.value), NULL)
+
+
+def _name(tree: syntax.Name, names: Scope) -> Type:
+    if tree.name not in names:
+        known = ", ".join(sorted(names))
+        raise ExpressionError(
+            f"unknown name '{tree.name}'; available: {known}", tree.start, tree.end
+        )
+    return names[tree.name]
+
+
+def _select(tree: syntax.Select, names: Scope) -> Type:
+    owner = _type(tree.target, names)
+    if owner.kind == "any":
+        return ANY
+    if owner.kind == "map":
+        return owner.item
+    start = tree.end - len(tree.field)
+    if owner.thing is None:
+        raise ExpressionError(f"a {owner} has no fields", start, tree.end)
+    fields = expression_types.fields(owner.thing)
+    if tree.field not in fields:
+        raise ExpressionError(suggest(str(owner), tree.field, fields), start, tree.end)
+    return fields[tree.field]
+
+
+def _index(tree: syntax.Index, names: Scope) -> Type:
+    owner, key = _type(tree.target, names), _type(tree.key, names)
+    if owner.kind == "list":
+        _expect(key, "int", tree.key)
+        return owner.item
+    if owner.kind == "any":
+        return ANY
+    _expect(key, "string", tree.key)
+    if owner.kind == "map":
+        return owner.item
+    if owner.thing is None or "settings" not in expression_types.fields(owner.thing):
+        raise ExpressionError(f"a {owner} has no elements", tree.start, tree.end)
+    return _setting(tree, owner.thing)
+
+
+def _setting(tree: syntax.Index, owner: type) -> Type:
+    """The type of a setting; its key must exist in some version of Kafka."""
+    from kafkalint.knowledge.definitions import settings
+
+    scope = {"Node": "broker", "Topic": "topic"}.get(owner.__name__)
+    if scope is None or not isinstance(tree.key, syntax.Literal):
+        return STRING if scope is None else ANY
+    key = tree.key.value
+    if not settings.exists_in_any_version(key, scope):
+        if scope == "broker" and not _looks_like_kafka(key):
+            return STRING
+        hint = suggest("Kafka", key, settings.keys(scope))
+        raise ExpressionError(hint, tree.key.start, tree.key.end)
+    return _KAFKA_TYPES.get(settings.type_of(key, scope).upper(), ANY)
+
+
+_KAFKA_TYPES = {
+    **dict.fromkeys(("INT", "LONG", "SHORT"), INT),
+    **dict.fromkeys(("STRING", "CLASS", "PASSWORD"), STRING),
+    "DOUBLE": DOUBLE,
+    "BOOLEAN": BOOL,
+    "LIST": list_of(STRING),
+}
+
+
+def _looks_like_kafka(key: str) -> bool:
+    """ZooKeeper's own keys are free: camel case, or with no dot at all."""
+    return "." in key and key == key.lower() and not key.startswith("server.")
+
+
+def _expect(actual: Type, wanted: str, tree: syntax.Tree) -> None:
+    if actual.kind not in (wanted, "any"):
+        raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end)
+
+
+def _operation(tree: syntax.Call, types: list[Type]) -> Type:
+    """The type of what an operator gives, or of a list."""
+    sign = tree.function
+    if sign == "[]":
+        items = {*types} - {NULL}
+        return list_of(items.pop() if len(items) == 1 else ANY)
+    if sign == "!":
+        _expect(types[0], "bool", tree.arguments[0])
+        return BOOL
+    if sign == "-x":
+        if types[0].kind not in ("int", "double", "any"):
+            raise ExpressionError(f"'-' does not work on a {types[0]}", tree.start, tree.end)
+        return types[0]
+    left, right = types
+    if sign in ("==", "!="):
+        fits = _comparable(left, right)
+    elif sign == "in":
+        fits = right.kind in ("any", "map") or (
+            right.kind == "list" and _comparable(left, right.item)
+        )
+    elif sign in ("<", "<=", ">", ">="):
+        fits = _orderable(left, right)
+    else:
+        return _arithmetic(tree, left, right)
+    if not fits:
+        raise ExpressionError(f"'{sign}' does not work on {left} and {right}", tree.start, tree.end)
+    return BOOL
+
+
+def _comparable(left: Type, right: Type) -> bool:
+    if "any" in (left.kind, right.kind) or "null" in (left.kind, right.kind):
+        return True
+    if left.kind in _ORDERED and right.kind in _ORDERED:
+        return True
+    if left.kind == right.kind == "list":
+        return _comparable(left.item, right.item)
+    return left.kind == right.kind
+
+
+def _orderable(left: Type, right: Type) -> bool:
+    kinds = {left.kind, right.kind} - {"any"}
+    return kinds <= _ORDERED or kinds == {"string"} or kinds == {"bool"}
+
+
+def _arithmetic(tree: syntax.Call, left: Type, right: Type) -> Type:
+    allowed = {"+": ("int", "double", "string", "list"), "%": ("int",)}
+    kinds = {left.kind, right.kind} - {"any"}
+    if not kinds:
+        return ANY
+    kind = kinds.pop()
+    if kinds or kind not in allowed.get(tree.function, ("int", "double")):
+        raise ExpressionError(
+            f"'{tree.function}' does not work on {left} and {right}", tree.start, tree.end
+        )
+    if kind == "list":
+        same = left.item == right.item and left.kind == right.kind
+        return list_of(left.item if same else ANY)
+    return left if left.kind == kind else right
+
+
+def _logic(tree: syntax.Logic, names: Scope) -> Type:
+    for operand in tree.operands:
+        _expect(_type(operand, names), "bool", operand)
+    return BOOL
+
+
+def _conditional(tree: syntax.Conditional, names: Scope) -> Type:
+    _expect(_type(tree.condition, names), "bool", tree.condition)
+    yes, no = _type(tree.yes, names), _type(tree.no, names)
+    if yes == NULL:
+        return no
+    return yes if no in (yes, NULL) else ANY
+
+
+def _call(tree: syntax.Call, names: Scope) -> Type:
+    argument_types = [_type(argument, names) for argument in tree.arguments]
+    if tree.function in OPERATORS:
+        return _operation(tree, argument_types)
+    function = (METHODS if tree.method else FUNCTIONS)[tree.function]
+    for argument, actual, wanted in zip(
+        tree.arguments, argument_types, function.parameters, strict=True
+    ):
+        if wanted == "sized":
+            fits = actual.kind in ("string", "list", "map", "any")
+        else:
+            fits = wanted == "any" or actual.kind in (wanted, "any")
+        if not fits:
+            raise ExpressionError(
+                f"'{tree.function}' does not work on a {actual}", argument.start, argument.end
+            )
+    if tree.function == "matches" and isinstance(tree.arguments[1], syntax.Literal):
+        try:
+            bounded_patterns.admit(tree.arguments[1].value)
+        except bounded_patterns.PatternError as error:
+            pattern = tree.arguments[1]
+            raise ExpressionError(str(error), pattern.start, pattern.end) from None
+    results: dict[str, Type] = {"same": argument_types[0], "element": argument_types[0].item}
+    return results.get(function.result) or Type(function.result)
+
+
+def _macro(tree: syntax.Macro, names: Scope) -> Type:
+    target = _type(tree.target, names)
+    if target.kind not in ("list", "map", "any"):
+        raise ExpressionError(
+            f"'{tree.kind}' needs a list, not a {target}", tree.target.start, tree.target.end
+        )
+    if tree.variable in names:
+        raise ExpressionError(
+            f"'{tree.variable}' is already defined; choose another name", tree.start, tree.end
+        )
+    item = STRING if target.kind == "map" else target.item
+    body = _type(tree.body, {**names, tree.variable: item})
+    if tree.kind == "map":
+        return list_of(body)
+    _expect(body, "bool", tree.body)
+    return list_of(item) if tree.kind == "filter" else BOOL
+
+
+_TYPE: dict[type[syntax.Tree], Callable[[Any, Scope], Type]] = {
+    syntax.Literal: _literal,
+    syntax.Name: _name,
+    syntax.Select: _select,
+    syntax.Index: _index,
+    syntax.Logic: _logic,
+    syntax.Conditional: _conditional,
+    syntax.Call: _call,
+    syntax.Macro: _macro,
+}

@@ -1,0 +1,277 @@
+"""A tree to Python closures: each node gets its `run`.
+
+Closures give plain data for what is known and only carry a `Value` around where something
+is absent or unknown. Origins are not collected here: `evidence` finds them for the few
+results that are shown.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core.values import Provenance, Value, unknown
+from kafkalint.engine.expression import field_access, operations
+from kafkalint.engine.expression import tree as syntax
+from kafkalint.engine.expression.builtin_functions import FUNCTIONS, METHODS, Function
+from kafkalint.engine.expression.errors import ExpressionError, suggest
+from kafkalint.engine.expression.operations import not_known, plain
+
+BUDGET = 200_000
+"""Elements that the comprehensions of one evaluation may look at."""
+
+_ABSENT, _UNKNOWN = Provenance.ABSENT, Provenance.UNKNOWN
+_SEQUENCES = (tuple, list, frozenset, set)
+_TOO_MUCH = unknown(f"more than {BUDGET} evaluation steps")
+
+
+def compile_tree(tree: syntax.Tree) -> syntax.Run:
+    """Gives `tree` and everything in it a `run`, and returns that of `tree`."""
+    tree.run = _COMPILE[type(tree)](tree)
+    return tree.run
+
+
+def _literal(tree: syntax.Literal) -> syntax.Run:
+    value = tree.value
+    return lambda environment: value
+
+
+def _name(tree: syntax.Name) -> syntax.Run:
+    name = tree.name
+
+    def run(environment: syntax.Environment) -> Any:
+        try:
+            value = environment[name]
+        except KeyError:
+            raise ExpressionError(f"unknown name '{name}'", tree.start, tree.end) from None
+        return plain(value) if type(value) is Value else value
+
+    return run
+
+
+def _select(tree: syntax.Select) -> syntax.Run:
+    """The most frequent node by far, most often of a variable: these calls are spelt out."""
+    getters: dict[type, field_access.Getter] = {}
+    target = compile_tree(tree.target)
+    name = tree.target.name if isinstance(tree.target, syntax.Name) else ""
+
+    def raw(environment: syntax.Environment) -> Any:
+        owner = environment.get(name) if name else target(environment)
+        read = getters.get(type(owner))
+        return meet(environment) if read is None else read(owner)
+
+    def meet(environment: syntax.Environment) -> Any:
+        owner = target(environment)
+        if owner is None or type(owner) is Value:
+            return operations.ABSENT if operations.missing(owner) else owner
+        getters[type(owner)] = read = _getter(tree, type(owner))
+        return read(owner)
+
+    tree.raw = raw
+
+    def run(environment: syntax.Environment) -> Any:
+        owner = environment.get(name)
+        read = getters.get(type(owner))
+        value = meet(environment) if read is None else read(owner)
+        if type(value) is Value:
+            provenance = value.provenance
+            if provenance is not _ABSENT and provenance is not _UNKNOWN:
+                return value.data
+        return value
+
+    return run if name else lambda environment: plain(raw(environment))
+
+
+def _getter(tree: syntax.Select, kind: type) -> field_access.Getter:
+    getter = field_access.getter(kind, tree.field)
+    if getter is None:
+        names = field_access.attributes(kind)
+        raise ExpressionError(suggest(kind.__name__, tree.field, names), tree.start, tree.end)
+    return getter
+
+
+def _index(tree: syntax.Index) -> syntax.Run:
+    target, key = compile_tree(tree.target), compile_tree(tree.key)
+
+    def raw(environment: syntax.Environment) -> Any:
+        owner, at = target(environment), key(environment)
+        kind = type(owner)
+        if kind is dict and type(at) is not Value:
+            return owner.get(at, operations.ABSENT)
+        if kind in _SEQUENCES or kind is dict or type(at) is Value:
+            return operations.element(owner, at)
+        if operations.missing(owner):
+            return operations.ABSENT
+        if kind is Value:
+            return owner
+        value = field_access.setting(owner, at) if type(at) is str else None
+        return operations.mismatch("[]", owner, at) if value is None else value
+
+    tree.raw = raw
+    return lambda environment: plain(raw(environment))
+
+
+def _logic(tree: syntax.Logic) -> syntax.Run:
+    operands = [compile_tree(operand) for operand in tree.operands]
+    decisive = tree.operator == "||"
+
+    def run(environment: syntax.Environment) -> Any:
+        undecided: Any = None
+        for operand in operands:
+            value = operand(environment)
+            if value is decisive:
+                return decisive
+            if type(value) is not bool and undecided is None:
+                undecided = _not_bool(tree.operator, value)
+        return not decisive if undecided is None else undecided
+
+    return run
+
+
+def _not_bool(sign: str, value: Any) -> Value[Any]:
+    return not_known(value) if type(value) is Value else operations.mismatch(sign, value)
+
+
+def _conditional(tree: syntax.Conditional) -> syntax.Run:
+    condition = compile_tree(tree.condition)
+    yes, no = compile_tree(tree.yes), compile_tree(tree.no)
+
+    def run(environment: syntax.Environment) -> Any:
+        value = condition(environment)
+        if value is True:
+            return yes(environment)
+        if value is False:
+            return no(environment)
+        return _not_bool("?", value)
+
+    return run
+
+
+def _call(tree: syntax.Call) -> syntax.Run:
+    run = operations.OPERATORS.get(tree.function)
+    if run is None:
+        function = _function(tree)
+        if function.raw:
+            compile_tree(tree.arguments[0])
+            return _raw_call(tree, function.run)
+        run = function.run
+    arguments = [compile_tree(argument) for argument in tree.arguments]
+    if len(arguments) == 1:
+        only = arguments[0]
+        return lambda environment: run(only(environment))
+    if len(arguments) != 2:
+        return lambda environment: run(*[argument(environment) for argument in arguments])
+    first, second = arguments
+    if isinstance(tree.arguments[1], syntax.Literal):
+        constant = tree.arguments[1].value
+        return lambda environment: run(first(environment), constant)
+    return lambda environment: run(first(environment), second(environment))
+
+
+def _function(tree: syntax.Call) -> Function:
+    """The function that a call means. Raises ExpressionError where there is none."""
+    table = METHODS if tree.method else FUNCTIONS
+    function = table.get(tree.function)
+    if function is None:
+        what = "method" if tree.method else "function"
+        raise ExpressionError(
+            f"unknown {what} '{tree.function}'; available: {', '.join(sorted(table))}",
+            tree.start,
+            tree.start + len(tree.function),
+        )
+    wanted, actual = (len(each) - tree.method for each in (function.parameters, tree.arguments))
+    if actual != wanted:
+        message = f"'{tree.function}' takes {wanted} argument(s), not {actual}"
+        raise ExpressionError(message, tree.start, tree.end)
+    return function
+
+
+def _raw_call(tree: syntax.Call, function: Callable[[Any], Any]) -> syntax.Run:
+    argument = tree.arguments[0]
+    if isinstance(argument, syntax.Index) and tree.function == "is_set":
+        return _is_set_setting(argument, function)
+    if isinstance(argument, (syntax.Select, syntax.Index)):
+        raw = argument.raw
+        return lambda environment: function(raw(environment))
+    if isinstance(argument, syntax.Name):
+        name = argument.name
+        return lambda environment: function(environment[name])
+    raise ExpressionError(
+        f"'{tree.function}' takes a field or setting: {tree.function}(broker.rack)",
+        argument.start,
+        argument.end,
+    )
+
+
+def _is_set_setting(argument: syntax.Index, function: Callable[[Any], Any]) -> syntax.Run:
+    target, key, raw = argument.target.run, argument.key.run, argument.raw
+
+    def run(environment: syntax.Environment) -> Any:
+        owner = target(environment)
+        if hasattr(owner, "settings"):
+            return field_access.is_set(owner, key(environment))
+        return function(raw(environment))
+
+    return run
+
+
+def elements(items: Any, environment: syntax.Environment) -> Any:
+    """The items to go over, paid for from the budget; a Value where they are not known."""
+    if type(items) is dict:
+        items = tuple(items)
+    elif type(items) not in _SEQUENCES:
+        return not_known(items) if type(items) is Value else operations.mismatch("all", items)
+    left = environment["#"]
+    left[0] -= len(items) + 1
+    return items if left[0] > 0 else _TOO_MUCH
+
+
+_RESULT: dict[str, Callable[[list[Any]], Any]] = {
+    "all": lambda kept: True,
+    "exists": lambda kept: False,
+    "exists_one": lambda kept: len(kept) == 1,
+    "filter": tuple,
+    "map": tuple,
+}
+"""What comes of the elements that were kept, where none has decided before."""
+
+
+def _macro(tree: syntax.Macro) -> syntax.Run:
+    """Of `all` and `exists` one element can decide; the others are unknown if one of them is."""
+    target, body, variable = compile_tree(tree.target), compile_tree(tree.body), tree.variable
+    result, is_map = _RESULT[tree.kind], tree.kind == "map"
+    decisive = {"all": False, "exists": True}.get(tree.kind, tree)
+
+    def run(environment: syntax.Environment) -> Any:
+        items = elements(target(environment), environment)
+        if type(items) is Value:
+            return items
+        inner = environment.copy()
+        kept: list[Any] = []
+        undecided: Any = None
+        for item in items:
+            inner[variable] = item
+            value = body(inner)
+            if value is decisive:
+                return decisive
+            if is_map:
+                kept.append(value)
+            elif value is True:
+                kept.append(item)
+            elif value is not False and undecided is None:
+                undecided = _not_bool(tree.kind, value)
+        return result(kept) if undecided is None else undecided
+
+    return run
+
+
+_COMPILE: dict[type[syntax.Tree], Callable[[Any], syntax.Run]] = {
+    syntax.Literal: _literal,
+    syntax.Name: _name,
+    syntax.Select: _select,
+    syntax.Index: _index,
+    syntax.Logic: _logic,
+    syntax.Conditional: _conditional,
+    syntax.Call: _call,
+    syntax.Macro: _macro,
+}

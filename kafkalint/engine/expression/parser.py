@@ -1,0 +1,187 @@
+"""Tokens to a tree, by CEL's grammar and precedence.
+
+expression = or ["?" or ":" expression]
+or         = and {"||" and}
+and        = relation {"&&" relation}
+relation   = sum {("==" | "!=" | "<" | "<=" | ">" | ">=" | "in") sum}
+sum        = product {("+" | "-") product}
+product    = unary {("*" | "/" | "%") unary}
+unary      = {"!"} member | {"-"} member
+member     = primary {"." name ["(" arguments ")"] | "[" expression "]"}
+primary    = literal | name ["(" arguments ")"] | "(" expression ")" | "[" [list] "]"
+"""
+
+from __future__ import annotations
+
+from kafkalint.engine.expression import tree as syntax
+from kafkalint.engine.expression.errors import ExpressionError
+from kafkalint.engine.expression.lexer import MAX_INT, Token, tokens
+
+MAX_DEPTH = 40
+MACROS = frozenset({"all", "exists", "exists_one", "filter", "map"})
+_BINDING = {
+    "||": 1,
+    "&&": 2,
+    **dict.fromkeys(("==", "!=", "<", "<=", ">", ">=", "in"), 3),
+    **dict.fromkeys(("+", "-"), 4),
+    **dict.fromkeys(("*", "/", "%"), 5),
+}
+"""How tightly the binary operators bind."""
+
+
+def parse(text: str) -> syntax.Tree:
+    """The tree of `text`. Raises ExpressionError with the place of the first mistake."""
+    parser = _Parser(text)
+    tree = parser.expression()
+    parser.expect("end", "an operator or the end")
+    return tree
+
+
+class _Parser:
+    __slots__ = ("_all", "_depth", "_next", "_token")
+
+    def __init__(self, text: str) -> None:
+        self._all = tokens(text)
+        self._next = 1
+        self._token = self._all[0]
+        self._depth = 0
+
+    def expression(self) -> syntax.Tree:
+        self._deeper()
+        condition = self._operation()
+        if self._token.kind == "?":
+            self._advance()
+            yes = self._operation()
+            self.expect(":", "':' of the conditional")
+            no = self.expression()
+            condition = syntax.Conditional(condition.start, no.end, condition, yes, no)
+        self._depth -= 1
+        return condition
+
+    def expect(self, kind: str, wanted: str) -> Token:
+        token = self._token
+        if token.kind != kind:
+            actual = "the end" if token.kind == "end" else f"'{token.value}'"
+            raise ExpressionError(f"expected {wanted}, found {actual}", token.start, token.end)
+        self._advance()
+        return token
+
+    def _advance(self) -> Token:
+        token = self._token
+        if self._next < len(self._all):
+            self._token = self._all[self._next]
+            self._next += 1
+        return token
+
+    def _deeper(self) -> None:
+        self._depth += 1
+        if self._depth > MAX_DEPTH:
+            raise ExpressionError(f"nested deeper than {MAX_DEPTH} levels", self._token.start)
+
+    def _operation(self, loosest: int = 1) -> syntax.Tree:
+        """Operands and the operators between them that bind at least as tightly as `loosest`."""
+        left = self._unary()
+        while (binding := _BINDING.get(self._token.kind, 0)) >= loosest:
+            sign = self._advance().kind
+            right = self._operation(binding + 1)
+            if sign in ("&&", "||"):
+                is_same = isinstance(left, syntax.Logic) and left.operator == sign
+                operands = left.operands if is_same else (left,)  # type: ignore[attr-defined]
+                left = syntax.Logic(left.start, right.end, sign, (*operands, right))
+            else:
+                left = syntax.Call(left.start, right.end, sign, (left, right))
+        return left
+
+    def _unary(self) -> syntax.Tree:
+        kind = self._token.kind
+        if kind not in ("!", "-"):
+            return self._member()
+        operators = []
+        while self._token.kind == kind:
+            operators.append(self._advance())
+        if len(operators) > MAX_DEPTH:
+            raise ExpressionError("too many unary operators", operators[0].start)
+        operand = self._signed(operators) if kind == "-" else self._member()
+        for operator in reversed(operators):
+            sign = "-x" if kind == "-" else kind
+            operand = syntax.Call(operator.start, operand.end, sign, (operand,))
+        return operand
+
+    def _signed(self, operators: list[Token]) -> syntax.Tree:
+        """A minus directly before a number belongs to the number, which may be -2^63."""
+        token = self._token
+        if token.kind == "literal" and type(token.value) in (int, float):
+            sign = operators.pop()
+            self._advance()
+            number = syntax.Literal(sign.start, token.end, -token.value)
+            return self._suffixes(number)
+        return self._member()
+
+    def _member(self) -> syntax.Tree:
+        return self._suffixes(self._primary())
+
+    def _suffixes(self, tree: syntax.Tree) -> syntax.Tree:
+        while True:
+            if self._token.kind == ".":
+                self._advance()
+                name = self.expect("name", "the name of a field")
+                if self._token.kind == "(":
+                    tree = self._method(tree, name)
+                else:
+                    tree = syntax.Select(tree.start, name.end, tree, name.value)
+            elif self._token.kind == "[":
+                self._advance()
+                key = self.expression()
+                tree = syntax.Index(tree.start, self.expect("]", "']'").end, tree, key)
+            else:
+                return tree
+
+    def _method(self, target: syntax.Tree, name: Token) -> syntax.Tree:
+        arguments, end = self._arguments()
+        if name.value not in MACROS:
+            return syntax.Call(name.start, end, name.value, (target, *arguments), method=True)
+        if len(arguments) != 2 or not isinstance(arguments[0], syntax.Name):
+            raise ExpressionError(
+                f"{name.value} takes a variable and an expression: {name.value}(x, x > 1)",
+                name.start,
+                name.end,
+            )
+        return syntax.Macro(target.start, end, name.value, target, arguments[0].name, arguments[1])
+
+    def _arguments(self) -> tuple[tuple[syntax.Tree, ...], int]:
+        self.expect("(", "'('")
+        items = self._list(")")
+        return items, self.expect(")", "')'").end
+
+    def _list(self, close: str) -> tuple[syntax.Tree, ...]:
+        items: list[syntax.Tree] = []
+        while self._token.kind != close:
+            if items:
+                self.expect(",", f"',' or '{close}'")
+            items.append(self.expression())
+        return tuple(items)
+
+    def _primary(self) -> syntax.Tree:
+        token = self._token
+        if token.kind == "literal":
+            self._advance()
+            if type(token.value) is int and token.value > MAX_INT:
+                raise ExpressionError("number does not fit into 64 bits", token.start, token.end)
+            return syntax.Literal(token.start, token.end, token.value)
+        if token.kind == "name":
+            self._advance()
+            if self._token.kind == "(":
+                arguments, end = self._arguments()
+                return syntax.Call(token.start, end, token.value, arguments)
+            return syntax.Name(token.start, token.end, token.value)
+        if token.kind == "(":
+            self._advance()
+            inner = self.expression()
+            self.expect(")", "')'")
+            return inner
+        if token.kind == "[":
+            self._advance()
+            items = self._list("]")
+            return syntax.Call(token.start, self.expect("]", "']'").end, "[]", items)
+        self.expect("literal", "a value")
+        raise AssertionError("unreachable")

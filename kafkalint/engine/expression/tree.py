@@ -1,0 +1,87 @@
+"""The syntax tree of an expression; every node knows where it stands in the text."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core.record import Syntax, field
+
+Environment = dict[str, Any]
+"""Names to entities or plain data; "#" holds what is left of the work allowed."""
+
+Run = Callable[[Environment], Any]
+"""Evaluates one node: plain data where known, an absent or unknown Value where not."""
+
+
+class Tree(Syntax):
+    """A node of the tree, from offset `start` to `end`.
+
+    `compiler` gives it `run`, and `raw` to fields and elements, which gives Values as such.
+    """
+
+    start: int
+    end: int
+    raw: Run = field(init=False)
+    run: Run = field(init=False)
+
+
+class Literal(Tree):
+    """An int, float, str, bool or None."""
+
+    value: Any
+
+
+class Name(Tree):
+    """A variable."""
+
+    name: str
+
+
+class Select(Tree):
+    """`target.field`."""
+
+    target: Tree
+    field: str
+
+
+class Index(Tree):
+    """`target[key]`."""
+
+    target: Tree
+    key: Tree
+
+
+class Logic(Tree):
+    """`a && b && c` or `a || b || c`."""
+
+    operator: str
+    operands: tuple[Tree, ...]
+
+
+class Conditional(Tree):
+    """`condition ? yes : no`."""
+
+    condition: Tree
+    yes: Tree
+    no: Tree
+
+
+class Call(Tree):
+    """`function(a, b)`; a method call `a.function(b)` has its target as first argument.
+
+    So has what an operator does ("+", "!", "-x" for a sign), and a list ("[]").
+    """
+
+    function: str
+    arguments: tuple[Tree, ...]
+    method: bool = False
+
+
+class Macro(Tree):
+    """`target.all(variable, body)` and its like."""
+
+    kind: str
+    target: Tree
+    variable: str
+    body: Tree

@@ -1,0 +1,331 @@
+"""What an audit says: findings, what stayed undecided, what passed, and notices."""
+
+from __future__ import annotations
+
+import shlex
+from collections import defaultdict
+from collections.abc import Callable, Container, Mapping, Sequence
+from enum import IntEnum
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+
+from kafkalint.core import shell_words
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import Record, field, replace
+from kafkalint.core.values import HIDDEN, Origin
+from kafkalint.engine.checklist import Checklist, Status, Verdict
+
+if TYPE_CHECKING:
+    from kafkalint.engine.fix_template import FixTemplate
+    from kafkalint.engine.problem_type import ProblemType
+    from kafkalint.engine.rule import Rule
+    from kafkalint.model import Cluster
+
+
+ENVIRONMENTS = ("production", "test", "development", "large-scale")
+"""What a deployment can be for."""
+FOR_PRODUCTION = frozenset({"production", "large-scale"})
+
+AUTO = "auto"
+"""In the place of an environment: each cluster's own, as its files suggest."""
+
+
+class Severity(IntEnum):
+    """How bad a finding is; larger is worse."""
+
+    LOW = 1
+    MEDIUM = 2
+    HIGH = 3
+    CRITICAL = 4
+
+    @property
+    def word(self) -> str:
+        return _WORDS[self]
+
+
+_WORDS = ("", "low", "medium", "high", "critical")
+
+
+_COMMANDS = 3
+"""So many are listed, however alike they are."""
+
+
+class Edit(NamedTuple):
+    """Lines `line` to `end_line` of a file (none where that is `line - 1`) become `new`."""
+
+    path: str
+    line: int
+    end_line: int
+    old: tuple[str, ...]
+    new: tuple[str, ...]
+
+
+class Solution(NamedTuple):
+    """How to cure a finding; secrets are hidden.
+
+    `manual` are changes that no edit or command here makes: "min.insync.replicas=2 on kafka1".
+    """
+
+    edits: tuple[Edit, ...] = ()
+    commands: tuple[str, ...] = ()
+    manual: tuple[str, ...] = ()
+
+    @property
+    def is_whole(self) -> bool:
+        """No secret is hidden in the edits, so that a program can apply them."""
+        return not any(HIDDEN in line for edit in self.edits for line in (*edit.old, *edit.new))
+
+    def lines(self) -> list[str]:
+        """Return `- old` and `+ new` below `path:line`, then `$ command` and manual changes.
+
+        An edit that is the same in several locations is shown once, below all of them.
+        """
+        locations: dict[tuple[str, ...], list[str]] = {}
+        for edit in self.edits:
+            diff = (*(f"- {line}" for line in edit.old), *(f"+ {line}" for line in edit.new))
+            locations.setdefault(diff, []).append(f"{edit.path}:{edit.line}")
+        lines = [line for diff, paths in locations.items() for line in (*paths, *diff)]
+        lines += [f"$ {command}" for command in _with_loop(self.commands)]
+        return [*lines, *(f"manual: {change}" for change in self.manual)]
+
+
+def _with_loop(commands: Sequence[str]) -> Sequence[str]:
+    """One loop instead of many commands that differ in nothing but one name."""
+    words = [shlex.split(command) for command in commands]
+    if len(words) <= _COMMANDS or len({len(each) for each in words}) > 1:
+        return commands
+    columns = list(zip(*words, strict=True))
+    names = [column for column in columns if len(set(column)) > 1]
+    if len(names) != 1:
+        return commands
+    body = ['"$name"' if column is names[0] else shell_words.quote(column[0]) for column in columns]
+    return [f"for name in {shell_words.join(names[0])}; do {' '.join(body)}; done"]
+
+
+class Solver(Protocol):
+    """What finds the edits and commands for a finding (`kafkalint.fixes`)."""
+
+    def solve(self, finding: Finding) -> Solution: ...
+
+    def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]: ...
+
+
+class Finding(NamedTuple):
+    """A rule that a subject of a cluster fails.
+
+    `locations` are the origins of just the values that decided it, the primary one first.
+    `message` and `fix` are ready to print; secrets in them are hidden.
+    `suppressed` is the justification of an inline suppression, None where there is none.
+    `also_in` are further clusters that fail the rule at the same place: a module or a base file
+    is wrong once, however many clusters are made of it. `impact` is as in rules.
+    """
+
+    rule: Rule
+    severity: Severity
+    cluster: Cluster
+    subject: str  # "topic orders", "broker kafka1"
+    message: str
+    fix: str
+    locations: tuple[Origin, ...]
+    identity: str  # what distinguishes it from others of the same run
+    suppressed: str | None = None
+    needs_base: bool = False  # a pull request can have arranged that it is suppressed
+    new: bool = True
+    subjects: tuple[dict[str, Any], ...] = ()  # what the rule was judged on, as it sees them
+    solver: Solver | None = None
+    marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
+    also_in: tuple[Cluster, ...] = ()
+    impact: str = "upkeep"
+    is_default: bool = False  # something is missing, and nothing written is wrong
+    code: str = ""  # of the check's `Problem`; "" for a rule with `require`
+    item: str = ""  # of the check's `Problem`
+    defaults: str = ""  # the source of the defaults that decided it, as the message shows it
+    language: str = "en"  # of the message and the fix
+
+    @property
+    def problem(self) -> ProblemType:
+        """The title, reason and severity of its problem code."""
+        return self.rule.problem(self.code, self.language)
+
+    @property
+    def problem_key(self) -> str:
+        """The part of its identity that distinguishes problems of one rule and subject."""
+        return f"{self.code} {self.item}".rstrip()
+
+    @property
+    def name(self) -> str:
+        """The shortest selector of its problem: "rule", or "rule/code" if the rule has several."""
+        return (
+            f"{self.rule.id}/{self.code}"
+            if self.code and len(self.rule.codes) > 1
+            else self.rule.id
+        )
+
+    def matches(self, selectors: Container[str]) -> bool:
+        """Return whether `selectors` contain its group, its rule or its `rule/code`."""
+        return any(name in selectors for name in self.rule.selectors(self.code))
+
+    @property
+    def fix_template(self) -> FixTemplate:
+        """The variant of the fix for the platform of its cluster."""
+        return self.problem.fix_for(self.cluster)
+
+    @property
+    def clusters(self) -> tuple[Cluster, ...]:
+        """All clusters that it is about."""
+        return (self.cluster, *self.also_in)
+
+    @property
+    def alarm(self) -> Severity:
+        """The severity reported to CI: a new rule may not stop a merge by being new."""
+        return Severity.LOW if self.rule.is_preview else self.severity
+
+    @property
+    def solution(self) -> Solution:
+        """Edits and commands. The first finding of a cluster that is asked has to read again."""
+        return self.solver.solve(self) if self.solver is not None else Solution()
+
+    @property
+    def fingerprint(self) -> str:
+        """The rule, the problem and the subjects in 32 hexadecimal digits, for programs.
+
+        Neither lines nor folders change it, so equal findings of several files have the same.
+        """
+        from hashlib import sha256  # loads OpenSSL, which people's reports can do without
+
+        parts = (self.rule.id, self.problem_key, *self.marks)
+        return sha256("\n".join(filter(None, parts)).encode()).hexdigest()[:32]
+
+
+class Undecided(NamedTuple):
+    """A rule that could not be decided for a subject, why, and what was unknown."""
+
+    rule: Rule
+    cluster: Cluster
+    subject: str
+    reason: str
+    locations: tuple[Origin, ...]
+    is_default: bool = False  # what is unknown is a platform's default, and nothing written
+    subjects: tuple[dict[str, Any], ...] = ()  # as in a Finding
+
+
+class Passed(NamedTuple):
+    """A rule that holds for a subject."""
+
+    rule: Rule
+    cluster: Cluster
+    subject: str
+
+
+class Environment(NamedTuple):
+    """What a cluster was judged for and why.
+
+    `other` is what it might be for as well, and `other_counts` are the findings that it would
+    have then, by severity; both are empty where the user chose.
+    """
+
+    name: str
+    reason: str
+    origin: Origin | None = None
+    other: str = ""
+    other_counts: Mapping[Severity, int] = {}
+
+    @property
+    def is_production(self) -> bool:
+        return self.name in FOR_PRODUCTION
+
+
+class Report(Record):
+    """Everything one run says.
+
+    `environment` is the one that the user chose, or AUTO; then `environments` has that of each
+    cluster, by `id(cluster)`.
+    """
+
+    environment: str
+    chosen_by: str  # "--env", "KAFKALINT_ENV", "default"
+    clusters: tuple[Cluster, ...] = ()
+    findings: tuple[Finding, ...] = ()  # as `causes.lead` sorts them; suppressed ones included
+    implied: tuple[Finding, ...] = ()  # what others speak for: shown once these are gone
+    undecided: tuple[Undecided, ...] = ()
+    passed: tuple[Passed, ...] = ()
+    notices: list[Notice] = field(default_factory=list)  # a reporter adds where it crashes
+    rules: tuple[str, ...] = ()  # the ids of all that were judged
+    texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
+    environments: Mapping[int, Environment] = field(default_factory=dict)
+    checklists: Mapping[int, Checklist] = field(default_factory=dict)  # by `id(cluster)`
+    is_emptied: bool = False  # an earlier revision had clusters: to have none now is no mistake
+    known_from: str = ""  # why findings are not new: "accepted in baseline.json"
+    hide: Callable[[str], str] = str  # for what is worked out only when the report is written
+    hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
+    hide_finding: Callable[[Finding], Finding] = lambda finding: finding
+
+    def environment_of(self, cluster: Cluster) -> Environment:
+        """What a cluster of the report was judged for."""
+        return self.environments.get(id(cluster)) or Environment(self.environment, self.chosen_by)
+
+    def checklist_of(self, cluster: Cluster) -> Checklist:
+        """Return the status of each readiness requirement for a cluster of the report."""
+        return self.checklists.get(id(cluster), {})
+
+    def verdict_of(self, cluster: Cluster) -> Verdict:
+        """Return whether a cluster of the report is fit for its environment."""
+        is_required = self.environment_of(cluster).is_production
+        statuses = {each.status for each in self.checklist_of(cluster).values() if is_required}
+        if Status.NOT_MET in statuses or id(cluster) in self._with_serious_findings:
+            return Verdict.NOT_READY
+        return Verdict.UNCONFIRMED if Status.UNKNOWN in statuses else Verdict.READY
+
+    @cached_property
+    def _with_serious_findings(self) -> set[int]:
+        serious = (finding for finding in self.active if finding.alarm >= Severity.HIGH)
+        return {id(cluster) for finding in serious for cluster in finding.clusters}
+
+    @property
+    def active(self) -> tuple[Finding, ...]:
+        """The findings that count: not suppressed, and new where a baseline is in use."""
+        return tuple(f for f in self.findings if f.suppressed is None and f.new)
+
+    @property
+    def accepted(self) -> tuple[Finding, ...]:
+        """The findings that were there before."""
+        return tuple(f for f in self.findings if f.suppressed is None and not f.new)
+
+    @property
+    def suppressed(self) -> tuple[Finding, ...]:
+        """The findings that a comment or the configuration accepts."""
+        return tuple(f for f in self.findings if f.suppressed is not None)
+
+    def by_cluster(self) -> list[Report]:
+        """One report for each cluster."""
+        parts: defaultdict[int, tuple[list[Any], ...]] = defaultdict(lambda: ([], [], []))
+        for finding in self.findings:
+            for cluster in finding.clusters:
+                parts[id(cluster)][0].append(finding)
+        for undecided in self.undecided:
+            parts[id(undecided.cluster)][1].append(undecided)
+        for passed in self.passed:
+            parts[id(passed.cluster)][2].append(passed)
+        return [
+            replace(
+                self,
+                clusters=(cluster,),
+                findings=tuple(findings),
+                undecided=tuple(undecided),
+                passed=tuple(passed),
+            )
+            for cluster in self.clusters
+            for findings, undecided, passed in [parts[id(cluster)]]
+        ]
+
+    @property
+    def crashes(self) -> list[Notice]:
+        """The bugs of kafkalint that took a part of the audit or of a report."""
+        return [notice for notice in self.notices if notice.kind == "bug"]
+
+    @property
+    def incomplete(self) -> bool:
+        """Nothing to check was found, or a Kafka file could not be read."""
+        return (not self.clusters and not self.is_emptied) or any(
+            notice.kind in ("unreadable", "permission") for notice in self.notices
+        )

@@ -1,0 +1,267 @@
+"""The `fix` of a problem: instructions, and the changes that `fixes` writes into the files."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import NamedTuple
+
+from kafkalint.core import shell_words
+from kafkalint.core.package_data import read_data
+from kafkalint.core.values import Value
+from kafkalint.core.visible import visible
+from kafkalint.engine import platforms, rule_file
+from kafkalint.engine.expression import Expression, Template
+from kafkalint.engine.expression.expression import allow_work
+from kafkalint.engine.expression.tree import Environment
+from kafkalint.engine.rule_file import Field
+from kafkalint.model import Cluster, Node
+from kafkalint.model.facts.nodes.platform_names import PLATFORMS
+from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.syntax import checked_yaml
+
+_ROLLING = ("strimzi", "cfk", "koperator")
+"""Operators that apply a change to one broker after the other."""
+
+CHANGES = ("set", "override", "service", "argument")
+"""The keys of `fix:` that hold settings, a topic's own, attributes of a service, arguments."""
+
+
+class Entry(NamedTuple):
+    """What one key is changed to; `old` is the element of a list that `new` replaces.
+
+    For the target "alert", `key` is a signal on which there has to be one.
+    """
+
+    target: str  # one of CHANGES, or "alert"
+    key: str
+    new: str | None  # None removes it
+    old: str = ""
+
+
+class _Pattern(NamedTuple):
+    """An entry before its expressions are filled in."""
+
+    target: str
+    key: Template
+    new: Template | None
+    old: Template | None = None
+
+
+@dataclass(frozen=True)
+class Paragraph:
+    """A text followed by Kafka settings and a block of code, shown only if `when` holds."""
+
+    text: Template
+    settings: Template
+    code: Template
+    when: Expression | None = None
+
+    def subjects(self, scopes: Sequence[Environment]) -> Sequence[Environment]:
+        """Return the scopes to which it may apply: an unknown must not hide a warning."""
+        if self.when is None:
+            return scopes
+        for scope in scopes:
+            allow_work(scope)
+        return [scope for scope in scopes if self.when.run(scope) is not False]
+
+    def render(self, scopes: Sequence[Environment]) -> str:
+        if not (scopes := self.subjects(scopes)):
+            return ""
+        return _joined(self.text.render(scopes).strip(), self.block(scopes))
+
+    def block(self, scopes: Sequence[Environment]) -> str:
+        """Return the indented settings and code of the first subject."""
+        scope = scopes[0]
+        if lines := _known_lines(self.settings, scope):
+            owners = (getattr(value, "node", value) for value in scope.values())
+            node = next((owner for owner in owners if isinstance(owner, Node)), None)
+            lines = platforms.format_settings(lines, scope["cluster"], node)
+        lines += _known_lines(self.code, scope)
+        return "\n".join(f"    {visible(line)}" for line in lines)
+
+
+class FixTemplate:
+    """The fix of a problem on one platform.
+
+    Args:
+        variant: The platform's variant. It inherits every key of `general` that it omits, except
+            that a variant with `settings` or `code` replaces both, and `code` is never inherited.
+        general: The `fix` field.
+
+    Attributes:
+        templates: The fields that contain a template.
+        conditions: The fields that contain a boolean expression.
+
+    Raises:
+        FileError: If a template or condition is invalid.
+    """
+
+    def __init__(self, variant: Field, general: Field, language: str) -> None:
+        self.templates: list[Field] = []
+        self.conditions: list[Field] = []
+        self._variant, self._general, self._language = variant, general, language
+        self.effect = self._field("effect").text
+        self.is_unsafe = self._field("unsafe").text == "true"
+        self.commands = tuple(map(self._template, self._field("command")))
+        self.entries = tuple(self._patterns())
+        self.stages = tuple(map(self._paragraph, self._field("stages")))
+        self._notes = tuple(map(self._paragraph, self._field("note")))
+        self._head = Paragraph(
+            self._template(variant if variant.text else self._field("summary")),
+            self._template(variant["settings"] if variant["code"] else self._field("settings")),
+            self._template(variant["code"]),
+        )
+
+    @property
+    def is_text(self) -> bool:
+        """Whether it has neither changes nor commands."""
+        return not (self.entries or self.commands)
+
+    @property
+    def raw_summary(self) -> str:
+        """The opening sentence as the rule file has it, with its placeholders."""
+        return self._head.text.text
+
+    @property
+    def shows_configuration(self) -> bool:
+        """Whether its text states the change in the syntax of the platform."""
+        head = self._head
+        return bool(head.settings.text or head.code.text) or self._variant is not self._general
+
+    def _field(self, key: str) -> Field:
+        return self._variant[key] or self._general[key]
+
+    def _template(self, field: Field) -> Template:
+        self.templates.append(field)
+        return field.template()
+
+    def _paragraph(self, field: Field) -> Paragraph:
+        self.conditions.extend(field["when"])
+        return Paragraph(
+            self._template(field if field.text else field["text"]),
+            self._template(field["settings"]),
+            self._template(field["code"]),
+            field["when"].expression() if field["when"] else None,
+        )
+
+    def _patterns(self) -> Iterator[_Pattern]:
+        for target in CHANGES:
+            for _, value in self._field(target).items():
+                key = self._template(value.key)
+                if not isinstance(value.value, dict):
+                    yield _Pattern(target, key, self._template(value))
+                for _, new in value.items():
+                    yield _Pattern(target, key, self._template(new), self._template(new.key))
+        for target, name in (("alert", "alert"), ("set", "unset")):
+            for field in self._field(name):
+                yield _Pattern(target, self._template(field), None)
+
+    def is_staged(self, scopes: Sequence[Environment]) -> bool:
+        """Return whether the final state must not be written in one step for these subjects."""
+        return any(stage.subjects(scopes) for stage in self.stages)
+
+    def summary(self, scopes: Sequence[Environment]) -> str:
+        """Return the opening sentence for the subjects of a finding."""
+        text = self._head.text.render(scopes).strip()
+        return text if text.endswith((".", ":")) or "\n" in text else f"{text}."
+
+    def render(self, scopes: Sequence[Environment]) -> str:
+        """Return the instructions: the final configuration, then the migration, then notes."""
+        cluster = scopes[0]["cluster"]
+        stages = [text for stage in self.stages if (text := stage.render(scopes))]
+        key = "staged" if stages else self._effect_on(cluster)
+        effect = _effects()[key][self._language] if key else ""
+        effect = effect.format(platform=PLATFORMS.get(cluster.platform))
+        summary, block = self.summary(scopes), self._head.block(scopes)
+        return _joined(
+            *((summary, block, effect) if block else (f"{summary} {effect}".rstrip(),)),
+            *(f"{number}. {stage}" for number, stage in enumerate(stages, 1)),
+            *(note.render(scopes) for note in self._notes),
+        )
+
+    def _effect_on(self, cluster: Cluster) -> str:
+        """Return a key of `effects.yaml`: platforms restart brokers, and commands need none."""
+        if self.effect not in ("restart", "rolling-restart"):
+            return self.effect
+        is_single = broker_count(cluster).or_else(0) == 1
+        effect = "restart" if is_single else self.effect
+        if cluster.platform == "compose":
+            return f"compose-{effect}"
+        if self.entries and effect == self.effect:
+            if cluster.running is not None:
+                return ""
+            if cluster.managed is not None or cluster.platform in _ROLLING:
+                return "managed-restart"
+        return effect
+
+    def changes(self, environment: Environment) -> tuple[Entry, ...]:
+        """What is to be changed for one subject, without what comes out empty."""
+        filled = [_fill(pattern, environment) for pattern in self.entries]
+        return tuple(
+            dict.fromkeys(
+                entry._replace(key=key.strip())
+                for entry in filled
+                if entry is not None
+                for key in entry.key.split(",")
+            )
+        )
+
+    def commands_for(self, environment: Environment) -> tuple[str, ...]:
+        """The commands for one subject of a running cluster, without those that are unclear.
+
+        What is filled in is quoted, as a consumer group may have any name. A template that is
+        nothing but an expression gives whole commands, one a line, which its fact has quoted.
+        """
+        lines: list[str] = []
+        for command in self.commands:
+            text = _text(command, environment)
+            if text and any(isinstance(piece, str) and piece for piece in command.pieces):
+                lines.append(_quoted(command, environment))
+            else:
+                lines += text.splitlines()
+        return tuple(lines)
+
+
+@cache
+def _effects() -> checked_yaml.Mapping:
+    return rule_file.ours(read_data("schemas", "data", "effects.yaml").decode())
+
+
+def _joined(*paragraphs: str) -> str:
+    return "\n\n".join(filter(None, paragraphs))
+
+
+def _known_lines(template: Template, scope: Environment) -> list[str]:
+    """Return the non-empty lines of a block, or none if one of its values is not known."""
+    return [line for line in _text(template, scope).split("\n") if line.strip()]
+
+
+def _fill(pattern: _Pattern, environment: Environment) -> Entry | None:
+    key = _text(pattern.key, environment)
+    if not key or pattern.new is None:
+        return Entry(pattern.target, key, None) if key else None
+    new = _text(pattern.new, environment)
+    old = _text(pattern.old, environment) if pattern.old else ""
+    if not new or (pattern.old is not None and not old):
+        return None
+    return Entry(pattern.target, key, new, old)
+
+
+def _text(template: Template, environment: Environment) -> str:
+    """The filled-in text, "" where a part of it is absent or unknown."""
+    for expression, _ in template.expressions:
+        allow_work(environment)
+        result = expression.run(environment)
+        if result is None or (type(result) is Value and not result.is_known):
+            return ""
+    return template.render([environment]).strip()
+
+
+def _quoted(command: Template, environment: Environment) -> str:
+    """The command, with everything that is filled in quoted for the shell."""
+    return "".join(
+        piece if isinstance(piece, str) else shell_words.quote(piece(environment))
+        for piece in command.pieces
+    )

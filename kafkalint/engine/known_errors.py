@@ -1,0 +1,207 @@
+"""What error texts mean and which rules find their causes, as `errors.yaml` lists them."""
+
+from __future__ import annotations
+
+import json
+from bisect import bisect_right
+from collections import Counter
+from collections.abc import Iterable
+from functools import cache
+from math import log, sqrt
+from typing import NamedTuple
+
+from kafkalint.core.package_data import read_data
+from kafkalint.core.regex import regex
+from kafkalint.engine import rule_file
+
+_LONGEST = 2_000  # characters of a line that are looked at
+_GAP = 200  # characters that `*` in a phrase may stand for
+_LEVEL = regex(r"\b(?:(TRACE|DEBUG|INFO)|WARN|ERROR|FATAL)\b")
+_SETTING = regex(r"\s+[a-z][\w.]+ = ")  # Kafka logs its whole configuration
+_LINE_BREAK = regex(r"\\r\\n|\\n|\r?\n")  # JSON has stack traces in one line
+_CONTAINER = regex(
+    r"(?<![\w-])(?=\w*[a-f])(?=\w*\d)[0-9a-f]{12}(?![\w-])"
+)  # its ID, Docker's host name
+_PACKAGE = regex(r"(?<![\w$.])(?:[a-z][\w$]*\.)+(?=[A-Z])")  # of a Java class
+_WORD = regex(r"[A-Z][a-z]{2,5}|(?<![A-Za-z])[a-z]{3,6}")  # its start; NotEnoughReplicas has three
+_NUMBERS = regex(r"\d+")
+_MOST_GUESSES = 3
+_COMPARED = regex(r"[^\s_\\\"'`]+")
+
+
+class Text:
+    """A text for comparisons: case, spaces, line breaks, quotes and underscores do not matter.
+
+    NOT_COORDINATOR is also NotCoordinatorException, and "Not coordinator" of other clients.
+    """
+
+    def __init__(self, text: str) -> None:
+        text = _CONTAINER.sub("container-id", text)
+        pieces = list(_COMPARED.finditer(text))
+        self._text = text
+        self._compared = "".join(piece[0] for piece in pieces).lower()
+        self._places = [piece.start() for piece in pieces]
+        self._starts = [0]
+        for piece in pieces:
+            self._starts.append(self._starts[-1] + len(piece[0]))
+
+    def find(self, phrase: str) -> int:
+        """Where the phrase begins, at the start of a word; -1 without it."""
+        first, *others = _parts(phrase)
+        start = self._compared.find(first)
+        while start >= 0:
+            end = start + len(first)
+            for part in others:
+                place = self._compared.find(part, end, end + _GAP + len(part))
+                end = place + len(part) if place >= 0 else -1
+                if end < 0:
+                    break
+            place = self._place(start)
+            if end >= 0 and self._begins_word(place):
+                return place
+            start = self._compared.find(first, start + 1)
+        return -1
+
+    def _place(self, start: int) -> int:
+        piece = bisect_right(self._starts, start) - 1
+        return self._places[piece] + start - self._starts[piece]
+
+    def _begins_word(self, place: int) -> bool:
+        """KafkaJSGroupCoordinatorNotFound has five words."""
+        around = f" {self._text} "
+        before, letter, after = around[place], around[place + 1], around[place + 2]
+        return not (before.isalnum() and letter.isalnum()) or (
+            letter.isupper() and (before.islower() or after.islower())
+        )
+
+
+@cache
+def _parts(phrase: str) -> tuple[str, ...]:
+    """`*` stands for some characters."""
+    return tuple("".join(_COMPARED.findall(part)).lower() for part in phrase.split("*"))
+
+
+class PossibleCause(NamedTuple):
+    """`rules` are the ids of those that find it; `advice` is for what they cannot tell."""
+
+    text: str
+    rules: tuple[str, ...]
+    advice: str
+    signs: tuple[str, ...]  # phrases of texts in which it is the likeliest cause
+    is_special: bool  # it is no cause of texts without these phrases
+    is_advertised: bool  # present if a broker advertises the address in the error
+
+
+class KnownError(NamedTuple):
+    """An error; the causes stand in the order of how often they are the reason."""
+
+    title: str
+    meaning: str
+    phrases: tuple[str, ...]
+    causes: tuple[PossibleCause, ...]
+
+    def place_in(self, text: Text) -> int:
+        """Where the first of the phrases begins; -1 without one."""
+        return min((place for each in self.phrases if (place := text.find(each)) >= 0), default=-1)
+
+
+@cache
+def load() -> tuple[KnownError, ...]:
+    """Every known error, special ones before general ones."""
+    written = rule_file.ours(read_data("schemas", "data", "errors.yaml").decode())
+    codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
+    return tuple(
+        KnownError(
+            title=title,
+            meaning=rule_file.text(entry, "meaning"),
+            phrases=(
+                *rule_file.texts(entry, "kafka"),
+                *rule_file.texts(entry, "others"),
+                *(text for code in rule_file.texts(entry, "codes") for text in codes[code]),
+            ),
+            causes=tuple(
+                PossibleCause(
+                    rule_file.text(cause, "cause"),
+                    rule_file.texts(cause, "rules"),
+                    rule_file.text(cause, "do"),
+                    (*rule_file.texts(cause, "signs"), *rule_file.texts(cause, "only")),
+                    "only" in cause,
+                    "advertised" in cause,
+                )
+                for cause in rule_file.entries(entry, "causes")
+            ),
+        )
+        for title, entry in written.items()
+    )
+
+
+def find(text: str) -> dict[KnownError, str]:
+    """The known errors in `text` with their lines, special ones first.
+
+    What is logged as information counts only if nothing else in the text is an error. Logs repeat
+    their lines with other numbers; the first of each is enough.
+    """
+    first: dict[str, str] = {}
+    for line in _LINE_BREAK.split(text):
+        first.setdefault(_NUMBERS.sub("", line), line[:_LONGEST])
+    lines = list(first.values())
+    return _find([line for line in lines if not _informs(line)]) or _find(lines)
+
+
+def _find(lines: Iterable[str]) -> dict[KnownError, str]:
+    joined = "\n".join(lines)
+    text = Text(joined)
+    matches: dict[KnownError, str] = {}
+    for error in load():
+        if (place := error.place_in(text)) >= 0:
+            line = joined[joined.rfind("\n", 0, place) + 1 :].partition("\n")[0]
+            if line not in matches.values():  # the special error explains it, not the general one
+                matches[error._replace(causes=_causes(error, text))] = line
+    return matches
+
+
+def closest(text: str) -> list[KnownError]:
+    """The errors that share the rarest words with `text`, as guesses if `find` has none."""
+    vocabulary = _vocabulary()
+    frequency = Counter(word for words in vocabulary.values() for word in words)
+    query = _words(text)
+
+    def similarity(error: KnownError) -> float:
+        words = vocabulary[error]
+        shared = sum(log(len(vocabulary) / frequency[word]) for word in query & words)
+        return shared / sqrt(100 + len(words))  # long entries share words by chance
+
+    likely = [error for error in vocabulary if len(query & vocabulary[error]) > 1]
+    return sorted(likely, key=similarity, reverse=True)[:_MOST_GUESSES]
+
+
+@cache
+def _vocabulary() -> dict[KnownError, frozenset[str]]:
+    return {
+        error: _words(
+            " ".join(
+                (
+                    error.title,
+                    *error.phrases,
+                    *(text for each in error.causes for text in (each.text, *each.signs)),
+                )
+            )
+        )
+        for error in load()
+    }
+
+
+def _words(text: str) -> frozenset[str]:
+    return frozenset(word.lower() for word in _WORD.findall(_PACKAGE.sub("", text)))
+
+
+def _causes(error: KnownError, text: Text) -> tuple[PossibleCause, ...]:
+    """Those of `error` that fit the text, the likeliest first."""
+    signalled = [each for each in error.causes if any(text.find(sign) >= 0 for sign in each.signs)]
+    others = [each for each in error.causes if each not in signalled and not each.is_special]
+    return (*signalled, *others)
+
+
+def _informs(line: str) -> bool:
+    level = _LEVEL.search(line)
+    return bool(level[1] if level else _SETTING.match(line))

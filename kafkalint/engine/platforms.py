@@ -1,0 +1,87 @@
+"""The platforms for which a fix can have a variant, and their syntax for broker settings."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+
+from kafkalint.core.regex import regex
+from kafkalint.knowledge import charts
+from kafkalint.model import Cluster, Node
+from kafkalint.model.facts.nodes.helm_charts import chart_name, chart_of
+from kafkalint.model.facts.nodes.platform_names import PLATFORMS
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.settings.effective_settings import has_own_file, variable_of
+
+_FAMILIES = {"swarm": "compose", "msk-express": "msk", "msk-serverless": "msk"}
+_TOOLS = {
+    "terraform": "terraform",
+    "terraform-json": "terraform",
+    "cloudformation": "cloudformation",
+    "pulumi": "pulumi",
+}
+TAGS = frozenset({*PLATFORMS, *_TOOLS.values(), charts.BITNAMI, charts.CONFLUENT})
+
+_PLAIN_JAAS = regex(r'[\w.]+ required[\w ="<>-]*;')
+_SETTINGS_FIELDS = {
+    "strimzi": (("spec:", "kafka:", "config:"), "{key}: {quoted}"),
+    "cfk": (("spec:", "configOverrides:", "server:"), "- {key}={value}"),
+    "koperator": (("spec:", "readOnlyConfig: |"), "{key}={value}"),
+    charts.CONFLUENT: (("cp-kafka:", "configurationOverrides:"), "{key}: {quoted}"),
+}
+_VARIABLE_ITEM = "- {{name: {variable}, value: {quoted}}}"
+
+
+def tags(cluster: Cluster) -> frozenset[str]:
+    """Return the cluster's platform, family, provisioning tool and chart, and "live" if it runs."""
+    platform = cluster.managed.service if cluster.managed else cluster.platform
+    live = "live" if cluster.running else None
+    names = (platform, _FAMILIES.get(platform), _TOOLS.get(cluster.reader), live)
+    return frozenset(filter(None, (*names, chart_name(cluster))))
+
+
+def parse_selector(selector: str) -> list[frozenset[str]]:
+    """Parse "msk terraform, strimzi" into alternatives, each with the tags that it requires."""
+    return [frozenset(alternative.split()) for alternative in selector.split(",")]
+
+
+def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -> list[str]:
+    """Convert `key=value` lines to the syntax in which a node, or else the brokers, are configured.
+
+    Lines that start with "#" are kept.
+    """
+    node = node or next(iter(brokers(cluster)), None)
+    names = {line.partition("=")[0]: "" for line in lines if not line.startswith("#")}
+    if node is not None and not (node.ignores_environment or has_own_file(node)):
+        names = {key: variable_of(node, key) for key in names}
+    parents: Sequence[str]
+    chart = chart_of(cluster)
+    if chart and chart.name == charts.BITNAMI:
+        parents, form = _bitnami_field(chart)
+        names = {key: f"KAFKA_CFG_{key.upper().replace('.', '_')}" for key in names}
+    elif field := _SETTINGS_FIELDS.get(chart.name if chart else cluster.platform):
+        parents, form = field
+    elif not all(names.values()):
+        return list(lines)
+    elif cluster.platform == "kubernetes":
+        parents, form = ("env:",), _VARIABLE_ITEM
+    else:
+        parents, form = ("environment:",), "{variable}: {quoted}"
+    result = ["  " * depth + parent for depth, parent in enumerate(parents)]
+    for line in lines:
+        key, _, value = line.partition("=")
+        if key in names:
+            quoted = json.dumps(value, ensure_ascii=False)
+            if _PLAIN_JAAS.fullmatch(value):  # in quotes, all of it would be hidden as a secret
+                quoted = value
+            line = form.format(key=key, value=value, quoted=quoted, variable=names[key])
+        result.append("  " * len(parents) + line)
+    return result
+
+
+def _bitnami_field(chart: charts.Chart) -> tuple[Sequence[str], str]:
+    if not chart.ignores("overrideConfiguration"):
+        return ("overrideConfiguration:",), "{key}: {quoted}"
+    if not chart.ignores("extraConfig"):
+        return ("extraConfig: |",), "{key}={value}"
+    return ("extraEnvVars:",), _VARIABLE_ITEM

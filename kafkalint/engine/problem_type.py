@@ -1,0 +1,153 @@
+"""The severity, wording and fix that a rule file gives to one problem code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from kafkalint.core.sentences import smoothed
+from kafkalint.engine import platforms
+from kafkalint.engine.expression import Expression, Template
+from kafkalint.engine.expression.expression import allow_work
+from kafkalint.engine.expression.tree import Environment
+from kafkalint.engine.findings import Severity
+from kafkalint.engine.fix_template import FixTemplate
+from kafkalint.engine.rule_file import Field
+from kafkalint.model import Cluster
+
+Severities = dict[str, Severity | None]
+"""The severity in each environment; None if the problem is not reported there."""
+
+SEVERITIES: dict[str, Severity | None] = {
+    **{severity.word: severity for severity in Severity},
+    "off": None,
+}
+
+IMPACTS = ("broken", "data-loss", "exposure", "outage", "upkeep")
+"""The consequences that a problem can have, in the order in which findings are reported."""
+
+
+@dataclass(frozen=True)
+class Escalation:
+    """Severities, and optionally an impact, that apply if `when` holds."""
+
+    when: Expression
+    severity: Severities
+    impact: str = ""
+
+
+def severities(field: Field) -> Severities:
+    """Parse a `severity` mapping. `large-scale` defaults to the severity in production."""
+    by_environment = {name: SEVERITIES.get(word.text) for name, word in field.items()}
+    if "production" in by_environment:
+        by_environment.setdefault("large-scale", by_environment["production"])
+    return by_environment
+
+
+@dataclass(frozen=True, eq=False)
+class ProblemType:
+    """One problem code of a rule, in one language. Keys that it omits come from the rule.
+
+    A rule with `require` has one problem type, whose code is the rule's id. Templates are compiled
+    on first use, which raises FileError if they are invalid.
+    """
+
+    code: str
+    language: str
+    _own: Field
+    _rule: Field
+
+    def _field(self, key: str) -> Field:
+        return self._own[key] or self._rule[key]
+
+    @property
+    def title(self) -> str:
+        """The problem in one short line, without a subject."""
+        return self._field("title").text
+
+    @property
+    def why(self) -> str:
+        """The consequence of the problem."""
+        return self._field("why").text
+
+    @cached_property
+    def message(self) -> Template:
+        """The sentence that states the subject and the values seen."""
+        return self._field("message").template(is_message=True)
+
+    @cached_property
+    def impact(self) -> str:
+        """One of `IMPACTS`, before escalations."""
+        return self._field("impact").text or IMPACTS[-1]
+
+    @cached_property
+    def severity(self) -> Severities:
+        """The severities before escalations."""
+        return severities(self._field("severity"))
+
+    @cached_property
+    def escalations(self) -> tuple[Escalation, ...]:
+        """The conditional severities; the first that holds applies."""
+        return tuple(
+            Escalation(
+                entry["when"].expression(), severities(entry["severity"]), entry["impact"].text
+            )
+            for entry in self._field("escalate")
+        )
+
+    def severity_on(self, scope: Environment, environment: str) -> Severity | None:
+        """Return the severity for the subject in `scope`, or None if it is not reported."""
+        severity = self.severity.get(environment)
+        escalation = next(self._escalations_on(scope), None)
+        return escalation.severity.get(environment, severity) if escalation else severity
+
+    def impact_on(self, scope: Environment) -> str:
+        """Return the impact on the subject in `scope`."""
+        impacts = (escalation.impact for escalation in self._escalations_on(scope))
+        return next(filter(None, impacts), self.impact)
+
+    def _escalations_on(self, scope: Environment) -> Iterator[Escalation]:
+        for escalation in self.escalations:
+            allow_work(scope)
+            if escalation.when.run(scope) is True:
+                yield escalation
+
+    @cached_property
+    def fixes(self) -> dict[str, FixTemplate]:
+        """The variants of the fix by platform selector. The general fix is last, under ""."""
+        fix = self._field("fix")
+        for selector, variant in fix["platforms"].items():
+            for tag in frozenset[str]().union(*platforms.parse_selector(selector)) - platforms.TAGS:
+                choices = ", ".join(sorted(platforms.TAGS))
+                raise variant.error(f"unknown platform '{tag}'; choose from: {choices}", -1)
+        variants = (*fix["platforms"].items(), ("", fix))
+        return {name: FixTemplate(variant, fix, self.language) for name, variant in variants}
+
+    def fix_for(self, cluster: Cluster) -> FixTemplate:
+        """Return the first variant of the fix that matches the cluster's platform."""
+        tags = platforms.tags(cluster)
+        return next(
+            fix
+            for selector, fix in self.fixes.items()
+            if any(required <= tags for required in platforms.parse_selector(selector))
+        )
+
+    def render_message(self, scopes: Sequence[Environment], defaults: str = "") -> str:
+        """Return the message for the subjects of a finding, with the source of its defaults."""
+        message = smoothed(self.message.render(scopes))
+        if not defaults:
+            return message
+        return f"{message.removesuffix('.')} ({defaults}){'.' * message.endswith('.')}"
+
+    def conditions(self) -> Iterator[Field]:
+        """Yield the fields that contain a boolean expression."""
+        yield from (entry["when"] for entry in self._field("escalate"))
+        for fix in self.fixes.values():
+            yield from fix.conditions
+
+    def templates(self) -> Iterator[Field]:
+        """Yield the fields that contain a template."""
+        yield self._field("message")
+        for fix in self.fixes.values():
+            yield from fix.templates

@@ -1,0 +1,362 @@
+"""Evaluation of the readiness requirements.
+
+A status comes from the model, never from findings. Each function below first looks for a certain
+violation, then for a value that is unknown, and only then reports the requirement as met.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+from typing import Any
+
+from kafkalint.checks.monitoring.required_alerts import working_alerts
+from kafkalint.core import crashes
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, negate
+from kafkalint.engine.checklist import Assessment, Checklist, EvidenceValue, Status
+from kafkalint.knowledge.platforms import UndocumentedDefault
+from kafkalint.model import Cluster, Listener, Topic
+from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
+from kafkalint.model.facts.authorization import authorizer
+from kafkalint.model.facts.authorization.acl_entries import grants_everything_to_all
+from kafkalint.model.facts.availability import failure_outcomes, racks
+from kafkalint.model.facts.durability.replication import two_zones_suffice
+from kafkalint.model.facts.encryption.listener_tls import unencrypted_controller_listeners, uses_tls
+from kafkalint.model.facts.listeners.published_ports import is_bound_to_loopback
+from kafkalint.model.facts.listeners.resolved_listeners import all_listeners, listeners
+from kafkalint.model.facts.managed.platform_duties import platform_of
+from kafkalint.model.facts.monitoring.metrics_pipeline import has_metrics_pipeline
+from kafkalint.model.facts.msk.clusters import authenticates_only_by_iam
+from kafkalint.model.facts.nodes import roles
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.storage import data_directories
+from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor, used_topics
+
+_KUBERNETES = ("kubernetes", *roles.OPERATORS)
+_NEED_NO_BROKERS = ("quorum", "replication", "min-isr")
+_STORAGE_EVIDENCE = {
+    "container": "storage-container",
+    "anonymous": "storage-anonymous",
+    "hidden": "storage-anonymous",
+    "pod": "storage-ephemeral",
+    "emptied": "storage-lost-at-start",
+    "renamed": "storage-lost-at-start",
+}
+
+
+def checklist(cluster: Cluster, declared: Mapping[str, str], notices: list[Notice]) -> Checklist:
+    """Return the status of every requirement for a cluster.
+
+    Args:
+        cluster: The cluster to evaluate.
+        declared: The user's reasons why requirements are met, by requirement id. They decide only
+            those that would be unknown.
+        notices: Receives a notice for each evaluation that crashes.
+    """
+    assessments = {}
+    for name in _EVALUATORS:
+        assessment = _unknown("crashed", "bug")
+        with crashes.contained(notices, f"evaluating the requirement {name}", cluster.anchor.path):
+            assessment = _assess(name, cluster)
+            if assessment.status is Status.UNKNOWN and name in declared:
+                assessment = _met("declared", reason=declared[name])
+        assessments[name] = assessment
+    return assessments
+
+
+def _assess(name: str, cluster: Cluster) -> Assessment:
+    if not brokers(cluster) and name not in _NEED_NO_BROKERS:
+        return _unknown("no-brokers", _general_hint(cluster))
+    platform = platform_of(cluster)
+    if name in platform.provides and brokers(cluster):
+        return _met("provided", platform=platform.title)
+    try:
+        return _EVALUATORS[name](cluster)
+    except Undecided as undecided:
+        return _unknown("unresolved", _general_hint(cluster), reason=undecided.value.reason)
+
+
+def _general_hint(cluster: Cluster) -> str:
+    if cluster.running is not None:
+        return "permissions"
+    if cluster.platform == "vm" or not brokers(cluster):
+        return "files"
+    if cluster.platform == "aiven":
+        return "declare"
+    return "templates" if cluster.platform in _KUBERNETES else "variables"
+
+
+def _quorum(cluster: Cluster) -> Assessment:
+    votes, has_brokers = quorum(cluster), bool(brokers(cluster))
+    counts = {"brokers": roles.shown_broker_count(cluster)} if has_brokers else {}
+    if has_brokers and not counts["brokers"].is_known and roles.described_brokers(cluster) > 2:
+        counts["brokers"] = Value(roles.described_brokers(cluster))
+    if votes is not None:
+        counts["voters"] = votes.size
+    seen = {name: count.data for name, count in counts.items() if count.is_known}
+    kind = "zookeeper-servers" if votes is not None and votes.kind == "zookeeper" else "controllers"
+    evidence = "-and-".join("brokers" if name == "brokers" else kind for name in seen)
+    if any(count < 3 for count in seen.values()):
+        return _not_met(evidence, **seen)
+    if not has_brokers:
+        return _unknown("no-brokers", _general_hint(cluster))
+    _need(counts.values())
+    if cluster.managed is not None:
+        return _met("brokers-of-platform", platform=platform_of(cluster).title, **seen)
+    return _met(evidence, **seen) if votes else _unknown("no-quorum", _general_hint(cluster))
+
+
+def _zones(cluster: Cluster) -> Assessment:
+    if roles.has_one_broker(cluster):
+        return _not_met("one-broker")
+    if racks.is_on_one_machine(cluster):
+        return _not_met("one-machine")
+    if racks.brokers_without_rack(cluster).or_else(0):
+        return _not_met("no-rack")
+    count = racks.zone_count(cluster)
+    if count.or_else(3) == 1 or (count.or_else(3) == 2 and not two_zones_suffice(cluster)):
+        return _zone_count(Status.NOT_MET, cluster)
+    votes = quorum(cluster)
+    if votes is not None and failure_outcomes.is_concentrated(votes):
+        return _not_met("voters-together")
+    if crowded := _failing(used_topics(cluster), failure_outcomes.spreads_over_zones):
+        return _not_met("replicas-together", topics=_topic_names(crowded))
+    racks.brokers_without_rack(cluster).need()
+    if undecided := _scheduled_zones(cluster):
+        return undecided
+    if count.need() == 2:
+        return _met("two-safe-zones")
+    return _zone_count(Status.MET, cluster)
+
+
+def _scheduled_zones(cluster: Cluster) -> Assessment | None:
+    """Return the status if a scheduler chooses the zones; None if each broker has a fixed one."""
+    if cluster.platform not in (*_KUBERNETES, "swarm"):
+        return None
+    members = brokers(cluster)
+    for node in members:
+        label = node.zone_placement.rack_label.get()
+        if label and not racks.reads_rack_from_zone(node):
+            return _unknown("rack-is-no-zone", "declare", label=label)
+    movable = [
+        node
+        for node in members
+        if len(racks.allowed_zones(node).get() or ()) != 1 and not node.host.is_known
+    ]
+    if not movable:
+        return None
+    roles.process_count(movable).need()
+    if not racks.are_spread(movable):
+        return _unknown("spread-not-required", "spread")
+    if not all(map(racks.reads_rack_from_zone, members)):
+        return _unknown("rack-may-differ", "declare")
+    return _met("spread-over-zones")
+
+
+def _zone_count(status: Status, cluster: Cluster) -> Assessment:
+    count = racks.zone_count(cluster).data
+    names = racks.possible_zones(brokers(cluster)).or_else(())
+    if len(names) == count and (cluster.managed is None or cluster.running is not None):
+        return Assessment(status, "zone-names", {"count": count, "zones": names})
+    return Assessment(status, "zone-count", {"count": count})
+
+
+def _topics(cluster: Cluster) -> list[Topic]:
+    """Return the topics that count, without internal ones that a platform replicates by itself."""
+    return [
+        topic
+        for topic in used_topics(cluster)
+        if topic.kind != "internal"
+        or not isinstance(replication_factor(topic).reason, UndocumentedDefault)
+    ]
+
+
+def _replication(cluster: Cluster) -> Assessment:
+    topics = _topics(cluster)
+    if single := [topic for topic in topics if replication_factor(topic).or_else(2) < 2]:
+        return _not_met("one-replica", topics=_topic_names(single))
+    if not topics:
+        return _unknown("no-topics", _general_hint(cluster))
+    _need(failure_outcomes.unseen_topics(cluster))
+    factors = {replication_factor(topic).need() for topic in topics}
+    evidence = "lowest-replication" if len(factors) == 1 else "lowest-replication-of-several"
+    return _met(evidence, replicas=min(factors))
+
+
+def _min_isr(cluster: Cluster) -> Assessment:
+    topics, required = _topics(cluster), cluster.required_min_isr
+    groups: dict[tuple[int | None, int | None], list[Topic]] = {}
+    for topic in topics:
+        numbers = (min_isr(topic).or_else(None), replication_factor(topic).or_else(None))
+        groups.setdefault(numbers, []).append(topic)
+    for (least, replicas), group in groups.items():
+        are_few = replicas is not None and replicas <= required
+        if least is not None and least < required:
+            low = [topic for key, others in groups.items() if key[0] == least for topic in others]
+            evidence = "min-isr-low-few-replicas" if are_few else "min-isr-low"
+            return _not_met(evidence, least=least, topics=_topic_names(low))
+        if least is not None and replicas is not None and least >= replicas:
+            evidence, names = "min-isr-reaches-replicas", _topic_names(group)
+            return _not_met(evidence, least=least, replicas=replicas, topics=names)
+        if replicas is not None and are_few:
+            return _not_met("too-few-replicas", replicas=replicas, topics=_topic_names(group))
+    if not topics:
+        return _unknown("no-topics", _general_hint(cluster))
+    _need(failure_outcomes.unseen_topics(cluster))
+    lowest = min((min_isr(topic).need(), replication_factor(topic).need()) for topic in topics)
+    return _met("min-isr-with-spare", least=lowest[0], replicas=lowest[1])
+
+
+def _tls(cluster: Cluster) -> Assessment:
+    reachable = _reachable(all_listeners(cluster))
+    remote = [unencrypted_controller_listeners(node) for node in brokers(cluster)]
+    names = [listener.name for listener in _failing(reachable, uses_tls)]
+    names += [name for value in remote for name in value.or_else(())]
+    if names:
+        return _not_met("unencrypted", listeners=tuple(dict.fromkeys(names)))
+    _need((*map(uses_tls, reachable), *remote))
+    return _met("encrypted" if reachable else "only-loopback")
+
+
+def _authentication(cluster: Cluster) -> Assessment:
+    reachable = _reachable(
+        listener
+        for node in brokers(cluster)
+        for listener in listeners(node)
+        if not listener.is_controller.or_else(False)
+    )
+
+    def is_closed(listener: Listener) -> Value[bool]:
+        return any_of([requires_authentication(listener), listener.is_controller])
+
+    if anonymous := _failing(reachable, is_closed):
+        return _not_met("anonymous", listeners=tuple(dict.fromkeys(x.name for x in anonymous)))
+    _need(map(is_closed, reachable))
+    for_clients = [each for each in reachable if each.is_client.or_else(True)] or reachable
+    methods = {_method(listener) for listener in for_clients}
+    return (
+        _met("authenticated", methods=tuple(sorted(methods))) if methods else _met("only-loopback")
+    )
+
+
+def _method(listener: Listener) -> str:
+    if listener.protocol.data == "SSL":
+        return "mTLS"
+    return "IAM" if listener.node.cluster.managed and "IAM" in listener.name else "SASL"
+
+
+def _acls(cluster: Cluster) -> Assessment:
+    iam_only = authenticates_only_by_iam(cluster)
+    if iam_only.or_else(False):
+        return _met("iam-only")
+    members = brokers(cluster)
+    # A running cluster shows its authorizer even if it hides the settings of its brokers.
+    enabled = [authorizer.is_authorizing(cluster)]
+    enabled += [own for node in members if (own := authorizer.has_authorizer(node)).is_known]
+    violations = {
+        "no-authorizer": negate(all_of(enabled)),
+        "allows-everyone": all_of(
+            [any_of(map(authorizer.allows_everyone, members)), negate(iam_only)]
+        ),
+        "anonymous-super-user": any_of(map(authorizer.serves_anonymous_super_user, members)),
+        "everything-granted": Value(any(map(grants_everything_to_all, cluster.acls))),
+    }
+    for evidence, violated in violations.items():
+        if violated.or_else(False):
+            return _not_met(evidence)
+    _need(violations.values())
+    return _met("authorizer")
+
+
+def _storage(cluster: Cluster) -> Assessment:
+    directories = [
+        directory
+        for directory in data_directories.all_directories(cluster)
+        if directory.node.software == "kafka"
+    ]
+    if cluster.running is not None:
+        temporary = [each for each in directories if data_directories.is_temporary(each).data]
+        if temporary:
+            return _not_met("storage-temporary", paths=_paths(temporary))
+        return _from_files("storage", cluster, "storage-hidden")
+    if lost := _failing(directories, data_directories.is_persistent):
+        kind = data_directories.storage_kind(lost[0]).data
+        alike = [each for each in lost if data_directories.storage_kind(each).data == kind]
+        return _not_met(_STORAGE_EVIDENCE.get(kind, "storage-temporary"), paths=_paths(alike))
+    if not directories:
+        raise Undecided("the log directories are not in these files")
+    _need(map(data_directories.is_persistent, directories))
+    return _met("persistent", paths=_paths(directories))
+
+
+def _paths(directories: Iterable[Any]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(data_directories.shown_path(x) or x.name for x in directories))
+
+
+def _monitoring(cluster: Cluster) -> Assessment:
+    if has_metrics_pipeline(cluster).or_else(True) is False:
+        return _not_met("no-metrics")
+    if not cluster.alerts:
+        if cluster.running is not None:
+            return _from_files("monitoring", cluster, "alerts-hidden")
+        return _unknown("no-alerts", "alerts")
+    coverage = working_alerts(cluster)
+    if missing := [signal for signal, works in coverage.items() if not works.or_else(True)]:
+        return _not_met("alerts-missing", signals=tuple(missing))
+    covered = derive(lambda *_: True, *coverage.values())
+    if not covered.is_known:
+        return _unknown("unresolved", "alerts", reason=covered.reason)
+    return _met("alerts", signals=tuple(coverage))
+
+
+def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
+    """Return the status that the files of a running cluster give to what it does not show."""
+    if cluster.described is None:
+        return _unknown(otherwise, "against")
+    assessment = _assess(name, cluster.described)
+    # The rules run only on the running cluster, so no finding explains this status.
+    return replace(assessment, hint="check") if assessment.status is Status.NOT_MET else assessment
+
+
+def _reachable(candidates: Iterable[Listener]) -> list[Listener]:
+    return [each for each in candidates if not is_bound_to_loopback(each).or_else(False)]
+
+
+def _failing(entities: Iterable[Any], holds: Callable[[Any], Value[bool]]) -> list[Any]:
+    return [entity for entity in entities if holds(entity).or_else(True) is False]
+
+
+def _need(values: Iterable[Value[Any]]) -> None:
+    for value in values:
+        value.need()
+
+
+def _topic_names(topics: Iterable[Topic]) -> tuple[str, ...]:
+    return tuple("new topics" if topic.kind == "default" else topic.name for topic in topics)
+
+
+def _met(evidence: str, **values: EvidenceValue) -> Assessment:
+    return Assessment(Status.MET, evidence, values)
+
+
+def _not_met(evidence: str, **values: EvidenceValue) -> Assessment:
+    return Assessment(Status.NOT_MET, evidence, values)
+
+
+def _unknown(evidence: str, hint: str, **values: EvidenceValue) -> Assessment:
+    return Assessment(Status.UNKNOWN, evidence, values, hint)
+
+
+_EVALUATORS: Mapping[str, Callable[[Cluster], Assessment]] = {
+    "quorum": _quorum,
+    "zones": _zones,
+    "replication": _replication,
+    "min-isr": _min_isr,
+    "tls": _tls,
+    "authentication": _authentication,
+    "acls": _acls,
+    "storage": _storage,
+    "monitoring": _monitoring,
+}

@@ -1,0 +1,63 @@
+"""The readiness requirements and their wording, loaded from `schemas/data/requirements.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+
+from kafkalint.core.package_data import read_data
+from kafkalint.engine import rule_file
+
+
+@dataclass(frozen=True)
+class Requirement:
+    """One requirement of the guide for production clusters.
+
+    Attributes:
+        column: The heading in a matrix of clusters.
+        guide: The sections of the guide that ask for it.
+        rules: The ids of the rules that check it.
+        also: The ids of rules for other requirements whose findings can explain its status too.
+    """
+
+    id: str
+    title: str
+    column: str
+    guide: tuple[str, ...]
+    why: str
+    met: str
+    not_met: str
+    rules: tuple[str, ...]
+    also: tuple[str, ...]
+
+
+@cache
+def wording() -> Mapping[str, Any]:
+    """Return the English texts, by the sections `requirements`, `evidence` and `hints`."""
+    return rule_file.ours(read_data("schemas", "data", "requirements.yaml").decode())
+
+
+@cache
+def load() -> Mapping[str, Requirement]:
+    """Return the requirements by id, in the order of the checklist."""
+    return {
+        name: Requirement(
+            id=name,
+            title=entry["title"],
+            column=entry["column"],
+            guide=tuple(entry["guide"]),
+            why=entry["why"],
+            met=entry["met"],
+            not_met=entry["not-met"],
+            rules=tuple(entry["rules"]),
+            also=tuple(entry.get("also", ())),
+        )
+        for name, entry in wording()["requirements"].items()
+    }
+
+
+def of_rule(rule_id: str) -> Requirement | None:
+    """Return the requirement that a rule checks, or None if it checks something else."""
+    return next((each for each in load().values() if rule_id in each.rules), None)

@@ -1,0 +1,268 @@
+"""A rule file: the subjects that it applies to, how it checks them, and its problem types.
+
+The head of a built-in rule, which ends before `why:`, is enough to run it. The rest is parsed
+when the rule finds a problem.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from kafkalint import __version__, checks
+from kafkalint.core.errors import FileError
+from kafkalint.core.visible import visible
+from kafkalint.engine import rule_file
+from kafkalint.engine.expression import Expression, ExpressionError
+from kafkalint.engine.findings import ENVIRONMENTS
+from kafkalint.engine.problem_type import IMPACTS, SEVERITIES, ProblemType, severities
+from kafkalint.engine.rule_file import Field
+from kafkalint.syntax import checked_yaml
+
+LANGUAGES = ("en", "ko")
+
+
+class Example(NamedTuple):
+    """A deployment and what the rule says of it: "good", "bad" or "undecided".
+
+    `files` are names to texts; in a bad one a comment `finding: rule-id` stands on the line
+    above each finding, and `by_hand` says why no edit cures it, where none does. `check` is
+    the file that is checked, "" for all of them. What a running cluster is found to be wrong in
+    has no line: `finds` are the logical places of its findings.
+    """
+
+    verdict: str
+    files: dict[str, str]
+    check: str = ""
+    environment: str = "production"
+    kafka_version: str = ""
+    name: str = ""
+    finds: tuple[str, ...] = ()
+    by_hand: str = ""
+
+
+class Rule:
+    """A rule file. Expressions are compiled when they are first asked for.
+
+    `impact` is one of IMPACTS; `kind` is what `for:` says; `group` is the folder; `severity` has
+    every environment, None where it is off; `yields_to` are the ids of rules whose finding
+    already says it.
+    """
+
+    def __init__(self, path: str, group: str, text: str, built_in: bool = True) -> None:
+        """Reads the head of `text`, the content of the file `path`. Raises FileError."""
+        self.path = path
+        self.group = group
+        self.built_in = built_in
+        self._text = text
+        head = self._head = rule_file.head(text) if built_in else self.prose
+        self.id = rule_file.text(head, "id")
+        self.kind = rule_file.text(head, "for")
+        self.impact = rule_file.text(head, "impact") or IMPACTS[-1]
+        self.severity = severities(self._field("severity"))
+        self.yields_to = rule_file.texts(head, "yields-to")
+        self.has_variable_severity = "escalate" in head or "check" in head
+        self.disabled_codes: frozenset[str] = frozenset()
+        self._configured_severities: Mapping[str, str] = {}
+        self._problems: dict[tuple[str, str], ProblemType] = {}
+
+    def __repr__(self) -> str:
+        return f"Rule({self.id})"
+
+    def _field(self, key: str) -> Field:
+        return Field(self._head, self.error)[key]
+
+    def selectors(self, code: str = "") -> tuple[str, ...]:
+        """Return the names by which users refer to one of its problems, the most specific first."""
+        return (f"{self.id}/{code or self.id}", self.id, self.group)
+
+    def configure_severities(self, words: Mapping[str, str]) -> None:
+        """Apply the user's severities, keyed by selector, to every environment."""
+        self._configured_severities = words
+        self._problems.clear()
+        if word := self._configured_severity(self.id):
+            self.severity = dict.fromkeys(ENVIRONMENTS, SEVERITIES[word])
+
+    def _configured_severity(self, code: str) -> str:
+        return next(filter(None, map(self._configured_severities.get, self.selectors(code))), "")
+
+    @property
+    def codes(self) -> tuple[str, ...]:
+        """Its problem codes. A rule with `require` has one, which is its id."""
+        return tuple(self._body["problems"]) if "check" in self._head else (self.id,)
+
+    def problem(self, code: str = "", language: str = "en") -> ProblemType:
+        """Return the problem type for a code; without a code, the rule's own texts and severity.
+
+        Raises:
+            KeyError: If the rule file does not define the code.
+        """
+        code = code or self.id
+        if (code, language) not in self._problems:
+            body = rule_file.translated(self._body, self._body.get(language))
+            own = {} if code == self.id else body["problems"][code]
+            if word := self._configured_severity(code):
+                own = {**own, "severity": dict.fromkeys(ENVIRONMENTS, word), "escalate": []}
+            root = () if language == "en" else (language,)
+            self._problems[code, language] = ProblemType(
+                code,
+                language,
+                Field(own, self.error, (*root, "problems", code)),
+                Field(body, self.error, root),
+            )
+        return self._problems[code, language]
+
+    @cached_property
+    def variable(self) -> str:
+        """The name of the subject in expressions."""
+        return self.kind.replace("-", "_")
+
+    @property
+    def written_in(self) -> str:
+        """The file of a project's own rule, whose words are not kafkalint's; else ""."""
+        return "" if self.built_in else visible(self.path)
+
+    @cached_property
+    def is_preview(self) -> bool:
+        """New in this minor version of kafkalint: an upgrade must not fail checks by itself."""
+        return rule_file.text(self._head, "since") == __version__.rpartition(".")[0]
+
+    @cached_property
+    def title(self) -> str:
+        return rule_file.text(self._head, "title")
+
+    @cached_property
+    def when(self) -> Expression | None:
+        return self._field("when").expression() if "when" in self._head else None
+
+    @cached_property
+    def require(self) -> Expression:
+        return self._field("require").expression()
+
+    @cached_property
+    def check(self) -> checks.Check[Any] | None:
+        """The check that finds its problems, or None for a rule with `require`."""
+        field = self._field("check")
+        check = checks.find(field.text) if field else None
+        if field and check is None:
+            raise field.error(f"unknown check '{field.text}'")
+        return check
+
+    @property
+    def _body(self) -> checked_yaml.Mapping:
+        return rule_file.body(self._text) if self.built_in else self.prose
+
+    @cached_property
+    def prose(self) -> checked_yaml.Mapping:
+        """The whole file as plain mappings, lists and texts."""
+        return (
+            rule_file.ours(self._text)
+            if self.built_in
+            else checked_yaml.whole(self.path, self._text)
+        )
+
+    @property
+    def why(self) -> str:
+        return self.problem().why
+
+    @property
+    def guide(self) -> str:
+        """The section of the guide that asks for it, "" where none does."""
+        return rule_file.text(self._head, "guide")
+
+    @property
+    def references(self) -> tuple[str, ...]:
+        return rule_file.texts(self._body, "references")
+
+    @property
+    def peers(self) -> tuple[str, ...]:
+        """Ids of the same check elsewhere: "strimzi/…"."""
+        return rule_file.texts(self.prose, "peers")
+
+    @cached_property
+    def examples(self) -> tuple[Example, ...]:
+        return tuple(_example(entry) for entry in rule_file.entries(self.prose, "examples"))
+
+    def mentions(self, setting: str) -> bool:
+        """Whether it names the setting in its expressions, text or references, not in examples."""
+        text = self._text.partition("\nexamples:")[0]
+        return re.search(rf"(?<![A-Za-z\d.]){re.escape(setting)}(?!\.?\w)", text) is not None
+
+    def validate(self) -> None:
+        """Check the names, fields and types of its expressions. Raises FileError.
+
+        The variables of a check's problems are only known when it runs, so their templates are
+        only compiled here: see `validate_problem`.
+        """
+        self._type_check([*self._field("when"), *self._field("require")], (), ())
+        if self.check is None:
+            self.validate_problem(self.id)
+        for code in self.codes:
+            for field in self.problem(code).templates():
+                field.template()
+
+    def validate_problem(self, code: str, variables: Iterable[str] = ()) -> None:
+        """Check all variants and translations of a problem with these values. Raises FileError."""
+        for language in LANGUAGES:
+            problem = self.problem(code, language)
+            self._type_check(problem.conditions(), problem.templates(), variables)
+
+    def _type_check(
+        self, conditions: Iterable[Field], templates: Iterable[Field], variables: Iterable[str]
+    ) -> None:
+        from kafkalint.engine.expression import checker, types
+        from kafkalint.model import facts
+
+        facts.load()
+        scope = checker.scope(self.kind, self.variable)
+        if scope is None:
+            known = ", ".join(checker.kinds())
+            raise self.error(("for",), f"unknown kind '{self.kind}'; choose from: {known}")
+        scope = {**dict.fromkeys(variables, types.ANY), **scope}
+        expressions = [(field, field.expression(), 0, "bool") for field in conditions]
+        for field in templates:
+            expressions += [(field, *part, "any") for part in field.template().expressions]
+        for field, expression, offset, expected in expressions:
+            try:
+                checker.check(expression.tree, scope, expected)
+            except ExpressionError as error:
+                raise field.error(error.message, error.start + offset, error.end + offset) from None
+
+    def error(
+        self, path: checked_yaml.Path, message: str, start: int = 0, end: int = 0
+    ) -> FileError:
+        """A mistake at offsets of the value at `path` in the file, shown there."""
+        return checked_yaml.error(self.path, self._text, path, message, start, end)
+
+
+_FILE_NAMES = {
+    "compose": "compose.yml",
+    "swarm": "stack.yml",
+    "strimzi": "kafka.yaml",
+    "kubernetes": "manifest.yaml",
+    "helm": "values.yaml",
+}
+_VERDICTS = ("good", "bad", "undecided")
+
+
+def _example(entry: checked_yaml.Mapping) -> Example:
+    verdict = next(word for word in _VERDICTS if word in entry)
+    kind = str(entry[verdict])
+    files = entry.get("files")
+    texts = (
+        {name: str(text) for name, text in files.items()}
+        if isinstance(files, dict)
+        else {_FILE_NAMES.get(kind, kind): rule_file.text(entry, "text")}
+    )
+    return Example(
+        verdict,
+        texts,
+        rule_file.text(entry, "check"),
+        rule_file.text(entry, "environment") or "production",
+        rule_file.text(entry, "kafka-version"),
+        rule_file.text(entry, "name"),
+        rule_file.texts(entry, "finds"),
+        rule_file.text(entry, "by-hand"),
+    )

@@ -1,0 +1,140 @@
+"""Access to the fields of a rule file, with errors that point at their location."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from functools import cache
+from itertools import zip_longest
+from typing import Any
+
+import yaml
+
+from kafkalint.core.errors import FileError
+from kafkalint.engine.expression import Expression, ExpressionError, Template
+from kafkalint.syntax.checked_yaml import Mapping, Path
+
+_PROSE = "\nwhy:"
+_EXAMPLES = "\nexamples:"
+_compile = cache(Expression)  # many rules have the same condition
+
+
+@dataclass(frozen=True)
+class Field:
+    """A value in a rule file. A missing key gives an empty field, which is false.
+
+    Attributes:
+        locate: Builds the error for a path, a message and two offsets into the value.
+    """
+
+    value: Any
+    locate: Callable[[Path, str, int, int], FileError]
+    path: Path = ()
+
+    def __bool__(self) -> bool:
+        return self.value is not None
+
+    def __getitem__(self, key: str) -> Field:
+        value = self.value.get(key) if isinstance(self.value, dict) else None
+        return Field(value, self.locate, (*self.path, key))
+
+    def __iter__(self) -> Iterator[Field]:
+        """Yield the elements of a list; any other value counts as a list of one."""
+        if isinstance(self.value, list):
+            for index, value in enumerate(self.value):
+                yield Field(value, self.locate, (*self.path, index))
+        elif self:
+            yield self
+
+    def items(self) -> list[tuple[str, Field]]:
+        """Return the entries of a mapping."""
+        return [(key, self[key]) for key in self.value] if isinstance(self.value, dict) else []
+
+    @property
+    def key(self) -> Field:
+        """The key of this field, as a field at the same location."""
+        return replace(self, value=self.path[-1])
+
+    @property
+    def text(self) -> str:
+        """The value if it is a string, otherwise ""."""
+        return self.value if isinstance(self.value, str) else ""
+
+    def expression(self) -> Expression:
+        """Compile the value as an expression. Raises FileError."""
+        try:
+            return _compile(self.text)
+        except ExpressionError as error:
+            raise self.error(error.message, error.start, error.end) from None
+
+    def template(self, is_message: bool = False) -> Template:
+        """Compile the value as a template. Raises FileError."""
+        try:
+            return Template(self.text, is_message)
+        except ExpressionError as error:
+            raise self.error(error.message, error.start, error.end) from None
+
+    def error(self, message: str, start: int = 0, end: int = 0) -> FileError:
+        """Return an error at offsets into the value, or at the key if `start` is negative."""
+        return self.locate(self.path, message, start, end)
+
+
+def translated(english: Any, translation: Any) -> Any:
+    """Return `english` with the texts of a translation that has the same structure.
+
+    A string translates the `summary` of a fix or the `text` of a paragraph.
+    """
+    if translation is None:
+        return english
+    if isinstance(english, list):
+        items = translation if isinstance(translation, list) else [translation]
+        return [translated(*pair) for pair in zip_longest(english, items[: len(english)])]
+    if isinstance(english, dict):
+        if not isinstance(translation, dict):
+            translation = {"summary": translation, "text": translation}
+        return {key: translated(value, translation.get(key)) for key, value in english.items()}
+    return translation if isinstance(translation, str) else english
+
+
+@cache
+def body(content: str) -> Mapping:
+    """Parse a built-in rule without its examples."""
+    return ours(content.partition(_EXAMPLES)[0])
+
+
+@cache  # `fix` and the language server load the rules again for every check
+def head(content: str) -> Mapping:
+    """The keys that stand before `why:` in a rule of ours: all that it takes to judge."""
+    return ours(content.partition(_PROSE)[0])
+
+
+def ours(content: str) -> Mapping:
+    """Everything in a rule of ours, by PyYAML's C parser: no mistake in it has to be located."""
+    settings: Mapping = yaml.load(content, yaml.CBaseLoader)
+    return settings
+
+
+def mapping(values: Mapping, key: str) -> Mapping:
+    """The mapping at `key`, empty where there is none."""
+    value = values.get(key)
+    return value if isinstance(value, dict) else {}
+
+
+def text(mapping: Mapping, key: str) -> str:
+    """The text at `key`, "" where there is none."""
+    value = mapping.get(key)
+    return value if isinstance(value, str) else ""
+
+
+def texts(mapping: Mapping, key: str) -> tuple[str, ...]:
+    """The texts of the list at `key`; empty where there is none."""
+    value = mapping.get(key)
+    return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()
+
+
+def entries(mapping: Mapping, key: str) -> tuple[Mapping, ...]:
+    """The mappings of the list at `key`; empty where there is none."""
+    value = mapping.get(key)
+    return (
+        tuple(item for item in value if isinstance(item, dict)) if isinstance(value, list) else ()
+    )

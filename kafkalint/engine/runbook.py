@@ -1,0 +1,68 @@
+"""The `runbook` of a rule: the remaining steps to a secure cluster.
+
+Conditions and templates are evaluated for each Kafka node, with the variables `cluster`, `plan`
+(its `SecurityPlan`), `node` and `change` (its `NodePlan`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from kafkalint.core.visible import visible
+from kafkalint.engine import rule_file
+from kafkalint.engine.expression.expression import environment
+from kafkalint.engine.expression.tree import Environment
+from kafkalint.engine.fix_template import Paragraph
+from kafkalint.engine.rule import Rule
+from kafkalint.engine.rule_file import Field
+from kafkalint.model import Cluster
+from kafkalint.model.facts.authentication.security_plan import security_plan
+
+
+@dataclass(frozen=True)
+class Step:
+    """One step of a runbook. Its paragraphs are prose, or indented settings and commands."""
+
+    title: str
+    paragraphs: tuple[str, ...]
+
+
+def steps(rule: Rule, cluster: Cluster, language: str = "en") -> Iterator[Step]:
+    """Yield the steps that a cluster has yet to take; none if the rule has no runbook for it."""
+    if "runbook" not in rule.prose or (plan := security_plan(cluster)) is None:
+        return
+    scopes = [
+        environment(cluster=cluster, plan=plan, node=node, change=change)
+        for node, change in plan.nodes.items()
+    ]
+    body = Field(rule_file.translated(rule.prose, rule.prose.get(language)), rule.error)
+    for step in body["runbook"]:
+        if subjects := _paragraph(step).subjects(scopes):
+            notes = (_render(_paragraph(note), subjects, len(scopes)) for note in step["note"])
+            yield Step(step["title"].text, tuple(text for note in notes for text in note))
+            if step["stop"].text == "true":
+                return
+
+
+def _paragraph(field: Field) -> Paragraph:
+    return Paragraph(
+        (field if field.text else field["text"]).template(),
+        field["settings"].template(),
+        field["code"].template(),
+        field["when"].expression() if field["when"] else None,
+    )
+
+
+def _render(paragraph: Paragraph, scopes: Sequence[Environment], total: int) -> Iterator[str]:
+    """Yield the text, then each distinct block. Settings for only some nodes list these."""
+    if not (scopes := paragraph.subjects(scopes)):
+        return
+    yield paragraph.text.render(scopes).strip()
+    blocks: dict[str, list[str]] = {}
+    for scope in scopes:
+        if block := paragraph.block([scope]):
+            blocks.setdefault(block, []).append(visible(scope["node"].name))
+    for block, names in blocks.items():
+        is_partial = paragraph.settings.text and len(names) < total
+        yield f"    # {', '.join(names)}\n{block}" if is_partial else block

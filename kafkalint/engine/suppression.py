@@ -1,0 +1,160 @@
+"""Which findings are accepted, by comments in the checked files or by the configuration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from kafkalint.core.errors import did_you_mean
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.engine.suppression_comments import Comment, comments
+from kafkalint.syntax.text import split_lines
+from kafkalint.workspace.exclusion import PathPatterns
+
+_UNTIL = regex(r"\buntil (\d{4}-\d\d-\d\d)\b")
+
+
+class Entry(NamedTuple):
+    """A suppression in line `number` of the configuration; without `files`, for all places."""
+
+    number: int
+    rule: str
+    subject: str
+    files: PathPatterns | None
+    reason: str
+
+    def accepts(self, selectors: Sequence[str], subject: str, path: str) -> bool:
+        """Whether it is for one of `selectors`, a subject ("topic orders") and a file."""
+        from fnmatch import fnmatchcase
+
+        return (
+            self.rule in selectors
+            and fnmatchcase(subject, self.subject)
+            and (self.files is None or (bool(path) and self.files.match(path)))
+        )
+
+
+class Suppressions:
+    """The suppressions of the files in which there are findings.
+
+    `text_of` gives the text of a file that was read. None count for rules and groups that are
+    `mandatory`. `entries` are those of the file `configuration`. `notices` are about suppressions
+    that would accept a finding and do not count.
+    """
+
+    def __init__(
+        self,
+        text_of: Callable[[str], str | None] = lambda path: None,
+        mandatory: Iterable[str] = (),
+        entries: Sequence[Entry] = (),
+        configuration: str = "",
+    ) -> None:
+        self.notices: set[Notice] = set()
+        self._text_of = text_of
+        self._mandatory = mandatory
+        self.entries = entries
+        self._configuration = configuration
+        self._files: dict[str, list[tuple[Comment, str]]] = {}
+        self._used: set[tuple[str, Comment] | Entry] = set()
+
+    def reason_for(self, selectors: Sequence[str], subject: str, path: str) -> str | None:
+        """Why the configuration accepts what is wrong with a subject; None where it does not."""
+        for entry in self.entries:
+            if entry.accepts(selectors, subject, path):
+                self._used.add(entry)
+                wrong = self._mandatory_rule(selectors) or problem(entry.reason)
+                if not wrong:
+                    return entry.reason
+                self._ignore(self._configuration, entry.number, wrong)
+        return None
+
+    def reason(self, selectors: Sequence[str], path: str, line: int) -> str | None:
+        """Why a finding at a place is accepted; None where it counts."""
+        names = {*selectors, "*"}
+        ignored = []
+        for comment, wrong in self._comments(path):
+            if not (comment.first <= line <= comment.last) or names.isdisjoint(comment.names):
+                continue
+            self._used.add((path, comment))
+            wrong = wrong or self._mandatory_rule(selectors)
+            if not wrong:
+                return comment.reason
+            ignored.append((comment.number, wrong))
+        for number, wrong in ignored:
+            self._ignore(path, number, wrong)
+        return None
+
+    def _mandatory_rule(self, selectors: Sequence[str]) -> str:
+        return f"{selectors[1]} is mandatory" if {*selectors} & {*self._mandatory} else ""
+
+    def _ignore(self, path: str, line: int, why: str) -> None:
+        self.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
+
+    def unused(self, paths: Iterable[str], judged: Container[str]) -> Iterator[Notice]:
+        """Comments in `paths` that accept nothing, where all rules that they name were `judged`."""
+        for path in paths:
+            for comment, _ in self._comments(path):
+                if (path, comment) not in self._used and all(
+                    name.partition("/")[0] in judged for name in comment.names
+                ):
+                    message = "suppression without effect: there is no such finding here"
+                    yield Notice("suppression", path, comment.number, message)
+
+    def invalid(
+        self, paths: Iterable[str], names: Callable[[Iterable[str]], set[str]]
+    ) -> Iterator[Notice]:
+        """Yield a notice for each comment in `paths` that is misplaced or names no rule.
+
+        `names` is `catalogue.selectors` for all rules. It is called only if there is a comment.
+        """
+        located = [(path, comment) for path in paths for comment, _ in self._comments(path)]
+        valid = (
+            names(name for _, comment in located for name in comment.names) if located else set()
+        )
+        for path, comment in located:
+            reasons = [_misplacement(comment, path, self._text_of(path) or "")]
+            for name in comment.names - valid - {"*"}:
+                advice = did_you_mean(name, valid) or "`kafkalint rules` lists the rules"
+                reasons.append(f"there is no rule '{name}'; {advice}")
+            for reason in filter(None, reasons):
+                yield Notice("suppression", path, comment.number, f"suppression ignored: {reason}")
+
+    def unused_entries(self, judged: Container[str]) -> Iterator[Notice]:
+        """Entries of the configuration that accept nothing, though their rules were `judged`."""
+        for entry in self.entries:
+            if entry not in self._used and entry.rule.partition("/")[0] in judged:
+                message = "suppression without effect: there is no such finding"
+                yield Notice("suppression", self._configuration, entry.number, message)
+
+    def _comments(self, path: str) -> list[tuple[Comment, str]]:
+        """The comments of a file, each with why it does not count, "" where it does."""
+        if path not in self._files:
+            text = self._text_of(path) or ""
+            written = comments(text) if "kafkalint:" in text else []
+            self._files[path] = [
+                (comment, _misplacement(comment, path, text) or problem(comment.reason))
+                for comment in written
+            ]
+        return self._files[path]
+
+
+def _misplacement(comment: Comment, path: str, text: str) -> str:
+    """Return why a comment behind a value is none: Java reads it as part of the value."""
+    is_properties = path.removesuffix(".j2").endswith((".properties", ".cfg"))
+    if is_properties and not split_lines(text)[comment.number - 1].lstrip().startswith("#"):
+        return "in a property file it becomes part of the value; move it to the line above"
+    return ""
+
+
+def problem(reason: str) -> str:
+    """Why something that is accepted for `reason` counts all the same; "" where it does not."""
+    until = _UNTIL.search(reason)
+    if not any(map(str.isalnum, _UNTIL.sub("", reason))):
+        return "it has no reason; write one after the bracket"
+    try:
+        is_over = until is not None and date.fromisoformat(until[1]) < date.today()
+    except ValueError:
+        return f"{until and until[1]} is not a date"
+    return f"it ended on {until[1]}" if until and is_over else ""

@@ -1,0 +1,76 @@
+"""Alerts from expressions: what these compare, for each of their metrics."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.model import Alert
+from kafkalint.syntax import datadog_query, placeholders, promql
+from kafkalint.syntax.promql import Term
+
+_STATISTICS = {"avg": "Average", "sum": "Sum", "max": "Maximum", "min": "Minimum"}
+_OF_BROKERS = frozenset(
+    {"instance", "pod", "broker", "broker_id", "brokerid", "kubernetes_pod_name"}
+)
+_OF_CLUSTERS = frozenset(
+    "cluster cluster_name kafka_cluster strimzi_io_cluster strimzi_io_name namespace "
+    "kubernetes_namespace job env environment region topic partition".split()
+)
+"""Labels that all brokers of a cluster share: an aggregation by these alone is one over brokers."""
+
+
+def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Iterator[Alert]:
+    """An alert with an expression, once for each metric in it; `place` may tell where that is."""
+    whole = alert.expression.origins[0]
+    text = alert.expression.or_else("")
+    try:
+        terms = (datadog_query if alert.system == "datadog" else promql).read(text)
+    except InputError as problem:
+        is_open = placeholders.placeholder(text) is not None
+        hidden = unknown("its expression is a template" if is_open else problem.message, whole)
+        yield replace(alert, metric=hidden, comparison=hidden, threshold=hidden)
+        return
+    for term in terms:
+        origin = place(term.metric) if place else whole
+        condition = alert.condition
+        if condition.is_known and not (term.comparison or term.is_combined):
+            comparison, threshold = condition.data
+            term = term._replace(comparison=comparison, threshold=threshold)
+            condition = absent(whole)
+        yield replace(
+            alert,
+            metric=known(term.metric, origin),
+            dimensions={
+                label.name: known(label.value, origin)
+                for label in term.labels
+                if label.value and label.operator in ("=", "=~")
+            },
+            functions=term.functions,
+            statistic=_statistic(term, whole),
+            comparison=known(term.comparison, whole) if term.comparison else absent(whole),
+            threshold=_threshold(term, whole),
+            condition=condition,
+            is_combined=term.is_combined,
+        )
+
+
+def _threshold(term: Term, place: Origin) -> Value[float]:
+    if term.threshold == promql.FILLED_IN:
+        return unknown("a template fills in its threshold", place)
+    return absent(place) if term.threshold is None else known(term.threshold, place)
+
+
+def _statistic(term: Term, place: Origin) -> Value[str]:
+    """What is made of the values of all brokers; absent where each is compared by itself."""
+    names = [name for name in term.functions if name in _STATISTICS]
+    if not names:
+        return absent(place)
+    is_over_brokers = (
+        not _OF_BROKERS.isdisjoint(term.without)
+        if term.without is not None
+        else _OF_CLUSTERS.issuperset(term.by or ())
+    )
+    return known(_STATISTICS[names[0]], place) if is_over_brokers else absent(place)

@@ -1,0 +1,25 @@
+"""Arguments of kafka-configs.sh that say the same to the shell and to the tool (ConfigCommand)."""
+
+from __future__ import annotations
+
+import re
+
+from kafkalint.core import shell_words
+from kafkalint.core.regex import regex
+
+KEY = regex(r"\w[\w.-]*", re.ASCII)
+"""A key that the tool reads as one: a comma or an equals sign would begin another."""
+
+
+def alter_arguments(key: str, value: str | None) -> str:
+    """The arguments that set `key`, or delete it for None; "" if the tool would do something else.
+
+    Keys and values may be a hostile broker's. The tool splits at commas outside of brackets, and
+    has no way to escape a bracket.
+    """
+    if not KEY.fullmatch(key) or {"[", "]"} & set(value or ""):
+        return ""
+    if value is None:
+        return f"--alter --delete-config {key}"
+    listed = f"[{value}]" if "," in value else value
+    return f"--alter --add-config {shell_words.quote(f'{key}={listed}')}"

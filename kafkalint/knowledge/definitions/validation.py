@@ -1,0 +1,262 @@
+"""Validation of values by the types and validators of Kafka's ConfigDef.
+
+Source: ConfigDef.parseType, ConfigDef.Range, ValidString, ValidList and their like in Kafka 0.10 to
+4.4, asked through `settings.definition`; tests/kafka holds this against Kafka's own classes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings
+
+OF_OTHERS = frozenset(
+    """
+    advertised.listeners controller.listener.names controller.quorum.bootstrap.servers
+    controller.quorum.voters early.start.listeners inter.broker.listener.name
+    listener.security.protocol.map listeners
+    """.split()
+)
+"""What is looked at as a whole elsewhere: listeners and voters."""
+
+RANGE = regex(r"\[(-?[0-9.]+)?,?\.\.\.(?:,(-?[0-9.]+))?\]( or -1)?")
+_VERSION = regex(r"(0\.\d+\.\d+|\d+\.\d+)(?:\.\d+)*(-IV\d+)?")
+_PARSED_TYPES = ("boolean", "int", "short", "long", "double")
+_ANY_VALUE = ("", "non-null string", "non-empty list")
+
+
+_LENIENT = frozenset({"allow.everyone.if.no.acl.found"})
+"""What is read outside of ConfigDef: no word is refused."""
+
+_MORE_BOUNDS = {
+    "offsets.topic.compression.codec": ("0.10", "", 0, 4),
+    "share.coordinator.state.topic.compression.codec": ("4.0", "", 0, 4),
+    "share.coordinator.snapshot.update.records.per.snapshot": ("4.0", "4.3", 0, 500),
+}
+"""What the classes behind ConfigDef take: from and to which version, the least and the most."""
+
+_CLASS = regex(r"[A-Za-z_$][\w$]*(\.[A-Za-z_$][\w$]*)+")
+_REPLICA = regex(r"([0-9]+:[0-9]+)?")
+_POOL_OR_OLDER = "The default value of -1 means"
+_CLASSIC_ALWAYS = "group.coordinator.rebalance.protocols"
+_CODECS = ("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer")
+_ASSIGNORS = frozenset({"range", "simple", "sticky", "uniform"})
+_NEVER_EMPTY = frozenset({"log.dirs", "group.share.assignors", "control.plane.listener.name"})
+_NEVER_EMPTY_SINCE_4_2 = frozenset(
+    {"group.consumer.assignors", "group.streams.assignors", "log.dir", _CLASSIC_ALWAYS}
+)
+
+
+class Rejection(NamedTuple):
+    """The reason why Kafka rejects a value.
+
+    Attributes:
+        code: "not-number", "out-of-range", "not-allowed", "empty", "not-class-name" or
+            "entry-missing".
+        expected: The type, ranges, values or entries that Kafka expects instead.
+    """
+
+    code: str
+    expected: tuple[str, ...] = ()
+
+
+@lru_cache(maxsize=8192)
+def fault(key: str, text: str, version: str, scope: str = "broker") -> Rejection | None:
+    """Return why Kafka `version` rejects `text` as the value of `key`, or None if it accepts it.
+
+    Keys that the version does not have are not checked, nor whether classes and files exist.
+    """
+    definition = settings.definition(key, version, scope)
+    if definition is None or key in OF_OTHERS or key in _LENIENT:
+        return None
+    try:
+        data = read(text, definition.type)
+    except NotOfTypeError:
+        if definition.type == "boolean":
+            return Rejection("not-allowed", ("true", "false"))
+        if _WHOLE.fullmatch(text.strip()):
+            limit = 1 << _BITS[definition.type]
+            bound = f">= {-limit}" if "-" in text else f"<= {limit - 1}"
+            return Rejection("out-of-range", (bound,))
+        return Rejection("not-number", (definition.type,))
+    return _against(definition, data, version)
+
+
+def is_class_name(text: str) -> bool:
+    """Whether `text` can be the full name of a class."""
+    return bool(_CLASS.fullmatch(text.strip()))
+
+
+def is_particular(key: str, version: str, scope: str = "broker") -> bool:
+    """Whether there is any text that Kafka refuses as the value of `key`."""
+    definition = settings.definition(key, version, scope)
+    if definition is None or key in OF_OTHERS or key in _LENIENT:
+        return False
+    return (
+        definition.type in _PARSED_TYPES
+        or bool(choices(definition.valid))
+        or ", ..., " in definition.valid
+    )
+
+
+def _against(definition: settings.Definition, data: object, version: str) -> Rejection | None:
+    if isinstance(data, (int, float)) and not isinstance(data, bool):
+        return _out_of_range(definition, data, version)
+    if isinstance(data, tuple):
+        return _unlisted(definition, data, version)
+    return _unknown_word(definition, str(data), version) if isinstance(data, str) else None
+
+
+def _is_within(version: str, since: str, until: str) -> bool:
+    parts = versions.parts(version) or versions.FIRST
+    last = versions.parts(until)
+    return parts >= (versions.parts(since) or versions.FIRST) and not (last and parts >= last)
+
+
+def _out_of_range(definition: settings.Definition, number: float, version: str) -> Rejection | None:
+    since, until, least, most = _MORE_BOUNDS.get(definition.key, ("", "", 0, 0))
+    if since and _is_within(version, since, until) and not least <= number <= most:
+        return Rejection("out-of-range", (f"{least}..{most}",))
+    if definition.valid.startswith(_POOL_OR_OLDER) and (number == 0 or number < -1):
+        return Rejection("out-of-range", (">= 1", "-1"))
+    bounds = RANGE.fullmatch(definition.valid)
+    if not bounds or (bounds[3] and number == -1):
+        return None
+    low, high = (float(text) if text else None for text in bounds.group(1, 2))
+    if (low is not None and number < low) or (high is not None and number > high):
+        span = f">= {bounds[1]}" if high is None else f"{bounds[1] or ''}..{bounds[2]}"
+        return Rejection("out-of-range", (span, "-1") if bounds[3] else (span,))
+    return None
+
+
+def choices(valid: str) -> tuple[str, ...]:
+    """The words of "[a, b]" and of "(case insensitive) [a, b]"; none of anything else."""
+    text = valid.removeprefix("(case insensitive) ")
+    if not text.startswith("[") or ", ..., " in text or "]:[" in text or RANGE.fullmatch(valid):
+        return ()
+    return tuple(text.strip("[]").split(", "))
+
+
+def _unlisted(
+    definition: settings.Definition, items: tuple[str, ...], version: str
+) -> Rejection | None:
+    if definition.key.endswith(".throttled.replicas"):
+        fits = items == ("*",) or all(map(_REPLICA.fullmatch, items))
+        return None if fits else Rejection("not-allowed", ("*", "PARTITION:BROKER"))
+    allowed, lists = choices(definition.valid), _is_within(version, "4.2", "")
+    never = definition.key in _NEVER_EMPTY or (lists and definition.key in _NEVER_EMPTY_SINCE_4_2)
+    if never and not any(items):
+        return Rejection("empty")
+    if lists and "" in items:
+        return Rejection("empty")
+    if (
+        definition.key == _CLASSIC_ALWAYS
+        and "classic" not in items
+        and _is_within(version, "3.7", "")
+    ):
+        return Rejection("entry-missing", ("classic",))
+    if definition.key.endswith(".assignors") and _is_within(version, "3.6", ""):
+        fits = all(item in _ASSIGNORS or _CLASS.fullmatch(item) for item in items)
+        return None if fits else Rejection("not-class-name")
+    for item in items:
+        if allowed and item not in allowed:
+            return Rejection("not-allowed", allowed)
+    return None
+
+
+def _unknown_word(definition: settings.Definition, word: str, version: str) -> Rejection | None:
+    if definition.key in _NEVER_EMPTY and not word:
+        return Rejection("empty")
+    if definition.type == "class" and not _CLASS.fullmatch(word):
+        return Rejection("not-class-name" if word else "empty")
+    if (
+        definition.key == "compression.type" and word not in _CODECS
+    ):  # looked at elsewhere until 3.3
+        return Rejection("not-allowed", _CODECS)
+    if definition.valid in _ANY_VALUE or definition.type == "password":
+        return None
+    if definition.valid == "non-empty string":
+        return None if word else Rejection("empty")
+    allowed = choices(definition.valid)
+    if allowed:
+        fold = definition.valid.startswith("(case")
+        if word in allowed or (fold and word.upper() in (one.upper() for one in allowed)):
+            return None
+        return Rejection("not-allowed", allowed)
+    if ", ..., " in definition.valid:
+        return _not_released(word, definition.valid.strip("[]").split(", ")[-1], version)
+    return None
+
+
+def _not_released(word: str, newest: str, version: str) -> Rejection | None:
+    """`inter.broker.protocol.version` and its like: a release up to the one that runs.
+
+    What is being worked on has a name with IV alone.
+    """
+    match = _VERSION.fullmatch(word)
+    last = versions.parts(newest if "-IV" in word else version) or versions.FIRST
+    parts = versions.parts(word)
+    known = versions.released().keys() | {"0.8", "0.9"}
+    if match and parts and parts <= last and versions.minor(word) in known:
+        return None
+    return Rejection("not-allowed", ("0.8.0", "...", version))
+
+
+_WHOLE = regex(r"[+-]?[0-9]+")
+_DECIMAL = regex(r"[+-]?(NaN|Infinity|(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?)[dDfF]?")
+_COMMA = regex(r"(?<!\s)\s*,\s*")
+_BITS = {"short": 15, "int": 31, "long": 63}
+
+
+class NotOfTypeError(ValueError):
+    """The text is not of the type; the message says so in a few words."""
+
+
+def _boolean(text: str) -> bool:
+    lowered = text.lower()
+    if lowered not in ("true", "false"):
+        raise NotOfTypeError(f"{text or 'an empty value'} is not true or false")
+    return lowered == "true"
+
+
+def _whole(text: str, type_name: str) -> int:
+    if not _WHOLE.fullmatch(text):
+        raise NotOfTypeError(f"{text or 'an empty value'} is not a number")
+    number = int(text) if len(text) < 25 else 1 << 64
+    if not -(1 << _BITS[type_name]) <= number < 1 << _BITS[type_name]:
+        raise NotOfTypeError(f"{text} is too large for this setting")
+    return number
+
+
+def _decimal(text: str) -> float:
+    if not _DECIMAL.fullmatch(text):
+        raise NotOfTypeError(f"{text or 'an empty value'} is not a number")
+    return float(text.rstrip("dDfF"))
+
+
+def _list(text: str) -> tuple[str, ...]:
+    return tuple(_COMMA.split(text)) if text else ()
+
+
+_READERS: dict[str, Callable[[str], Any]] = {
+    "boolean": _boolean,
+    "short": lambda text: _whole(text, "short"),
+    "int": lambda text: _whole(text, "int"),
+    "long": lambda text: _whole(text, "long"),
+    "double": _decimal,
+    "list": _list,
+}
+
+
+def read(text: str, type_name: str) -> Any:
+    """`text` as bool, int, float, tuple of str, or (string, class, password) trimmed str.
+
+    Raises NotOfTypeError.
+    """
+    trimmed = text.strip()
+    reader = _READERS.get(type_name)
+    return reader(trimmed) if reader else trimmed

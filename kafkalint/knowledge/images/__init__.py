@@ -1,0 +1,115 @@
+"""Container images: which they are, which Kafka is in them, and what they do with variables.
+
+    family = recognise("bitnami/kafka")
+    version = kafka_version(family, "3.7.0")
+    applied = apply(family, environment, version=..., mounted=..., hostname=..., anchor=...)
+
+What is known of an image is data in `schemas/data/images/` and, where it computes, one module of
+`behaviours`, imported when such an image is met.
+"""
+
+from __future__ import annotations
+
+import importlib
+from collections.abc import Iterable, Mapping
+from functools import cache
+from types import ModuleType
+from typing import TYPE_CHECKING
+
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family, marked, recognise
+from kafkalint.knowledge.images.tag import kafka_release, kafka_version, newest_tag
+
+if TYPE_CHECKING:
+    from kafkalint.syntax.properties import Property
+
+__all__ = [
+    "Family",
+    "ImageConfiguration",
+    "apply",
+    "identify",
+    "kafka_release",
+    "kafka_version",
+    "newest_tag",
+    "property_of",
+    "recognise",
+]
+
+
+def property_of(family: Family, variable: str, version: Value[str] | None = None) -> str | None:
+    """The key that the image makes of an environment variable, exactly; None where it makes none.
+
+    A variable that the image itself reads (KAFKA_JMX_PORT) may still come out as a key that
+    means nothing ("jmx.port"); such names are in `family.own`.
+    """
+    own = getattr(_behaviour(family), "property_of", None)
+    if own is None:
+        return family.keys.get(variable)
+    key: str | None = own(family, variable, version or unknown("no version"))
+    return key
+
+
+def identify(role: str, environment: Iterable[str], targets: Iterable[str]) -> Family | None:
+    """The family that an image without a telling name gives away by its variables and mounts.
+
+    None where one of the variables means nothing to that family. `targets` are the container's
+    paths that something is mounted at. The result has no `repository`.
+    """
+    names = tuple(environment)
+    marked_family = marked(role, names, targets)
+    if marked_family is None:
+        return None
+    anyone = Family("", role)
+    strange = (
+        name
+        for name in names
+        if property_of(anyone, name)
+        and name not in marked_family.own
+        and not property_of(marked_family, name)
+    )
+    return None if any(strange) else marked_family
+
+
+def apply(
+    family: Family,
+    environment: Mapping[str, Value[str]],
+    *,
+    version: Value[str],
+    anchor: Origin,
+    mounted: Mapping[str, list[Property]] | None = None,
+    hostname: Value[str] | None = None,
+    tag: str = "",
+) -> ImageConfiguration:
+    """What the process in a container of this family finally reads.
+
+    `environment` is all of the container's variables, absent ones counting as not set;
+    `version` is Kafka's ("3.9"), unknown where it cannot be told; `mounted` maps container
+    paths to the properties of files that are mounted or copied there; `anchor` is where
+    values that the image supplies point. `tag` helps with images that changed between builds
+    of one Kafka, and with those of ZooKeeper. Texts keep placeholders that were not resolved.
+    """
+    draft = ImageConfiguration(
+        family,
+        environment,
+        version,
+        mounted or {},
+        hostname or absent(),
+        anchor,
+        tag,
+        lambda variable: property_of(family, variable, version),
+    )
+    module = _behaviour(family)
+    if module is not None:
+        module.apply(draft)
+    return draft.finish()
+
+
+def _behaviour(family: Family) -> ModuleType | None:
+    """The module that knows the image; for unknown broker images, the common conventions."""
+    return _module(family.behaviour or ("" if family.is_known else "conventional"))
+
+
+@cache
+def _module(name: str) -> ModuleType | None:
+    return importlib.import_module(f"{__name__}.behaviours.{name}") if name else None

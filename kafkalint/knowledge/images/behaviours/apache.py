@@ -1,0 +1,69 @@
+"""The project's own images apache/kafka and apache/kafka-native.
+
+Source: apache/kafka, docker/resources/common-scripts/{run,configureDefaults,configure},
+docker/jvm/launch and prepareServerConfigs of KafkaDockerWrapper: a mounted file with the
+variables appended; else the variables alone; else, where there is neither, the shipped file.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value, absent
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import variable_names
+from kafkalint.knowledge.images import distribution, jvm, secured
+from kafkalint.knowledge.images.behaviours import cp_kafka
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family
+
+MOUNTED = "/mnt/shared/config/server.properties"
+_PREFIX = "KAFKA_"
+
+
+def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
+    """The key that a variable becomes; None where it is left out.
+
+    Before 4.0 the prefix is taken out wherever it stands: no variable sets `kafka.metrics.…`.
+    """
+    if not variable.startswith(_PREFIX) or variable in family.excluded:
+        return None
+    once = variable.count(_PREFIX) == 1 or versions.at_least(version, "4.0").or_else(True)
+    return variable_names.apache(variable.replace(_PREFIX, "", 1 if once else -1))
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write the draft as `KafkaDockerWrapper setup` does."""
+    file = draft.mounted.get(MOUNTED) or []
+    mapped = any(draft.property_of(name) is not None for name in draft.environment)
+    # ExcludeServerPropsEnv of 3.7.0 misspells it (apache/kafka#15345), so it becomes a setting
+    mapped = mapped or (draft.tag == "3.7.0" and draft.first_set("KAFKA_HEAP_OPTS") is not None)
+    draft.copy(file)
+    draft.map_environment()
+    if not file and not mapped:
+        folder = "" if draft.at_least("4.0").or_else(False) else "kraft/"
+        distribution.start_from(draft, f"{folder}server.properties")
+    draft.discards_defaults = bool(file or mapped)
+    if draft.first_set("KAFKA_PROCESS_ROLES") is None or not _is_controller(draft):
+        _derive_listeners(draft)
+    secured.read_files(draft)
+    _refuse(draft)
+    cp_kafka.identify(draft)
+    jvm.read(draft, "KAFKA_JMX_PORT")
+
+
+def _is_controller(draft: ImageConfiguration) -> bool:
+    roles = draft.environment.get("KAFKA_PROCESS_ROLES", absent())
+    return roles.is_known and roles.data == "controller"
+
+
+def _derive_listeners(draft: ImageConfiguration) -> None:
+    """The image exports KAFKA_LISTENERS, which then wins over a mounted file's line too."""
+    if draft.first_set("KAFKA_LISTENERS") is None and draft.first_set("KAFKA_ADVERTISED_LISTENERS"):
+        draft.settings.pop("listeners", None)
+        cp_kafka.derive_listeners(draft)
+
+
+def _refuse(draft: ImageConfiguration) -> None:
+    advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
+    if advertised is not None and _is_controller(draft):
+        draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
+    secured.refuse_without_options(draft)

@@ -1,0 +1,109 @@
+"""The image bitnami/zookeeper, now bitnamilegacy/zookeeper.
+
+Source: bitnami/containers, bitnami/zookeeper/3.5 to 3.9: scripts/libzookeeper.sh
+(zookeeper_generate_conf), zookeeper-env.sh.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family
+
+_PREFIX = "ZOO_CFG_"
+_SWITCHES = ("ZOO_RECONFIG_ENABLED", "ZOO_LISTEN_ALLIPS_ENABLED", "ZOO_ENABLE_ADMIN_SERVER")
+_YES = regex("(?i)(1|yes|true)$")
+_BETWEEN = regex("[;, ]+")
+_STORES = {
+    "KEYSTORE_FILE": "keyStore.location",
+    "KEYSTORE_PASSWORD": "keyStore.password",
+    "TRUSTSTORE_FILE": "trustStore.location",
+    "TRUSTSTORE_PASSWORD": "trustStore.password",
+}
+
+
+def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
+    """The zoo.cfg key that a variable becomes; ZOO_CFG_ keeps the case of what follows."""
+    if variable.startswith(_PREFIX):
+        return variable[len(_PREFIX) :].replace("_", ".")
+    return family.keys.get(variable)
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write the draft as zookeeper_generate_conf does."""
+    if not draft.takes(draft.mounted_file):
+        _generate(draft)
+    draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.own(
+        "1", f"{draft.family.title} writes 1 to myid if ZOO_SERVER_ID is not set"
+    )
+    draft.refuse_lost_id("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
+    flags = draft.first_set("JVMFLAGS")
+    if flags is not None:
+        draft.jvm_options.append(flags)
+    if draft.first_set("ALLOW_ANONYMOUS_LOGIN") is None and not draft.is_on("ZOO_ENABLE_AUTH"):
+        draft.refuse("anonymous-not-allowed", "")
+
+
+def _generate(draft: ImageConfiguration) -> None:
+    draft.supply("dataDir", "/bitnami/zookeeper/data")
+    for variable, text in draft.family.defaults.items():
+        switched = _switched(text) if variable in _SWITCHES else text
+        draft.supply(draft.family.keys[variable], switched)
+    draft.map_environment()
+    for variable in _SWITCHES:
+        value = draft.first_set(variable)
+        if value is not None:
+            draft.settings[draft.family.keys[variable]] = value.map(_switched)
+    _list_servers(draft)
+    _configure_tls(draft)
+    if draft.is_on("ZOO_ENABLE_AUTH"):
+        provider = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"
+        _switch(draft, "ZOO_ENABLE_AUTH", "authProvider.1", provider)
+        _switch(draft, "ZOO_ENABLE_AUTH", "sessionRequireClientSASLAuth", "true")
+    if draft.is_on("ZOO_ENABLE_QUORUM_AUTH"):
+        for key in ("enableSasl", "learnerRequireSasl", "serverRequireSasl"):
+            _switch(draft, "ZOO_ENABLE_QUORUM_AUTH", f"quorum.auth.{key}", "true")
+
+
+def _list_servers(draft: ImageConfiguration) -> None:
+    """host:port:port[::id] between commas, semicolons or blanks; one alone is no ensemble."""
+    servers = draft.first_set("ZOO_SERVERS")
+    if servers is None:
+        return
+    if not servers.is_known:
+        draft.settings["server.1"] = servers
+        return
+    entries = [entry for entry in _BETWEEN.split(servers.data) if entry]
+    port = draft.settings["clientPort"].data
+    for index, entry in enumerate(entries, start=1):
+        address, _, own = entry.partition("::")
+        if len(entries) > 1:
+            draft.settings[f"server.{own or index}"] = Value(f"{address};{port}", servers.origins)
+
+
+def _configure_tls(draft: ImageConfiguration) -> None:
+    for side, prefix in (("CLIENT", "ssl"), ("QUORUM", "ssl.quorum")):
+        enable = f"ZOO_TLS_{side}_ENABLE"
+        if not draft.is_on(enable):
+            continue
+        for name, key in _STORES.items():
+            value = draft.first_set(f"ZOO_TLS_{side}_{name}")
+            if value is not None:
+                draft.write(f"{prefix}.{key}", value)
+        wanted = "ZOO_TLS_CLIENT_AUTH" if side == "CLIENT" else "ZOO_TLS_QUORUM_CLIENT_AUTH"
+        draft.write_or("need", f"{prefix}.clientAuth", wanted)
+        if side == "QUORUM":
+            _switch(draft, enable, "sslQuorum", "true")
+            continue
+        draft.settings.pop("clientPort", None)
+        draft.write_or("3181", "secureClientPort", "ZOO_TLS_PORT_NUMBER")
+
+
+def _switch(draft: ImageConfiguration, name: str, key: str, text: str) -> None:
+    value = draft.environment[name]
+    draft.settings[key] = Value(text, value.origins)
+
+
+def _switched(text: str) -> str:
+    return "true" if _YES.match(text) else "false"

@@ -1,0 +1,56 @@
+"""Brokers and ZooKeeper servers of images whose start script is not told here.
+
+Most images read KAFKA_* by the conventions of apache/kafka, or KAFKA_CFG_* by bitnami's; what
+such an image writes by itself is not known, so everything that is not written stays unknown.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value
+from kafkalint.knowledge.definitions import variable_names
+from kafkalint.knowledge.images import jvm
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family
+
+_NEVER = frozenset(
+    f"KAFKA_{name}"
+    for name in (
+        "VERSION HOME HEAP_OPTS LOG4J_OPTS OPTS JMX_OPTS JVM_PERFORMANCE_OPTS GC_LOG_OPTS "
+        "LOG4J_ROOT_LOGLEVEL LOG4J_LOGGERS TOOLS_LOG4J_LOGLEVEL JMX_PORT JMX_HOSTNAME "
+        "CREATE_TOPICS HEAP_SIZE KRAFT_CLUSTER_ID CLUSTER_ID"
+    ).split()
+)
+
+
+_WITHOUT_PREFIX = {
+    "ADVERTISED_HOST": "advertised.host.name",
+    "ADVERTISED_PORT": "advertised.port",
+}
+"""What many images with ZooKeeper and a broker in them have in common."""
+
+
+def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
+    """The key that a variable becomes, or most probably does."""
+    if variable in family.keys:
+        return family.keys[variable]
+    if family.role != "broker" or variable in _NEVER | family.excluded:
+        return None
+    if variable in _WITHOUT_PREFIX:
+        return _WITHOUT_PREFIX[variable]
+    if not variable.startswith("KAFKA_"):
+        return None
+    if variable.startswith("KAFKA_CFG_"):
+        return variable_names.bitnami(variable[len("KAFKA_CFG_") :])
+    return variable_names.apache(variable[len("KAFKA_") :])
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write what is written, and say that there may be more."""
+    for file in draft.mounted.values():
+        draft.copy(file)
+    draft.map_environment()
+    for variable, text in draft.family.defaults.items():
+        draft.default(draft.property_of(variable) or variable, text)
+    what = "" if draft.family.name else "is unknown and "
+    draft.partial = f"{draft.family.title} {what}may add settings of its own"
+    jvm.read(draft, "KAFKA_JMX_PORT")

@@ -1,0 +1,150 @@
+"""Confluent's images cp-kafka, cp-server, cp-enterprise-kafka and confluent-local.
+
+Source: confluentinc/kafka-images, branches 5.4.x to 8.3.x, the folders kafka, server, local
+and ce-kafka: include/etc/confluent/docker/{configure,ensure,launch,*.properties.template}.
+They write a file with nothing but the variables in it, so Kafka's own defaults hold else.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value, absent, unknown
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import variable_names
+from kafkalint.knowledge.images import jvm, secured
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family
+from kafkalint.knowledge.images.property_lines import listen_everywhere
+
+_REMOVED = ("KAFKA_ADVERTISED_PORT", "KAFKA_ADVERTISED_HOST", "KAFKA_HOST", "KAFKA_PORT")
+_CAMEL = "KAFKA_ZOOKEEPER_CLIENT_CNXN_SOCKET"
+_PREFIXES = {
+    "cp-kafka": {"CONFLUENT_SUPPORT_": "confluent.support."},
+    "cp-server": {
+        "CONFLUENT_SUPPORT_": "confluent.support.",
+        "CONFLUENT_METRICS_": "confluent.metrics.",
+    },
+    "confluent-local": {"CONFLUENT_": "confluent."},
+}
+_PREFIXES["cp-enterprise-kafka"] = _PREFIXES["cp-server"]
+
+
+def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
+    """The key that a variable becomes; None where the template leaves it out."""
+    if variable in family.excluded:
+        return None
+    if variable == _CAMEL and _knows_camel(family, version):
+        return "zookeeper.clientCnxnSocket"
+    if variable.startswith("KAFKA_REST_") and family.name == "confluent-local":
+        return None
+    if variable.startswith("KAFKA_"):
+        return _key(variable)
+    for prefix, key in _PREFIXES[family.name].items():
+        if variable.startswith(prefix):
+            return key + variable_names.confluent(variable[len(prefix) :])
+    return None
+
+
+def _knows_camel(family: Family, version: Value[str]) -> bool:
+    """Templates had a line for the one key with an upper-case letter from 5.5 to 7.9."""
+    if family.name == "cp-enterprise-kafka":
+        return False
+    low, high = versions.at_least(version, "2.5"), versions.at_least(version, "4.0")
+    return bool(low.or_else(True)) and not high.or_else(False)
+
+
+def _key(variable: str) -> str:
+    return variable_names.confluent(variable[len("KAFKA_") :])
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write the draft as the image's `configure` does."""
+    draft.map_environment()
+    for variable, text in draft.family.defaults.items():
+        if draft.first_set(variable) is None:
+            draft.supply(_key(variable), text)
+    derive_listeners(draft)
+    secured.read_files(draft, also_for_controllers=draft.family.name == "cp-server")
+    if draft.family.name == "cp-server":
+        _balance(draft)
+    _refuse(draft)
+    identify(draft)
+    jvm.read(draft, "KAFKA_JMX_PORT")
+
+
+def _balance(draft: ImageConfiguration) -> None:
+    """Write the defaults of Confluent Server's own features, whose topics want three brokers."""
+    topics = ["license"]
+    if draft.at_least("2.6").or_else(True):
+        draft.default("confluent.balancer.enable", "true")
+        topics.append("balancer")
+    if draft.at_least("3.5").or_else(True) and "process.roles" in draft.settings:
+        topics.append("cluster.link.metadata")
+    for topic in topics:
+        key = f"confluent.{topic}.topic.replication.factor"
+        draft.default(key, "3", f"Confluent Server defaults to {key}=3")
+
+
+def derive_listeners(draft: ImageConfiguration) -> None:
+    """Listen where the advertised listeners say, on every address, unless told otherwise."""
+    advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
+    if draft.first_set("KAFKA_LISTENERS") is not None or "KAFKA_LISTENERS" in draft.family.defaults:
+        return
+    roles = draft.settings.get("process.roles", absent())
+    if roles.is_unknown:
+        draft.obscure("listeners", roles.reason, *roles.origins)
+    elif advertised is not None and roles.data != "controller":
+        draft.settings["listeners"] = _everywhere(draft, advertised)
+
+
+def _everywhere(draft: ImageConfiguration, advertised: Value[str]) -> Value[str]:
+    if not advertised.is_known:
+        return unknown(advertised.reason, *advertised.origins)
+    reason = f"{draft.family.title} binds to 0.0.0.0 unless KAFKA_LISTENERS is set"
+    return draft.own(listen_everywhere(advertised.data), reason, *advertised.origins)
+
+
+def identify(draft: ImageConfiguration) -> None:
+    """The id with which the image formats the storage of a KRaft node."""
+    if "process.roles" not in draft.settings:
+        return
+    written = draft.first_set(draft.family.cluster_id)
+    if written is not None:
+        draft.metadata["cluster.id"] = written
+    elif draft.family.default_cluster_id:
+        text = draft.family.default_cluster_id
+        reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
+        draft.metadata["cluster.id"] = draft.own(text, reason)
+
+
+def _refuse(draft: ImageConfiguration) -> None:
+    roles = draft.settings.get("process.roles", absent())
+    advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
+    if roles.is_known and roles.data == "controller":
+        if advertised is not None:
+            draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
+    elif advertised is None and not roles.is_unknown and not _has_all(draft.family):
+        draft.refuse_unset("KAFKA_ADVERTISED_LISTENERS")
+    if not roles.is_unknown and not _has_all(draft.family):
+        _refuse_mode(draft, roles)
+    for variable in _REMOVED:
+        value = draft.first_set(variable)
+        if value is not None:
+            draft.refuse("variable-forbidden", variable, value)
+    secured.refuse_without_options(draft)
+
+
+def _has_all(family: Family) -> bool:
+    """confluent-local starts without any variable."""
+    return "KAFKA_PROCESS_ROLES" in family.defaults
+
+
+def _refuse_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
+    kraft = bool(roles.data)
+    knows_kraft = draft.at_least("3.4").or_else(True)
+    if kraft and knows_kraft:
+        if draft.first_set("CLUSTER_ID") is None:
+            draft.refuse_unset("CLUSTER_ID", roles)
+    elif draft.at_least("4.0").or_else(False):
+        draft.refuse_unset("KAFKA_PROCESS_ROLES", draft.first_set("KAFKA_ZOOKEEPER_CONNECT"))
+    elif draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
+        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT", roles)

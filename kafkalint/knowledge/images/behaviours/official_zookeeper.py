@@ -1,0 +1,73 @@
+"""The official image zookeeper.
+
+Source: 31z4/zookeeper-docker, docker-entrypoint.sh and Dockerfile of 3.4.14 and 3.5 to 3.9.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value, unknown
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+
+_SINCE_3_5 = ("ZOO_STANDALONE_ENABLED", "ZOO_ADMINSERVER_ENABLED", "ZOO_4LW_COMMANDS_WHITELIST")
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write the draft as the entrypoint does where there is no zoo.cfg yet."""
+    folder = draft.text("/conf", "ZOO_CONF_DIR").rstrip("/")
+    if not draft.takes(draft.mounted.get(f"{folder}/zoo.cfg")):
+        _generate(draft)
+    draft.metadata["myid"] = draft.first_set("ZOO_MY_ID") or draft.own(
+        "1", f"{draft.family.title} writes 1 to myid if ZOO_MY_ID is not set"
+    )
+    draft.refuse_lost_id(draft.text("/data", "ZOO_DATA_DIR"), "ZOO_MY_ID")
+    if _is_old(draft):
+        with_port = [
+            value
+            for key, value in draft.settings.items()
+            if key.startswith("server.") and value.is_known and ";" in value.data
+        ]
+        if with_port:
+            draft.refuse("server-port-unsupported", "", *with_port)
+    flags = draft.first_set("SERVER_JVMFLAGS"), draft.first_set("JVMFLAGS")
+    draft.jvm_options += [value for value in flags if value is not None]
+
+
+def _is_old(draft: ImageConfiguration) -> bool:
+    return (versions.parts(draft.tag) or (3, 5)) < (3, 5)
+
+
+def _generate(draft: ImageConfiguration) -> None:
+    old = _is_old(draft)
+    left_out = _SINCE_3_5 if old else ()
+    for variable, text in draft.family.defaults.items():
+        if variable not in left_out:
+            draft.supply(draft.family.keys[variable], text)
+    if old:
+        draft.supply("clientPort", "2181")
+    draft.map_environment(draft.environment.keys() - {*left_out})
+    _list_servers(draft, old)
+    extra = None if old else draft.first_set("ZOO_CFG_EXTRA")
+    if extra is not None:
+        _append(draft, extra)
+
+
+def _list_servers(draft: ImageConfiguration, old: bool) -> None:
+    servers = draft.first_set("ZOO_SERVERS")
+    if servers is not None:
+        _append(draft, servers)
+    elif not old:
+        draft.supply("server.1", "localhost:2888:3888;2181")
+
+
+def _append(draft: ImageConfiguration, lines: Value[str]) -> None:
+    """Lines between blanks, as they are."""
+    if not lines.is_known:
+        draft.partial = lines.reason
+        draft.settings["server.1"] = unknown(lines.reason, *lines.origins)
+        return
+    for line in lines.data.split():
+        key, equals, text = line.partition("=")
+        if not equals and ":" in key:
+            draft.refuse("server-prefix-missing", "ZOO_SERVERS", lines, entry=key)
+        draft.settings[key] = Value(text, lines.origins)

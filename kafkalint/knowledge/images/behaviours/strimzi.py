@@ -1,0 +1,16 @@
+"""The image that Strimzi's operator runs, when it is run without the operator.
+
+Source: strimzi/strimzi-kafka-operator, docker-images/kafka-based/kafka/Dockerfile: a Kafka
+distribution in /opt/kafka without a start of its own; a command names the configuration.
+"""
+
+from __future__ import annotations
+
+from kafkalint.knowledge.images import distribution, jvm
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Start from the mounted file, or from the one that Kafka's release has."""
+    distribution.go_on_from(draft, draft.mounted_file, "server.properties")
+    jvm.read(draft)

@@ -1,0 +1,104 @@
+"""The image wurstmeister/kafka: ZooKeeper mode only, up to Kafka 2.8.1.
+
+Source: wurstmeister/kafka-docker, start-kafka.sh as it is since April 2018.
+"""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value
+from kafkalint.knowledge.definitions import variable_names
+from kafkalint.knowledge.images import created_topics, distribution, jvm
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.images.family import Family
+
+_FILE = "/opt/kafka/config/server.properties"
+_COMMANDS = {"HOSTNAME_COMMAND": "_{HOSTNAME_COMMAND}", "PORT_COMMAND": "_{PORT_COMMAND}"}
+
+
+def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
+    """The key that a variable becomes; None where it is left out."""
+    if not variable.startswith("KAFKA_") or variable in family.excluded:
+        return None
+    return variable_names.dotted(variable[len("KAFKA_") :])
+
+
+def apply(draft: ImageConfiguration) -> None:
+    """Write the draft as start-kafka.sh does: variables over the distribution's own file."""
+    distribution.go_on_from(draft, draft.mounted.get(_FILE), "server.properties")
+    _substitute(draft)
+    draft.map_environment()
+    for variable, text in draft.family.defaults.items():
+        if draft.first_set(variable) is None:
+            draft.supply(variable_names.dotted(variable[len("KAFKA_") :]), text)
+    _find_out(draft)
+    _store_logs(draft)
+    _refuse(draft)
+    created = draft.first_set("KAFKA_CREATE_TOPICS")
+    if created is not None:
+        separator = draft.first_set("KAFKA_CREATE_TOPICS_SEPARATOR")
+        draft.topics += created_topics.listed(created, draft.anchor, _separator(separator))
+    jvm.read(draft)
+
+
+def _substitute(draft: ImageConfiguration) -> None:
+    """_{HOSTNAME_COMMAND} in a value is what the command prints: a placeholder to us."""
+    for command, mark in _COMMANDS.items():
+        if draft.first_set(command) is None:
+            continue
+        for name, value in draft.environment.items():
+            if name.startswith("KAFKA_") and value.is_known and mark in value.data:
+                text = value.data.replace(mark, f"${{{command}}}")
+                draft.environment[name] = Value(text, value.origins, value.provenance)
+
+
+def _find_out(draft: ImageConfiguration) -> None:
+    """Keys that commands find out when the container starts."""
+    for command, variable, key in (
+        ("BROKER_ID_COMMAND", "KAFKA_BROKER_ID", "broker.id"),
+        ("RACK_COMMAND", "KAFKA_BROKER_RACK", "broker.rack"),
+    ):
+        value = draft.first_set(command)
+        if value is not None and draft.first_set(variable) is None:
+            draft.obscure(key, f"{command} computes the value at container start", *value.origins)
+    protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
+    if protocol is not None and not draft.at_least("1.1").or_else(True):
+        for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
+            draft.obscure(key, "the image puts it together when it starts", *protocol.origins)
+    command_value = draft.first_set("HOSTNAME_COMMAND")
+    if command_value is not None and not draft.first_set(
+        "KAFKA_ADVERTISED_HOST_NAME", "KAFKA_LISTENERS"
+    ):
+        draft.obscure(
+            "advertised.host.name",
+            "HOSTNAME_COMMAND computes the value at container start",
+            *command_value.origins,
+        )
+
+
+def _store_logs(draft: ImageConfiguration) -> None:
+    """The data directory bears the container's host name, a new one for each container."""
+    if draft.first_set("KAFKA_LOG_DIRS") is not None:
+        return
+    name = draft.hostname.data if draft.hostname.is_known else "${HOSTNAME}"
+    folder = f"/kafka/kafka-logs-{name}"
+    draft.supply(
+        "log.dirs", folder, f"{draft.family.title} stores data in a folder named after the host"
+    )
+
+
+def _separator(value: Value[str] | None) -> str:
+    if value is None or not value.is_known:
+        return ","
+    return "\n" if value.data in ("$'\\n'", "$$'\\n'") else value.data[:1]
+
+
+def _refuse(draft: ImageConfiguration) -> None:
+    if draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
+        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT")
+    if draft.first_set("KAFKA_LISTENERS", "KAFKA_ADVERTISED_HOST_NAME") is not None:
+        return
+    advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
+    if advertised is not None:
+        draft.refuse_unset("KAFKA_LISTENERS", advertised)
+    elif draft.first_set("HOSTNAME_COMMAND") is None:
+        draft.refuse_unset("KAFKA_LISTENERS")

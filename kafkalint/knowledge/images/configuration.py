@@ -1,0 +1,186 @@
+"""What an image makes of a container's variables and files: the result, and the pen for it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterable, Mapping
+from typing import TYPE_CHECKING
+
+from kafkalint.core.values import Origin, Provenance, Value, unknown
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.images.family import Family
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.knowledge.startup import StartupError
+from kafkalint.model import Topic, Variable
+
+if TYPE_CHECKING:
+    from kafkalint.syntax.properties import Property
+
+CONTAINER_ADDRESS = "${CONTAINER_ADDRESS}"
+"""The IP address that Docker gives to the container, in a text that an image writes by itself."""
+RANDOM_ID = "every start of a container makes up a cluster id"
+"""Why the id with which a node formats its storage is not known."""
+_YES = ("1", "y", "yes", "true")
+
+
+class ImageConfiguration:
+    """What the process in the container finally reads, and what else the image does.
+
+    The image writes it line by line; later writing of a key wins, as there. `settings` are
+    Kafka's keys (zoo.cfg's for ZooKeeper images) as Kafka reads them: written ones with their
+    places, and those that the image writes by itself with provenance IMAGE.
+    """
+
+    def __init__(
+        self,
+        family: Family,
+        environment: Mapping[str, Value[str]],
+        version: Value[str],
+        mounted: Mapping[str, list[Property]],
+        hostname: Value[str],
+        anchor: Origin,
+        tag: str = "",
+        property_of: Callable[[str], str | None] = lambda variable: None,
+    ) -> None:
+        self.family = family
+        self.written = {name: value for name, value in environment.items() if not value.is_absent}
+        self.environment = dict(self.written)  # as it is when the image reads it
+        self.version = version
+        self.mounted = mounted
+        self.hostname = hostname
+        self.anchor = anchor
+        self.tag = tag
+        self.property_of = property_of  # the key that the image makes of a variable
+        self.settings: dict[str, Value[str]] = {}
+        self.metadata: dict[str, Value[str]] = {}  # "cluster.id", "myid"
+        self.topics: list[Topic] = []
+        self.jvm_options: list[Value[str]] = []
+        self.refusals: list[StartupError] = []  # why it exits before Kafka starts
+        self.needed_files: list[Value[str]] = []  # without which it exits as well
+        self.keys: dict[str, str] = {}  # variable to the key it became
+        self.discards_defaults = False  # the working configuration that the image ships
+        self.ignores_environment = False  # variables become no keys, because of a mounted file
+        self.partial = ""  # why other keys cannot be known; "" where Kafka's defaults hold
+
+    def first_set(self, *names: str) -> Value[str] | None:
+        """The first of these variables that is set and, as far as known, not empty."""
+        for name in names:
+            value = self.environment.get(name)
+            if value is not None and not (value.is_known and value.data == ""):
+                return value
+        return None
+
+    def text(self, otherwise: str, *names: str) -> str:
+        """The text of the first of these variables that is set; a placeholder if it is open."""
+        value = self.first_set(*names)
+        if value is None:
+            return otherwise
+        return value.data.strip() if value.is_known else f"${{{names[-1]}}}"
+
+    def is_on(self, name: str) -> bool:
+        """Whether a variable says yes."""
+        value = self.first_set(name)
+        return value is not None and value.is_known and value.data.lower() in _YES
+
+    @property
+    def mounted_file(self) -> list[Property] | None:
+        """What is mounted where the image looks for its configuration first; None where nothing."""
+        paths = self.family.config_files
+        return next((self.mounted[path] for path in paths if path in self.mounted), None)
+
+    def at_least(self, lowest: str) -> Value[bool]:
+        """Whether the image holds this Kafka or a newer one; unknown where its tag does not say."""
+        return versions.at_least(self.version, lowest)
+
+    def write(self, key: str, value: Value[str]) -> None:
+        """Write a line of the configuration from something that the user wrote."""
+        from kafkalint.knowledge.images.property_lines import lines
+
+        for name, line in lines(key, value):
+            self.settings[name] = line
+
+    def supply(self, key: str, text: str, reason: str = "", *origins: Origin) -> None:
+        """Write a default of the image."""
+        shown = key if is_sensitive(key) else f"{key}={text}"
+        reason = reason or f"{self.family.title} sets {shown}"
+        self.settings[key] = self.own(text, reason, *origins)
+
+    def default(self, key: str, text: str, reason: str = "", *origins: Origin) -> None:
+        """The same, where there is no such line yet."""
+        if key not in self.settings:
+            self.supply(key, text, reason, *origins)
+
+    def own(self, text: str, reason: str, *origins: Origin) -> Value[str]:
+        """A value of the image's own."""
+        return Value(text, origins or (self.anchor,), Provenance.IMAGE, reason)
+
+    def write_or(self, otherwise: str, key: str, variable: str) -> None:
+        """Write the value of a variable, else the default of the image."""
+        value = self.first_set(variable)
+        if value is None:
+            self.supply(key, otherwise)
+        else:
+            self.write(key, value)
+
+    def obscure(self, key: str, reason: str, *origins: Origin) -> None:
+        """Write a line whose value cannot be known."""
+        self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
+
+    def refuse(self, kind: str, name: str, *values: Value[str] | None, **details: object) -> None:
+        """Record that the image exits because of `values`. See `StartupError`."""
+        origins = [origin for value in values if value for origin in value.origins]
+        where = tuple(dict.fromkeys(origins)) or (self.anchor,)
+        self.refusals.append(StartupError(kind, name, where, details))
+
+    def refuse_unset(self, variable: str, *causes: Value[str] | None) -> None:
+        """Record that the image exits without a variable that `causes` make necessary."""
+        self.refuse("variable-missing", variable, *causes)
+
+    def refuse_lost_id(self, folder: str, variable: str) -> None:
+        """A ZooKeeper server of an ensemble exits if the image writes its myid somewhere else."""
+        identity, data = self.first_set(variable), self.settings.get("dataDir")
+        others = [key for key in self.settings if key.startswith("server.")]
+        is_elsewhere = data and data.is_known and data.data.rstrip("/") != folder.rstrip("/")
+        if identity and data and is_elsewhere and len(others) > 1:
+            self.refuse(
+                "myid-misplaced", variable, data, identity, directory=folder, data_dir=data.data
+            )
+
+    def need_file(self, name: str, *values: Value[str] | None) -> None:
+        """The image would exit unless this file is mounted."""
+        origins = [origin for value in values if value for origin in value.origins]
+        self.needed_files.append(Value(name, tuple(origins) or (self.anchor,)))
+
+    def copy(self, properties: Iterable[Property]) -> None:
+        """Start from, or go on with, a file of the user's."""
+        for item in properties:
+            self.settings[item.key] = Value(item.value.strip(), (item.origin,))
+
+    def takes(self, file: Iterable[Property] | None) -> bool:
+        """Whether the user has a file, which the image then reads in the place of variables."""
+        if file is not None:
+            self.copy(file)
+            self.ignores_environment = True
+        return file is not None
+
+    def map_environment(self, names: Container[str] | None = None) -> None:
+        """Write every variable (or those of `names`) that the image has a key for."""
+        for name, value in self.environment.items():
+            if name in self.family.own or (names is not None and name not in names):
+                continue
+            key = self.property_of(name)
+            if key is not None:
+                self.keys[name] = key
+                self.write(key, value)
+
+    @property
+    def variables(self) -> tuple[Variable, ...]:
+        """All that are set, with the keys that they became."""
+        written = self.written.items()
+        return tuple(Variable(name, value, self.keys.get(name, "")) for name, value in written)
+
+    def finish(self) -> ImageConfiguration:
+        """The whole configuration, with its secrets marked."""
+        from kafkalint.knowledge.images.property_lines import conceal
+
+        self.settings = {key: conceal(key, value) for key, value in self.settings.items()}
+        return self

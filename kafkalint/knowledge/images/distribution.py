@@ -1,0 +1,121 @@
+"""The configuration files inside Kafka's own release, which several images start from."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from typing import TYPE_CHECKING
+
+from kafkalint.core.package_data import json_table
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+
+if TYPE_CHECKING:
+    from kafkalint.syntax.properties import Property
+
+Entry = str | list[list[str]]
+"""The value in all releases, or [from, before, value] for each of the releases that have it."""
+
+
+@lru_cache(maxsize=1)
+def _files() -> dict[str, dict[str, Entry]]:
+    files = json_table("images", "distribution.json")
+    return {name: entries for name, entries in files.items() if name != "sources"}
+
+
+def _file(name: str) -> dict[str, Entry]:
+    files = _files()
+    return files.get(name) or files[f"kraft/{name}"]  # the folder went away in Kafka 4.0
+
+
+def is_sample(written: Mapping[str, str]) -> bool:
+    """Whether these are the settings of one of the files, in any release."""
+    names = [name for name, entries in _files().items() if entries.keys() >= written.keys()]
+    return any(
+        _telling(written, version) == _sample(name, version)
+        for name in names
+        for version in versions.known_from(versions.OLDEST)
+    )
+
+
+@lru_cache(maxsize=512)
+def _sample(name: str, version: str) -> dict[str, str]:
+    """What tells a file of the release of a version."""
+    texts = {key: value_at(entry, version) for key, entry in _files()[name].items()}
+    return _telling({key: text for key, text in texts.items() if text is not None}, version)
+
+
+def _telling(texts: Mapping[str, str], version: str) -> dict[str, str]:
+    """Without the lines that change nothing: releases comment some of them out."""
+    definitions = {key: settings.definition(key, version) for key in texts}
+    return {
+        key: text.strip()
+        for key, text in texts.items()
+        if (definition := definitions[key]) is None or definition.default != text.strip()
+    }
+
+
+def go_on_from(draft: ImageConfiguration, file: Iterable[Property] | None, name: str) -> None:
+    """Write what the user's own file says, or where there is none, what Kafka's does."""
+    if file is not None:
+        draft.copy(file)
+    else:
+        start_from(draft, name)
+
+
+def start_from(draft: ImageConfiguration, name: str, *leaving_out: str) -> None:
+    """Write what Kafka's own file `name` ("server.properties") says.
+
+    Where the version is not known, lines on which the possible versions differ are unknown.
+    """
+    for key, entry in _file(name).items():
+        if not key.startswith(leaving_out):
+            _start_line(draft, name, key, entry)
+
+
+def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) -> None:
+    if isinstance(entry, str):
+        draft.supply(key, entry)
+        return
+    if draft.version.is_known:
+        text = value_at(entry, draft.version.data)
+        if text is not None:
+            draft.supply(key, text)
+        return
+    texts = {value_at(entry, version) for version in _possible(draft)}
+    folders = {posixpath.dirname(text or "") for text in texts}
+    if len(texts) == 1:
+        text = texts.pop()
+        if text is not None:
+            draft.supply(key, text)
+    elif len(folders) == 1 and len(folders & {"", "/"}) == 0:  # as of log.dirs
+        draft.supply(key, f"{folders.pop()}/${{KAFKA_RELEASE}}")
+    else:
+        draft.obscure(key, f"{key} in {name} depends on the Kafka version")
+
+
+def _possible(draft: ImageConfiguration) -> list[str]:
+    """The versions that it may be; a node that names ZooKeeper runs one that supports it."""
+    names_zookeeper = any(name.endswith("ZOOKEEPER_CONNECT") for name in draft.written)
+    return [
+        version
+        for version in versions.known_from(versions.OLDEST)
+        if not names_zookeeper or _parts(version) < (4, 0)
+    ]
+
+
+def value_at(entry: Entry, version: str) -> str | None:
+    """What stands in the file of that version; None where the line is not there."""
+    if isinstance(entry, str):
+        return entry
+    at = versions.parts(version) or (0, 0)
+    for low, before, text in entry:
+        if (versions.parts(low) or (0, 0)) <= at and (not before or at < _parts(before)):
+            return text
+    return None
+
+
+def _parts(version: str) -> tuple[int, int]:
+    return versions.parts(version) or (0, 0)

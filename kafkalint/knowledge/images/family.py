@@ -1,0 +1,163 @@
+"""Which image is which: from a repository to what is known of it.
+
+`schemas/data/images/index.json` lists repositories and costs a fraction of a millisecond to
+read; `schemas/data/images/<family>.json` is read when that family is met. They are JSON because
+the static check may spend a few milliseconds on them at most, and YAML would take them all.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from kafkalint.core.package_data import described, json_table
+from kafkalint.core.regex import regex
+
+# "${REGISTRY}confluentinc/cp-kafka": a variable before a name is the registry with its slash
+_PREFIX = regex(r"(?:^|(?<=/))(?:\$\{[^}]{0,300}\}|\$\w{1,300}\b)(?=[\w-])")
+
+_NOTHING: Mapping[str, str] = MappingProxyType({})
+
+
+class Family(NamedTuple):
+    """Images that behave alike.
+
+    `role`: "broker", "zookeeper", "redpanda" (speaks Kafka's protocol, is not Kafka), or what
+    the program beside a cluster is (`model.Companion.role`). `is_known` where we know what
+    the image does with its variables; brokers that we only know by their name are not.
+    """
+
+    name: str
+    role: str
+    title: str = ""  # "the bitnami image", for messages
+    repository: str = ""  # as it was recognised: "bitnamilegacy/kafka"
+    maintained: bool = True
+    since: str = ""  # the day (ISO) from which it is not; "" where we have none
+    for_development: bool = False  # its publisher advises against production use
+    volumes: tuple[str, ...] = ()  # VOLUME paths
+    data_directories: tuple[str, ...] = ()  # where data goes by default
+    config_files: Mapping[str, str] = _NOTHING
+    """Container path of a mounted configuration to what it does: "replaces" (variables are
+    ignored), "joins" (variables win over it), "overwritten" (the image writes its own over it)."""
+    replaces: tuple[str, ...] = ()
+    """Patterns of files that its start replaces: none may be a mount itself; "A<3.3" before 3.3."""
+    writes: tuple[str, ...] = ()  # those that its start writes to: none may be mounted read-only
+    starts: tuple[str, ...] = ()  # a command with one of these still runs the image's own start
+    tools: str = ""  # the folder of Kafka's tools; "" where it has none, or it is unknown
+    lacks: Mapping[str, str] = _NOTHING
+    """Programs that others of its kind have, each with the first tag without it ("" for all)."""
+    cluster_id: str = ""  # the variable of the cluster id
+    default_cluster_id: str = ""  # the image's own; "" where it makes one up or refuses to start
+    heap: str = ""  # its default: "-Xmx1G -Xms1G"
+    java: Mapping[str, int] = MappingProxyType({})  # Kafka versions from which it has this Java
+    sources: tuple[str, ...] = ()  # what it was taken from
+    oldest: str = ""  # its first Kafka version; "" where all that matter were in it
+    newest: str = ""  # the last Kafka version of an image that gets no new ones
+    tags: str = ""  # how a tag tells Kafka's version: see `kafkalint.knowledge.images.tag`
+    tag_versions: Mapping[str, str] = _NOTHING
+    behaviour: str = ""  # the module of `behaviours` that knows it; "" where none does
+    excluded: frozenset[str] = frozenset()  # never become a key
+    own: frozenset[str] = frozenset()  # the image itself reads them; as keys they mean nothing
+    keys: Mapping[str, str] = _NOTHING  # variables with a key of their own
+    defaults: Mapping[str, str] = _NOTHING  # what it sets by default
+    needs: tuple[str, ...] = ()  # without these it exits; "A|B<7.0": A, or B before 7.0; "A if C=x"
+    refuses: str = ""  # with this variable it exits
+
+    @property
+    def is_known(self) -> bool:
+        return bool(self.behaviour) or self.role not in ("broker", "zookeeper")
+
+    def starts_itself(self, command: str) -> bool:
+        """Whether this command (or entrypoint) still runs the image's own start."""
+        words = command.split()
+        return any(
+            start in (command if "." in start or "/" in start else words) for start in self.starts
+        )
+
+
+@lru_cache(maxsize=512)
+def recognise(repository: str, tag: str = "") -> Family | None:
+    """The family of "quay.io/mirror/confluentinc/cp-kafka", by its last two components.
+
+    Names that no other program has ("cp-kafka", "kafka-ui") are enough by themselves, so
+    that a mirror with its own namespace, or one in a variable, is recognised too; an image
+    that is only called "kafka" is a broker of which nothing is known. None where nothing
+    says that it has to do with Kafka. `tag` matters to images with other paths in some tags.
+    """
+    parts = [part for part in _PREFIX.sub("", repository.strip().lower()).split("/") if part]
+    if not parts:
+        return None
+    last = parts[-1]
+    pair = f"{parts[-2]}/{last}" if len(parts) > 1 else f"library/{last}"
+    recognised = _described(pair, last, tag)
+    unmaintained = _index()["unmaintained"].get(pair)
+    if recognised is None or unmaintained is None:
+        return recognised
+    return recognised._replace(maintained=False, since=unmaintained)
+
+
+def _described(pair: str, last: str, tag: str) -> Family | None:
+    index = _index()
+    families = index["families"]
+    name = families.get(f"{pair}:{tag}") or families.get(pair) or index["names"].get(last)
+    if name:
+        return family(name)._replace(repository=pair)
+    role = index["companions"].get(pair) or index["companions"].get(last)
+    if role:
+        demands = index["demands"].get(pair) or index["demands"].get(last) or _NOTHING
+        needs, refuses = tuple(demands.get("needs", ())), demands.get("refuses", "")
+        return Family(last, role, f"the {last} image", pair, needs=needs, refuses=refuses)
+    for role in ("broker", "zookeeper"):
+        if last in index[role]:
+            return Family("", role, f"the image {pair.removeprefix('library/')}", pair)
+    return None
+
+
+def marked(role: str, variables: Iterable[str], targets: Iterable[str]) -> Family | None:
+    """The family that alone has one of these variables, or something mounted at such a path."""
+    variables, targets = tuple(variables), tuple(targets)
+    for name, marks in _index()["marks"].items():
+        for mark in marks:
+            texts = targets if mark.startswith("/") else variables
+            is_prefix = mark.startswith("/") or mark.endswith("_")
+            if any(text == mark or (is_prefix and text.startswith(mark)) for text in texts):
+                candidate = family(name)
+                if candidate.role == role:
+                    return candidate
+    return None
+
+
+@lru_cache(maxsize=64)
+def family(name: str) -> Family:
+    """The family that `schemas/data/images/<name>.json` describes.
+
+    Raises FileNotFoundError where there is none.
+    """
+    return described(Family, "images", name)
+
+
+def names() -> list[str]:
+    """The names of all families that are described."""
+    return list(json_table("images", "index.json")["families"])
+
+
+@lru_cache(maxsize=1)
+def _index() -> dict[str, dict[str, Any]]:
+    """The index turned round: from repositories and names to what they are."""
+    data = json_table("images", "index.json")
+    return {
+        "families": _turned(data["families"]),
+        "names": data["names"],
+        "marks": data["marks"],
+        "companions": _turned(data["companions"]),
+        "unmaintained": data["unmaintained"],
+        "demands": {name: each for each in data["demands"] for name in each["images"]},
+        "broker": dict.fromkeys(data["brokers"]),
+        "zookeeper": dict.fromkeys(data["ensembles"]),
+    }
+
+
+def _turned(lists: Mapping[str, list[str]]) -> dict[str, str]:
+    return {member: name for name, members in lists.items() for member in members}

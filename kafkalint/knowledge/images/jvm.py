@@ -1,0 +1,117 @@
+"""The options of the Java process: written ones, and those that start scripts add."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, quotable
+from kafkalint.knowledge.images.configuration import ImageConfiguration
+from kafkalint.knowledge.startup import StartupError
+
+_HEAP_OPTIONS = "KAFKA_HEAP_OPTS"
+_VARIABLES = (
+    "JAVA_TOOL_OPTIONS",
+    _HEAP_OPTIONS,
+    "KAFKA_JVM_PERFORMANCE_OPTS",
+    "KAFKA_GC_LOG_OPTS",
+    "KAFKA_JMX_OPTS",
+    "KAFKA_LOG4J_OPTS",
+    "KAFKA_OPTS",
+    "EXTRA_ARGS",
+    "_JAVA_OPTIONS",
+)
+"""In the order in which Java gets them: what comes later wins."""
+_PASSED_ON = regex(r"KAFKA_(?:[A-Z0-9]+_)*OPTS")
+_HEAP = regex(r"(-Xm[sx])(\d{1,9})([kKmMgGtT]?)")
+_NO_SIZE = regex(r"-Xm[sx](?!\d+[kKmMgGtT]?(?:\s|[\"']|\Z))[^\s$`{]*(?=\s|\Z)")
+_REMOVED = {
+    11: regex(
+        r"-XX:[+-]?(?:(?:UseParNewGC|UseGCLogFileRotation|UseCGroupMemoryLimitForHeap)\b"
+        r"|Print(?:GC(?:Date|Time)Stamps|GCApplication\w+|GCCause|HeapAtGC|TenuringDistribution"
+        r"|AdaptiveSizePolicy|ReferenceGC|PromotionFailure)\b|NumberOfGCLogFiles|GCLogFileSize)|-d64\b"
+    ),
+    17: regex(
+        r"-XX:[+-]?(?:UseConcMarkSweepGC|UseCMS\w+|CMS\w+|UseParallelOldGC|AggressiveOpts"
+        r"|(?:Max)?PermSize)\b"
+    ),
+    21: regex(r"-XX:[+-]?(?:UseBiasedLocking|BiasedLockingStartupDelay)\b"),
+}
+"""Options that Java refuses, each from one of the versions that images have."""
+_NEEDS_JAVA_17 = "4.0"
+_OPEN = "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
+
+
+def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> None:
+    """Gather the options; `ports` are the variables that open the remote JMX port.
+
+    Source: kafka-run-class.sh and kafka-server-start.sh of Apache Kafka: remote JMX needs
+    neither a password nor TLS unless KAFKA_JMX_OPTS says so.
+    """
+    for name in _VARIABLES:
+        value = draft.first_set(heap if name == _HEAP_OPTIONS else name)
+        if value is None and name == _HEAP_OPTIONS and (text := draft.family.heap):
+            value = draft.own(text, f"{draft.family.title} starts Java with {text}")
+        if value is not None:
+            draft.jvm_options.append(value)
+    _refuse_heap(draft)
+    _refuse_removed(draft)
+    draft.refusals.extend(quoted(draft.environment))
+    _open_port(draft, draft.first_set(*ports, "JMX_PORT"))
+    if (debugs := draft.first_set("KAFKA_DEBUG")) is not None:
+        port = draft.first_set("JAVA_DEBUG_PORT") or debugs.map(lambda _: "5005")
+        options = port.map(lambda number: f"-agentlib:jdwp=server=y,address={number.strip()}")
+        draft.jvm_options.append(draft.first_set("JAVA_DEBUG_OPTS") or options)
+
+
+def _refuse_heap(draft: ImageConfiguration) -> None:
+    """Sizes of the heap that Java does not take."""
+    sizes: dict[str, tuple[int, str, Value[str]]] = {}
+    for value in draft.jvm_options:
+        text = str(value.or_else(""))
+        for match in _HEAP.finditer(text):
+            size = int(match[2]) << 10 * " kmgt".index(match[3].lower() or " ")
+            sizes[match[1]] = size, match[0], value
+        if wrong := _NO_SIZE.search(text):
+            draft.refuse("heap-size-invalid", quotable(wrong[0], wrong[0][:4]), value)
+    if len(sizes) == 2 and sizes["-Xms"][0] > sizes["-Xmx"][0]:
+        (_, first, start), (_, most, end) = sizes["-Xms"], sizes["-Xmx"]
+        explicit = (value for value in (end, start) if not value.is_default)
+        draft.refuse("heap-exceeds-limit", "", *explicit, initial=first, maximum=most)
+
+
+def _refuse_removed(draft: ImageConfiguration) -> None:
+    """Options that the Java of the image no longer has."""
+    versions = {_NEEDS_JAVA_17: 17, **draft.family.java}
+    java = max((each for kafka, each in versions.items() if draft.at_least(kafka).data), default=0)
+    texts = [(str(value.or_else("")), value) for value in draft.jvm_options]
+    if any("-XX:+IgnoreUnrecognizedVMOptions" in text for text, _ in texts):
+        return
+    for text, value in texts:
+        matches = (pattern.search(text) for since, pattern in _REMOVED.items() if since <= java)
+        if option := next(filter(None, matches), None):
+            draft.refuse("jvm-option-removed", option[0], value, java=java)
+
+
+def quoted(environment: Mapping[str, Value[str]]) -> Iterator[StartupError]:
+    """Options in quotes that belong to the value, as in a list of Compose: `- KAFKA_OPTS="-D…"`,
+    and those without their dash.
+
+    kafka-run-class.sh splits the value at spaces, so that Java takes `"-D…` for the main class.
+    """
+    for name, value in environment.items():
+        options = str(value.or_else("")).strip()
+        if _PASSED_ON.fullmatch(name) and options.startswith(('"', "'")):
+            yield StartupError("jvm-options-quoted", name, value.origins)
+        elif name in _VARIABLES and options[:1].isalnum():
+            yield StartupError("jvm-option-without-dash", name, value.origins)
+
+
+def _open_port(draft: ImageConfiguration, port: Value[str] | None) -> None:
+    if port is None:
+        return
+    secured = draft.first_set("KAFKA_JMX_OPTS") is not None
+    options = "" if secured else f" {_OPEN}"
+    draft.jvm_options.append(
+        port.map(lambda number: f"-Dcom.sun.management.jmxremote.port={number.strip()}{options}")
+    )

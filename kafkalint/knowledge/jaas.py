@@ -1,0 +1,96 @@
+"""Java's login configuration: the modules of a `sasl.jaas.config`, the sections of a JAAS file.
+
+Source: JaasConfig of Kafka (a StreamTokenizer: words, quoted texts, // and /* */ comments) and
+the syntax of com.sun.security.auth.login.ConfigFile, which adds `Section { … };` around it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+
+_TOKEN = regex(
+    r"""//[^\n]*|/\*.*?\*/|"((?:\\.|[^"\\])*)(?:"|\Z)|'((?:\\.|[^'\\])*)(?:'|\Z)|([{};=])|([^\s{};="'\\]+)""",
+    re.DOTALL,
+)
+_FLAGS = frozenset({"required", "requisite", "sufficient", "optional"})
+_ESCAPE = regex(r"\\(.)", re.DOTALL)
+
+
+class LoginModule(NamedTuple):
+    """`org.apache.kafka.….PlainLoginModule required username="admin" password="…";`"""
+
+    name: str
+    options: dict[str, str]
+
+    @property
+    def short(self) -> str:
+        """The class without its package."""
+        return self.name.rpartition(".")[2]
+
+
+def modules(text: str) -> tuple[LoginModule, ...]:
+    """The login modules of a `sasl.jaas.config`; what is no module is left out."""
+    login_modules = []
+    for statement in _statements(text):
+        words: list[str] = []
+        options: dict[str, str] = {}
+        tokens = iter(statement)
+        for token, quoted in tokens:
+            if token == "=" and not quoted and words:
+                options[words.pop()] = next(tokens, ("", True))[0]
+            else:
+                words.append(token)
+        if words:
+            login_modules.append(LoginModule(words[0], options))
+    return tuple(login_modules)
+
+
+def is_valid(text: str) -> bool:
+    """Whether every module has a class, a flag and options, and a semicolon only at its end."""
+    *statements, rest = ([token for token, _ in each] for each in _statements(text))
+    return not rest and all(
+        len(each) > 1
+        and each[1].lower() in _FLAGS
+        and "=" not in each[:2]
+        and each[3:4] in ([], ["="])
+        for each in statements
+    )
+
+
+def _statements(text: str) -> list[list[tuple[str, bool]]]:
+    """The tokens between semicolons, those after the last one among them; quoted ones marked."""
+    statements: list[list[tuple[str, bool]]] = [[]]
+    for match in _TOKEN.finditer(text):
+        quoted = match[1] if match[1] is not None else match[2]
+        if match[3] == ";":
+            statements.append([])
+        elif quoted is not None:
+            statements[-1].append((_ESCAPE.sub(r"\1", quoted), True))
+        elif match[3] or match[4]:
+            statements[-1].append((match[3] or match[4], False))
+    return statements
+
+
+def sections(text: str) -> dict[str, tuple[LoginModule, ...]]:
+    """The modules of every `Name { … };` of a JAAS file, by its name."""
+    by_name: dict[str, tuple[LoginModule, ...]] = {}
+    for name, body in bodies(text):
+        by_name.setdefault(name, modules(body))
+    return by_name
+
+
+def bodies(text: str) -> Iterator[tuple[str, str]]:
+    """The name of every section, and what is between its braces."""
+    name, start = "", -1
+    for match in _TOKEN.finditer(text):
+        if match[3] == "{" and start < 0:
+            start = match.end()
+        elif match[3] == "}" and start >= 0:
+            yield name, text[start : match.start()]
+            start = -1
+        elif start < 0 and (match[4] or match[1] is not None):
+            name = match[4] or match[1]

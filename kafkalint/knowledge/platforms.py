@@ -1,0 +1,128 @@
+"""What managed platforms set, fix and allow: the home of their defaults, as Kafka's are elsewhere.
+
+`schemas/data/platforms/<platform>.json` is dated (`as_of`) and names the pages that it was taken
+from. What a platform says nothing of has Kafka's own default.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import lru_cache
+from types import MappingProxyType
+from typing import Any, NamedTuple
+
+from kafkalint.core import package_data
+from kafkalint.core.values import Origin, Provenance, UnknownDefault, Value, unknown
+
+_NOTHING: Mapping[str, Any] = MappingProxyType({})
+
+ENCODED = "server_properties"
+"""The key that stands for a whole configuration of MSK in Base64."""
+
+
+class UndocumentedDefault(str):
+    """The reason for a value that the platform chooses by itself without documenting it."""
+
+
+class Platform(NamedTuple):
+    """One managed platform."""
+
+    name: str
+    title: str  # "MSK", for messages
+    as_of: str  # "2026-08"
+    sources: tuple[str, ...]
+    defaults: Mapping[str, str] = _NOTHING  # where the key is not set
+    by_zones: Mapping[str, Mapping[str, str]] = _NOTHING  # those that the number of zones decides
+    tiered: Mapping[str, str] = _NOTHING  # other defaults with tiered storage
+    fixed: Mapping[str, str] = _NOTHING  # cannot be overridden
+    keys: frozenset[str] = frozenset()  # that a configuration of one's own may set, as documented
+    managed_keys: frozenset[str] = frozenset()  # that the platform keeps to itself
+    ranges: Mapping[str, tuple[int | None, int | None]] = _NOTHING  # least and greatest value
+    versions: tuple[str, ...] = ()  # the only ones there are; () where all are
+    end_of_support: Mapping[str, str] = _NOTHING  # version to its last day (ISO); "" not announced
+    zones: int = 0  # in which it has to stand; 0 where one may choose
+    brokers: Mapping[str, Mapping[str, Any]] = (
+        _NOTHING  # instance type to "partitions", "burstable"
+    )
+    provides: frozenset[str] = frozenset()  # the readiness requirements that it always meets
+    alarms: Mapping[str, str] = _NOTHING  # recommended alarms: signal to metric expression
+    metrics: Mapping[str, tuple[str, ...]] = _NOTHING  # monitoring level to what it adds
+    metrics_namespace: str = ""  # of CloudWatch's, in which they are
+    metrics_dimensions: Mapping[str, tuple[frozenset[str], ...]] = _NOTHING  # of some of them
+    not_emitted: frozenset[str] = frozenset()  # metrics of a sister platform that it lacks
+    own_metrics: frozenset[str] = frozenset()
+    topic_keys: frozenset[str] = frozenset()  # that a topic may set; () where all
+    topic_ranges: Mapping[str, tuple[int | None, int | None]] = _NOTHING  # least, greatest
+
+
+def described(name: str) -> Platform:
+    """What is known of a platform; little, where nothing is."""
+    return platform(name) or Platform(name, "", "", ())
+
+
+@lru_cache(maxsize=16)
+def platform(name: str) -> Platform | None:
+    """What is known of "msk", "msk-express", "confluent-cloud"…; None where nothing is."""
+    try:
+        loaded = package_data.described(Platform, "platforms", name)
+    except FileNotFoundError:
+        return None
+    dimensions = {
+        metric: tuple(map(frozenset, sets)) for metric, sets in loaded.metrics_dimensions.items()
+    }
+    return loaded._replace(metrics_dimensions=dimensions)
+
+
+def names() -> list[str]:
+    """The platforms that something is known of, sorted."""
+    files = (package_data.data_dir("schemas") / "data" / "platforms").glob("*.json")
+    return sorted(path.stem for path in files)
+
+
+def settings(
+    known: Platform, zones: Value[int], is_tiered: Value[bool], *origins: Origin
+) -> dict[str, Value[str]]:
+    """The platform's defaults for keys that are not set, each at `origins`."""
+    values = {key: _default(known, key, text, *origins) for key, text in known.defaults.items()}
+    for key, text in known.tiered.items():
+        if is_tiered.is_unknown:
+            reason = f"{known.title}'s default of {key} depends on tiered storage"
+            values[key] = unknown(UnknownDefault(f"{reason}: {is_tiered.reason}"), *origins)
+        elif is_tiered.or_else(False):
+            values[key] = _default(known, key, text, *origins)
+    for key, by_number in known.by_zones.items():
+        values[key] = _by_zones(known, key, by_number, zones, *origins)
+    values.update(fixed_settings(known, *origins))
+    return values
+
+
+def fixed_settings(known: Platform, *origins: Origin) -> dict[str, Value[str]]:
+    """The platform's settings that cannot be overridden."""
+    return {
+        key: Value(text, origins, Provenance.PLATFORM, f"{known.title} does not allow changing it")
+        for key, text in known.fixed.items()
+    }
+
+
+def _default(known: Platform, key: str, text: str, *origins: Origin) -> Value[str]:
+    return Value(text, origins, Provenance.PLATFORM, f"{known.title} defaults to {key}={text}")
+
+
+def _by_zones(
+    known: Platform,
+    key: str,
+    by_number: Mapping[str, str],
+    zones: Value[int],
+    *origins: Origin,
+) -> Value[str]:
+    if not zones.is_known:
+        reason = f"{known.title}'s default of {key} depends on the number of zones"
+        return unknown(UnknownDefault(f"{reason}: {zones.reason or 'not set'}"), *origins)
+    text = by_number.get(str(zones.data))
+    if text is None:
+        where = "zone" if zones.data == 1 else "zones"
+        reason = f"{known.title} documents no default of {key} for {zones.data} {where}"
+        return unknown(UndocumentedDefault(reason), *origins)
+    reason = f"{known.title} defaults to {key}={text} over {zones.data} zones"
+    places = tuple(dict.fromkeys((*origins, *zones.origins)))
+    return Value(text, places, Provenance.PLATFORM, reason)

@@ -1,0 +1,264 @@
+"""What is a secret: by the name that a value is set under, and by what the value looks like.
+
+`is_sensitive` answers for rules, and knows exactly what Kafka and its images call secrets.
+`is_secret` answers for everything that is shown, and is wrong on the safe side: of a key that
+nothing here knows, it hides what may be a secret.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import cache, lru_cache
+
+from kafkalint.core.regex import regex
+from kafkalint.syntax.placeholders import placeholder
+
+_SECRET = regex(
+    r"""
+    ( passw(or)?ds? | passphrases? | secrets? | [.-]pwd | (^|[.-])tokens?
+    | secret[.-]?(access[.-]?)?key | (^|[.-])(private|master)[.-]?key
+    | jaas[.-]config
+    | keystore[.-]key | keystore[.-]certificate[.-]chain | truststore[.-]certificates
+    | (^|[.-])credentials?
+    | auth[.-]user[.-]info | confluent[.-]license
+    )
+    ([.-]?\d+)? $
+    """,
+    re.VERBOSE,
+)
+
+# What Docker images of Kafka call credentials are names of files that hold them.
+_FILE_NAMES = regex(r"ssl[.-](key|keystore|truststore)[.-]credentials$")
+
+_WORDS = {
+    "password": 2, "passwords": 2, "passphrase": 2, "credentials": 2, "secret": 1, "secrets": 1,
+    "token": 1, "jaas": 1, "passwd": 1, "authorization": 2, "apikey": 1,
+}  # fmt: skip
+"""Words that name secrets, and how many letters may be wrong in them."""
+_SHORT = frozenset("creds pass pw pwd pswd pword pin bearer cookie storepass keypass".split())
+_ENDS = (
+    "keystorekey", "keystorecertificatechain", "truststorecertificates", "privatekey", "masterkey",
+    "secretkey", "accesskey", "accountkey", "encryptionkey", "apikey", "userinfo", "jaasconfig",
+    "password", "secret", "authorization", "license", "licensekey", "registryauth",
+)  # fmt: skip
+"""How names of secrets end, without what separates their words."""
+_HINTS = regex(
+    r"(?i)pas|swo|ord|phr|sec|cre|ret|tok|oke|ken|jaa|jas|jss|aas|wd|pw|thr|hor|riz|uth|lic|ens|nse|api|pik"
+    r"|key|tor|cha|cer|cat|inf|con|fig|bea|coo|den|tia"
+)
+"""Some letters that are left of each of these, whatever slips are in it."""
+_POINTS = regex(
+    r"(^|[._-]|(?<=[a-z])(?=[A-Z]))(?i:file|path|location|dir|url|uri|endpoint|type|class|name|enabled?|ms|seconds|algorithm"
+    r"|sources?|providers?|id|arn|refs?|topic|length|iterations|mechanisms?|protocol|required|hosts?"
+    r"|port|version|count|size|bytes|format|mode|handler|validator|store|exception|error)s?$"
+)
+"""Ends of names that only speak of a secret or point to one."""
+_PARTS = regex(r"[^a-z]+|(?<=[a-z])(?=[A-Z])")
+_CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")
+_BETWEEN = regex(r"[\"'\\\s]+")
+"""What may stand between the letters of a secret, and cut it into harmless words."""
+_ORDINARY = regex(r"[a-z]{1,11}|[A-Z_]+|[\d.,:-]{1,11}|.{0,4}")
+_PLAIN = frozenset({"", "true", "false", "yes", "no", "none", "null", "required", "requested"})
+
+_OF_URL = (  # as a path, a URL has one slash; many a password has one or an @, a port has none
+    r":/{1,2}[^\s/@:]*:([^\s/]+|(?!\d{1,5}/|\$)[^\s/@\"',;<>{}]{0,99}/[^\s\"'<>{}]{1,99})@"
+)
+OF_URL = regex(_OF_URL)
+"""The password in a URL."""
+CREDENTIALS = regex(
+    r"(?=\S)(?!\B\w)"  # none begins within a word, and trying them there takes most of the time
+    rf"(?:{_OF_URL}"
+    r"|(?<![\w.+/-])(?!(?:User|Group|mailto):)[\w.+-]{1,80}:(?!\d{1,5}@)([^\s/:,;\"'{}$]{3,200})"
+    r"@(?!sha\d)(?=[\w-])"  # the same without a scheme; no principal, address of a node or image
+    r"|[?&;](?i:[\w.-]*(?:password|passwd|pwd|secret|token|sig|signature|key|code|auth)|p)=([^\s&;\"']+)"
+    r"|\b(?:(?:Account|SharedAccess)Key=|(?i:x-api-key):[ \t]{0,9})([^\s&;\"']{8,})"
+    r"|\bhttps?://((?=[\w-]{0,99}\d)[\w-]{12,200}):?@"  # a token in the place of a user
+    r"|\bsuperDigest=\w{1,80}:([^\s\"']+)|\bjdbc:oracle:\w{1,9}:\w{1,80}/([^\s@]{1,200})@"
+    r"|\b(?:key|flag) \\?['\"]([^\n]{1,200}?)\\?['\"] in JAAS"  # a misquoted password
+    r"|\bexpected \[[^\]\n]{1,40}\], found \[([^\n]{1,200})\]"  # the same, as Java says it
+    r"|\bhooks\.slack\.com/services/([\w/]{12,200})"
+    r"|\b(?i:bearer|basic|digest|apikey)[ \t]+((?=\S*[\d=])[\w.~+/-]{6,}=*)"  # a header's
+    r"|\b(?i:password|secret|token|user_[\w.@+-]{1,200})\s*=\s*\\?([\"'][^\"']*[\"'])"  # of JAAS
+    r"|\b(?i:password|passwd|passphrase|pwd?)[ \t]+"
+    r"((?=[^\s\d]*\d)(?=[^\sA-Za-z]*[A-Za-z])[^\s\"']{8,})"
+    r"|\b((?:AKIA|ASIA)[A-Z0-9]{16}|gh[opsu]_\w{30,}|github_pat_\w{30,}|glpat-[\w-]{20,}"
+    r"|xox[abprs]-[\w-]{10,}|(?<!-)eyJ[\w-]{10,}+\.[\w-]{10,}+\.[\w-]*|sk_live_\w{16,})"
+    r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999}))"
+)
+"""Secrets that show what they are wherever they stand; one group holds each."""
+_USER_AND_PASSWORD = regex(r"(?:digest:)?[\w.@+-]{1,80}:(?!\d{1,5}$)(?![A-Z_]+$)[^\s:/,;]{4,200}")
+LONGEST = 0x7FFF
+"""Characters of a text that Kafka's protocol can carry; patterns take long for more."""
+_OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
+"""Names and IDs of resources, which are random and no secrets."""
+_DESCRIPTIVE = regex(
+    r"""(?x) [a-z]{0,11} | [A-Z_]{1,30} (?: :[A-Z_]{1,30} )? | [\d.:/]{1,21} | [a-z]{2,3}\d
+    | [a-z]{2}(?:-[a-z]{4,9}){1,2}-\d[a-z]?  # a region or a zone
+    | [a-z\d-]{1,63} (?:\.[a-z\d-]{1,63}){1,9}  # a host, a version or a type of machine
+    | (?: [A-Z_]{1,30}:// | \d{1,9}@ )? [a-z\d.-]{0,253} :\d{1,5}
+    | [a-z\d.-]{1,63} (?:/[a-z-]{1,63}){1,3} (?: :v?\d[\d.]{0,20} | :latest )  # an image"""
+)
+_KEY_NAME = regex(r"(?i)(?:^|[_.-])(?:key|salt|seed|dsn|hook|webhook)\Z")
+HOLDS_PASSWORD = regex(r'(?i)\b(?:password|pwd)(?: ?=|" ?:)')
+"""A setting within a value, as in connection strings and JSON."""
+_RANDOM = regex(r"[A-Za-z0-9+/_=-]{12,}")
+UUID = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
+_HEX = regex(
+    rf"(?<![0-9a-f])(?<!sha256:)(?=[a-f]{{0,31}}\d)(?=\d{{0,31}}[a-f])[0-9a-f]{{32}}|\A{UUID}\Z"
+)
+_OF_VAULT = regex(r"(?i)secret[._-]?id\Z")
+"""The password of an AppRole, which points to nothing."""
+_CHANGES = regex(r"[a-z](?=[A-Z0-9])|[A-Z](?=[a-z0-9])|[0-9](?=[A-Za-z])")
+
+
+@lru_cache(maxsize=4096)
+def is_sensitive(key: str) -> bool:
+    """Whether the value of a property or an environment variable called `key` is a secret.
+
+    Every setting that Kafka types as a password is one, with any prefix and written as a
+    variable too; so is everything that is called a password, a secret, a token, a private
+    key or credentials. What only points to a secret (a file, a URL) is none.
+    """
+    name = key.lower().replace("_", ".")
+    return bool(_SECRET.search(name)) and not _FILE_NAMES.search(name)
+
+
+def is_of_user(key: str) -> bool:
+    """`user_alice` is how a login module writes a password; `user_data` is a machine's script."""
+    return key.startswith("user_") and not key.startswith("user_data")
+
+
+def is_secret(key: str, text: object = "") -> bool:
+    """Whether `text`, to which `key` is set, must not be shown.
+
+    Beside what is sensitive: what a misspelt key of a secret holds, what carries credentials
+    whatever its key, and under a key that Kafka does not have all that looks like a secret.
+    """
+    if len(key) + len(text if isinstance(text, str) else "") > LONGEST or is_sensitive(key):
+        return True
+    if not isinstance(text, str) or text.lower() in _PLAIN:
+        return False
+    if CREDENTIALS.search(text) or is_of_user(key):
+        return True
+    from kafkalint.knowledge.definitions import settings
+
+    if settings.exists_in_any_version(key):
+        return False
+    if text.startswith(("http://", "https://")):  # a part of it may be a token
+        is_suspect = _is_random(text.replace("/", " "))
+    else:
+        is_password = _OF_VAULT.search(key) is not None and not _OF_AWS.match(text)
+        is_suspect = _looks_secret(text) and (is_password or not _points(key))
+    return resembles_sensitive(key) or (is_suspect and not _is_known(key))
+
+
+def without_secret(name: str, text: str) -> str:
+    """The value of a variable, or an unresolvable expression in place of a secret.
+
+    Files that use it may be a stranger's, and could show it in pieces. What only points to
+    something (`webhook_url`, `host_id`) may be a secret here, too.
+    """
+    whole = _BETWEEN.sub("", text)
+    is_random = _is_random(_OF_AWS.sub("", text)) and not _is_known(name)
+    is_key = _KEY_NAME.search(name) is not None and not _OF_AWS.search(text)
+    is_hidden = (
+        is_random
+        or is_key
+        or HOLDS_PASSWORD.search(text)
+        or is_secret(name, text)
+        or is_secret(name, whole)
+    )
+    return stand_in(name) if is_hidden else text
+
+
+def stand_in(name: str) -> str:
+    """What a variable holds in place of a value that is not to be used."""
+    return f"${{{name}}}"
+
+
+def describes_deployment(text: str) -> bool:
+    """Whether a text has only short words, numbers, versions, addresses, images and IDs of AWS."""
+    items = (each.strip('[]" ') for each in text.split(","))
+    return all(_DESCRIPTIVE.fullmatch(each) or _OF_AWS.fullmatch(each) for each in items)
+
+
+def is_distinct(text: str) -> bool:
+    """Whether a secret is no word or number as others are, which cannot be hidden everywhere."""
+    return not _ORDINARY.fullmatch(text) and placeholder(text) is None
+
+
+@lru_cache(maxsize=65536)
+def resembles_sensitive(key: str) -> bool:
+    """Whether `key` is not a Kafka setting, and may be a misspelt key of a secret."""
+    if not _HINTS.search(key) or key == "PWD":
+        return False
+    if _FILE_NAMES.search(key.lower().replace("_", ".")) or _points(key):
+        return False
+    words = [word for word in _PARTS.split(_CAPITALS.sub(".", key).lower()) if word]
+    joined = "".join(words)
+    alike = any(word in _SHORT or _is_near(word) for word in words) or any(
+        _ends_like(joined, end) for end in _ENDS
+    )
+    return (alike or joined.endswith(("pw", "pwd", "passcode"))) and not _is_known(key)
+
+
+def _points(key: str) -> bool:
+    return _POINTS.search(key) is not None
+
+
+@lru_cache(maxsize=65536)
+def _is_near(word: str) -> bool:
+    if len(word) < 3:
+        return False
+    return any(_differ(word, one, limit) <= limit for one, limit in _WORDS.items())
+
+
+@lru_cache(maxsize=65536)
+def _ends_like(joined: str, end: str) -> bool:
+    """Whether the last letters are those of `end`, but for one slip."""
+    length, half = len(end), len(end) // 2
+    if end[: half - 1] not in joined[-length - 1 :] and not joined.endswith(end[half + 1 :]):
+        return False
+    return any(_differ(joined[-most:], end, 1) <= 1 for most in range(length - 1, length + 2))
+
+
+def _differ(one: str, other: str, limit: int) -> int:
+    """How many slips lie between two words; more than `limit` for many."""
+    if abs(len(one) - len(other)) > limit or len(set(one) ^ set(other)) > 2 * limit:
+        return limit + 1
+    from kafkalint.knowledge.definitions.foreign_keys import distance
+
+    return distance(one, other, limit)
+
+
+def _looks_secret(text: str) -> bool:
+    """`user:password`, or letters and digits that look random."""
+    return bool(_USER_AND_PASSWORD.fullmatch(text) or _HEX.search(text)) or _is_random(text)
+
+
+def _is_random(text: str) -> bool:
+    return any(random_words(text))
+
+
+def random_words(text: str, start: int = 0) -> Iterator[re.Match[str]]:
+    """The words of `text` from `start` on in which letters and digits change as by chance."""
+    for match in _RANDOM.finditer(text, start):
+        word = match[0]
+        if 3 * len(_CHANGES.findall(word)) > len(word) and any(map(str.isdigit, word)):
+            yield match
+
+
+def _is_known(key: str) -> bool:
+    """Whether Kafka or a client of it has such a setting, with any prefix."""
+    words = key.lower().replace("_", ".").split(".")
+    ends = [".".join(words[start:]) for start in range(max(1, len(words) - 1))]
+    return not _known().isdisjoint(ends)
+
+
+@cache
+def _known() -> frozenset[str]:
+    from kafkalint.knowledge.definitions import settings
+
+    scopes = ("broker", "topic", "producer", "consumer", "admin", "connect-worker")
+    return frozenset(key for scope in scopes for key in settings.keys(scope))

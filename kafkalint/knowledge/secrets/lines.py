@@ -1,0 +1,302 @@
+"""Where secrets stand in the lines of a file, whatever its language and whether or not it is valid.
+
+A key tells what follows it, up to the end of its line and over all lines that go on with it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import takewhile
+
+from kafkalint.core.regex import regex
+from kafkalint.knowledge.secrets.detection import (
+    CREDENTIALS,
+    UUID,
+    is_secret,
+    is_sensitive,
+    random_words,
+    resembles_sensitive,
+)
+
+Columns = tuple[int, int]
+"""From (counted from 0) and up to, exclusive."""
+Place = tuple[int, int, int]
+"""The number of a line (from 0) and its columns."""
+
+_KEY = regex(r"""(?<![\w.-])(user_[\w.@+-]{1,200}|[\w.-]{1,200})\\{0,7}["']?\s*(?:=>|[:=])\s*""")
+_OPTION = regex(
+    r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})(?:\\{0,7}["'])?(?:\s*,\s*|\s+)(?!-)["']?(?=\S)"""
+)
+_OF_DOCKERFILE = regex(r"(?i)^[\s#]{0,80}ENV\s{1,80}([\w.-]{1,200})\s+")
+_USER_OPTION = regex(
+    r"""(?<![\w-])(?:-[a-zA-Z]{0,5}u|--user|addauth digest)["']?[\s=,]{0,9}+["']?"""
+    r"""[^\s:"']{1,200}:(\S++(?:(?<!["',]) [^"'\n]{1,200}(?=["'](?!\w)))?)"""
+    r"|\b(?:sshpass|login|mysql|mariadb)\b[^\n;&|]{0,200}? -p ?(\S+)"
+    r"|\b(?:echo|printf) ([^\n;&|>]{1,200}+)[|>][^\n;&]{0,200}?(?i:passw|cred(?:ential)?s\b)"
+)
+_LAST_OPTION = regex(r"""(?<![\w.-])--?([A-Za-z][\w.-]{1,80})["']?,?\s*$""")
+_NAME = regex(
+    r"""(?i)\b(?:(?:name|key|parameterkey)\\?["']?\s*[:=]|variable\b)\s*\\?["']?([\w.-]{1,200})"""
+)
+_VALUE = regex(r"""(?i)\b(?:\w*value|default)\\?["']?\s*[:=]\s*""")
+_DEFAULT = regex(r"""(?i)\bdefault["']?\s*[:=]\s*""")
+_SEALED = regex(r"""(?i)\b(?:noecho|sensitive|ephemeral)["']?\s*[:=]\s*["']?true\b""")
+_SEALING = regex(r"""\bsensitive\(\s*""")
+_PRIVATE_KEY = regex(r"-----BEGIN [A-Z ]*PRIVATE KEY")
+_HEREDOC = regex(r"<<[-~]?\s*[\"']?(\w+)")
+_ENTRY = regex(r"""\s*(-\s|[}\])]|["']?[\w.$-]+["']?\s*[:=])""")
+_SECRET = regex(r"""\bkind["']?\s*:\s*["']?Secret\b""")
+_DATA = regex(r"""(?<![\w.-])["']?(?:data|stringData)["']?\s*:\s*""")
+_DATA_KEY = regex(r"""\s*["']?[\w.-]+["']?\s*:\s*""")
+_VARIABLE = regex(r"^(?:export )?([A-Z][A-Z0-9_]{0,200})=(\S+)\Z")
+"""A line of an env file, whose value may be used as a secret whatever it is called here."""
+_SETTING = regex(
+    r"""(?<![\w./-])([a-z][\w-]{0,80}\.[\w.-]{1,200}|[A-Z][A-Z0-9_]{2,200})"""
+    r"""["']?(?:: {1,9}|=)["']?(?!-)([^\s"',}@]{8,}+)(?!@)"""
+)
+"""A setting or variable in YAML, JSON or a sentence, which Kafka may not know."""
+_PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
+"""The same as an option of Java."""
+_OF_JAVA = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
+_TOKEN = regex(
+    r"(?<![A-Za-z\d])(?:(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}"
+    rf"|{UUID})"
+)
+"""What agents of monitoring services log in with, under whichever name."""
+_KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
+_BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
+_ESCAPED_BREAK = regex(r"\\{1,2}[nr]")
+_SLIPPED = regex(
+    r"""(?m)^[ \t"'-]{0,80}(?P<key>[\w.-]{1,200})"""
+    r"""(?:[ \t]{0,9}[=:][ \t]{0,9}\r?\n[ \t]{0,80}|[ \t]{1,9})"""
+    r"""(?=(?P<value>[^\s#!\[\]{}<=:"'$|>-][^\s"']{0,200})["']?[ \t]{0,9}\r?$)"""
+)
+"""A value on the line after its key, or without an equals sign before it."""
+_GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
+"""A value without anything between it and its key."""
+_BEHIND = regex(
+    r"(?m)^[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
+    r"[\w.-]{0,200}(?i:password|secret|token|\bpwd?|\bpass): ?([^\s\"',]{1,200})"
+)
+"""A secret behind another setting, as in a comment, which is a part of that one's value."""
+_DOLLAR = regex(r"""(?i:password|secret)s?["']?[=:] ?["']?[\w!@#%^&*+.-]{1,80}\$(\w{1,200})""")
+"""The end of a password, which Compose takes for the name of a variable."""
+_NEXT_SETTING = regex(r"(?:[a-z]\w*(?:\.[\w-]+)+|[A-Z][A-Z0-9_]*|[a-z][A-Za-z_]*)[=:]")
+_SEPARATORS = regex(r"[=:]")
+_FREE_TEXT = regex(
+    r"""(?<![\w.-])["']?(?:command|entrypoint|args|test|value)["']?\s*:"""
+    r"|^(?:RUN|CMD|ENTRYPOINT|HEALTHCHECK)\s"
+)
+"""Keys and instructions whose texts can hold a secret that no key of its own announces."""
+COMMENT = regex(r"(?<!\S)(?:#|//).*")
+"""So can a comment."""
+_PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
+_CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
+_ID_LENGTH = 22
+_OPTION_ENDS = ("storepass", "keypass", "passin", "passout", "token")
+"""Of keytool, OpenSSL and agents of Java."""
+_NEAR = 3
+"""Lines between a name and its value, where both have keys of their own."""
+_FAR = 20
+"""Lines between what declares a secret and its default."""
+
+Continues = Callable[[str], bool]
+
+
+def find(lines: Sequence[str]) -> Iterator[Place]:
+    """Every stretch of `lines` that may be a secret; they may overlap."""
+    text = "\n".join(lines)
+    if _SEALED.search(text) or _SEALING.search(text):
+        yield from _sealed(lines)
+    if _SECRET.search(text):
+        yield from _secret_data(lines)
+    yield from _below_keys(lines)
+    rare = [pattern for pattern in (CREDENTIALS, _USER_OPTION) if pattern.search(text)]
+    has_private_key = _PRIVATE_KEY.search(text) is not None
+    continues: Continues | None = None
+    named = -_NEAR - 1
+    for number, line in enumerate(lines):
+        if continues is not None and continues(line):
+            yield number, _indent(line), len(line.rstrip())
+            continue
+        continues = None
+        named += line.lstrip().startswith("#") and number - named <= _NEAR
+        for start, column in _starts(line):
+            yield number, start, len(line.rstrip())
+            continues = _continuation(line[start:].strip(), column)
+            named = named if line[start:].strip(" {") else number
+        for pattern in (_VARIABLE, _SETTING, _PROPERTY):
+            secrets = (each for each in pattern.finditer(line) if is_secret(*each.groups()))
+            yield from ((number, *each.span(2)) for each in secrets)
+        for option in _OF_JAVA.finditer(line):
+            yield from ((number, *each.span()) for each in _TOKEN.finditer(line, *option.span(1)))
+        for pattern in rare:
+            for match in pattern.finditer(line):
+                yield number, *match.span(match.lastindex or 0)
+        if any(_is_secrets(match[1]) for match in _NAME.finditer(line)):
+            named = number
+        is_named = number - named <= _NEAR or _is_named_later(lines, number)
+        value = _VALUE.search(line) if is_named else None
+        if value is not None:
+            yield number, value.end(), len(line.rstrip())
+            continues = _continuation(line[value.end() :].strip(), value.start())
+        if has_private_key and _PRIVATE_KEY.search(line):
+            continues = _next_while(lambda line: "-----END" not in line)
+        last = _LAST_OPTION.search(line)
+        if last is not None and _is_secrets(last[1]):
+            continues = _next_while(lambda line: False)
+
+
+def _is_named_later(lines: Sequence[str], number: int) -> bool:
+    """Whether an item begins with its value in this line, and the name of a secret follows."""
+    if not lines[number].lstrip().startswith("- value"):
+        return False
+    later = lines[number + 1 : number + _FAR]
+    item = takewhile(lambda line: _indent(line) > _indent(lines[number]), later)
+    return any(_is_secrets(match[1]) for line in item for match in _NAME.finditer(line))
+
+
+def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
+    """The items of lists of passwords, and random words in commands, values and comments."""
+    margin, is_list = -1, False  # the column of the key, -1 where there is none above
+    for number, line in enumerate(lines):
+        column, start = _indent(line), 0
+        is_item = line.startswith("- ", column)
+        if margin < 0 or (line.strip() and column + is_item <= margin):
+            key = _FREE_TEXT.search(line) or _PASSWORDS.search(line)
+            margin, start = (key.start(), key.end()) if key else (-1, 0)
+            is_list = _PASSWORDS.search(line) is not None
+        elif is_list and is_item:
+            yield number, column + 2, len(line.rstrip())
+        comment = COMMENT.search(line) if margin < 0 else None
+        start = comment.start() if comment else start
+        for word in random_words(line, start) if margin >= 0 or comment else ():
+            around = lines[max(0, number - 1) : number + 2]
+            if len(word[0]) != _ID_LENGTH or not any(map(_CLUSTER_ID.search, around)):
+                yield number, *word.span()
+
+
+def misplaced(text: str) -> Iterator[str]:
+    """Secrets that Kafka or an image takes for keys, which messages name.
+
+    These are the lines of a private key that no backslash joins, and passwords after a slip.
+    Their breaks may be escaped, as in a file that YAML has in quotes.
+    """
+    for each in {text, _ESCAPED_BREAK.sub("\n", text)}:
+        yield from _misplaced(each)
+
+
+def _misplaced(text: str) -> Iterator[str]:
+    for block in _KEY_BLOCK.findall(text):
+        yield from _BASE64.findall(block)
+    yield from _GLUED.findall(text)
+    yield from _BEHIND.findall(text)
+    yield from _DOLLAR.findall(text)
+    for match in _SLIPPED.finditer(text):
+        is_setting = "." in match["key"] or match["key"].isupper()
+        if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):
+            for part in _SEPARATORS.split(match["value"]):
+                yield from (part, part.lower().replace("_", "."))
+
+
+def _secret_data(lines: Sequence[str]) -> Iterator[Place]:
+    """The values of Secrets of Kubernetes, encoded or not; their keys stay."""
+    start = 0
+    for end in range(1, len(lines) + 1):
+        if end < len(lines) and not lines[end].startswith("---"):
+            continue
+        if any(_SECRET.search(lines[number]) for number in range(start, end)):
+            yield from _below_data(lines, start, end)
+        start = end
+
+
+def _below_data(lines: Sequence[str], start: int, end: int) -> Iterator[Place]:
+    margin, keys = -1, 0  # columns of `data` (-1 outside of it) and of its keys
+    for number in range(start, end):
+        line = lines[number]
+        column = _indent(line)
+        if margin >= 0 and (column > margin or not line.strip()):
+            keys = keys or column
+            key = _DATA_KEY.match(line) if column == keys else None
+            yield number, key.end() if key else column, len(line.rstrip())
+            continue
+        data = _DATA.search(line)
+        margin, keys = (column, 0) if data else (-1, 0)
+        if data:
+            yield number, data.end(), len(line.rstrip())
+
+
+def _starts(line: str) -> Iterator[Columns]:
+    """Where values of secrets begin, and the columns of their keys."""
+    for pattern in (_KEY, _OPTION, _OF_DOCKERFILE):
+        for match in pattern.finditer(line):
+            if _is_secrets(match[1]):
+                yield match.end(), match.start(1)
+                break  # the rest of the line is hidden
+
+
+def _is_secrets(key: str) -> bool:
+    """`user_alice` is how a login module writes a password."""
+    is_known = key.startswith("user_") or key.endswith(_OPTION_ENDS)
+    return is_known or is_sensitive(key) or resembles_sensitive(key)
+
+
+def _sealed(lines: Sequence[str]) -> Iterator[Place]:
+    """Defaults of what is declared as secret, and what `sensitive()` is given."""
+    previous = (-_NEAR, 0)
+    for number, line in enumerate(lines):
+        for match in _SEALING.finditer(line):
+            yield number, match.end(), len(line.rstrip())
+        if not _SEALED.search(line):
+            continue
+        margin = _indent(line)
+        if number - previous[0] < _NEAR and margin == previous[1]:
+            continue  # the same block
+        previous = (number, margin)
+        for near in (*_block(lines, number, margin, -1), *_block(lines, number, margin, 1)):
+            default = _DEFAULT.search(lines[near])
+            if default is not None and (near == number or _indent(lines[near]) == margin):
+                yield near, default.end(), len(lines[near].rstrip())
+                going_on = _continuation(lines[near][default.end() :].strip(), margin)
+                for later in range(near + 1, len(lines)):
+                    if not going_on(lines[later]):
+                        break
+                    yield later, _indent(lines[later]), len(lines[later].rstrip())
+
+
+def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterator[int]:
+    """The lines around line `number` that are indented as it is, or more."""
+    for near in range(number, number + step * _FAR, step):
+        if not 0 <= near < len(lines) or (lines[near].strip() and _indent(lines[near]) < margin):
+            return
+        yield near
+
+
+def _continuation(value: str, column: int) -> Continues:
+    """Whether a later line goes on with `value`, whose key stands in `column`."""
+    heredoc, quote = _HEREDOC.match(value), value[:1]
+    if heredoc is not None:
+        return _next_while(lambda line: line.strip() != heredoc[1])
+    if quote in ("'", '"') and quote not in value[1:].replace(f"\\{quote}", ""):
+        return _next_while(lambda line: quote not in line)
+    if value.endswith("\\"):
+        return _next_while(lambda line: line.rstrip().endswith("\\"))
+    if not value:  # keys and items below it speak for themselves
+        return lambda line: _indent(line) > column and not _ENTRY.match(line)
+    return lambda line: not line.strip() or _indent(line) > column
+
+
+def _next_while(goes_on: Callable[[str], bool]) -> Continues:
+    """The next line, and the one behind each line that `goes_on`."""
+    is_open = True
+
+    def continues(line: str) -> bool:
+        nonlocal is_open
+        was_open, is_open = is_open, goes_on(line)
+        return was_open
+
+    return continues
+
+
+def _indent(line: str) -> int:
+    return len(line) - len(line.lstrip())

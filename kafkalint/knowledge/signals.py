@@ -1,0 +1,179 @@
+"""What alerts on Kafka should watch, as `schemas/data/alerts.yaml` lists it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from functools import cache, lru_cache
+from typing import Any, NamedTuple
+
+from kafkalint.core.package_data import read_data
+from kafkalint.core.regex import regex
+
+_MBEAN = regex(r"\{(\w+)\.(\w+):(\w+)\}")
+_KAFKA = regex(r"(?i)kafka|burrow|kminion|strimzi")
+_NO_LETTER = regex(r"[^a-z0-9]+")
+_MISSING = frozenset({"absent", "absent_over_time"})
+_OF_PROCESSES = frozenset(
+    "job instance service app container pod statefulset persistentvolumeclaim name".split()
+)
+"""Labels that select programs."""
+_BROKER = regex(r"(?i)kafka|broker")
+
+
+class MBean(NamedTuple):
+    """One of Kafka's metrics: kafka.`domain`:type=`kind`,name=`name`."""
+
+    domain: str
+    kind: str
+    name: str
+
+    @property
+    def attribute(self) -> str:
+        """What holds its value: rates also have a total, which is what alerts need."""
+        return "Count" if self.name.endswith("PerSec") else "Value"
+
+
+class Signal(NamedTuple):
+    """Something to watch; `expressions` are of working alerts, by the exporter that they need.
+
+    Self-managed clusters with all of `recommended_with` should have an alert; None: not for this.
+    """
+
+    name: str
+    metrics: tuple[str, ...]
+    missing: tuple[str, ...]
+    processes: tuple[str, ...]
+    alert: str
+    duration: str
+    severity: str
+    summary: str
+    counts_problems: bool
+    recommended_with: tuple[str, ...] | None
+    expressions: Mapping[str, str]
+
+    def expression(self, exporter: str, like: str = "") -> str:
+        """That of a working alert on metrics of `exporter`, "" if it does not report the signal.
+
+        `like` is another metric of Kafka as the JMX exporter names it here, `kafka_…_Value{name}`
+        if a label tells the MBean.
+        """
+        return _MBEAN.sub(lambda mbean: _jmx_name(mbean, like), self.expressions.get(exporter, ""))
+
+
+def mbeans() -> frozenset[MBean]:
+    """Those that the proposed alerts use."""
+    expressions = (signal.expressions.get("jmx", "") for signal in load().values())
+    return frozenset(MBean(*groups) for text in expressions for groups in _MBEAN.findall(text))
+
+
+def _jmx_name(mbean: re.Match[str], like: str) -> str:
+    """An MBean's value as the JMX exporter calls it, with its default rules or others."""
+    domain, kind, name = mbean.groups()
+    attribute, labels = MBean(domain, kind, name).attribute, ""
+    if like.endswith("{name}"):
+        name, labels = attribute, f'{{name="{name}"}}'
+    elif like.endswith("_value"):
+        name = f"{name}_{attribute}"
+    elif attribute == "Count":
+        name = name.removesuffix("PerSec") + "_total"
+    metric = f"kafka_{domain}_{kind}_{name}"
+    return (metric.lower() if like == like.lower() else metric) + labels
+
+
+@cache
+def _written() -> Any:
+    import yaml
+
+    return yaml.load(read_data("schemas", "data", "alerts.yaml"), yaml.CBaseLoader)
+
+
+@cache
+def load() -> Mapping[str, Signal]:
+    """All signals by name."""
+    return {name: _signal(name, dict(entry)) for name, entry in _written()["signals"].items()}
+
+
+def _signal(name: str, entry: dict[str, Any]) -> Signal:
+    needs = entry.pop("recommended_with", None)
+    return Signal(
+        name,
+        metrics=tuple(entry.pop("metrics")),
+        missing=tuple(entry.pop("missing", ())),
+        processes=tuple(entry.pop("processes", ())),
+        alert=entry.pop("alert", ""),
+        duration=entry.pop("for", ""),
+        severity=entry.pop("severity", ""),
+        summary=entry.pop("summary", ""),
+        counts_problems=entry.pop("healthy", "") == "0",
+        recommended_with=None if needs is None else tuple(needs),
+        expressions=entry,
+    )
+
+
+def is_about_kafka(expression: str) -> bool:
+    """Whether an alert is about Kafka; others, on disks and CPUs, may cover it as well."""
+    return _KAFKA.search(expression) is not None
+
+
+def foreign_label(metric: str, labels: Collection[str]) -> str:
+    """The first of `labels` that only other exporters' metrics have; "" if there is none."""
+    own = _family(metric).get("labels")
+    others = {name for each in _written()["exporters"].values() for name in each.get("labels", ())}
+    return next((each for each in labels if own and each in others.difference(own)), "")
+
+
+def exporter_of(metric: str) -> str:
+    """What reports a metric: "jmx", "kafka_exporter"…; "" if that is not known."""
+    return str(_family(metric).get("name", ""))
+
+
+def is_of_kafka(metric: str) -> bool:
+    """Whether a known exporter reports the metric, and of Kafka rather than of its machine."""
+    return is_about_kafka(metric) and bool(exporter_of(metric))
+
+
+def exporter_called(name: str) -> str:
+    """The exporter that a service or an image with this name is; "" if that is not known."""
+    services: Mapping[str, str] = _written()["services"]
+    return next((services[part] for part in services if part in name.lower()), "")
+
+
+def _family(metric: str) -> Mapping[str, Any]:
+    families: Mapping[str, Mapping[str, Any]] = _written()["exporters"]
+    return next((families[start] for start in families if metric.startswith(start)), {})
+
+
+def watched(
+    metric: str, labels: Mapping[str, str], functions: Collection[str] = ()
+) -> tuple[str, ...]:
+    """The names of the signals that a metric is about, with the labels that it must have."""
+    return _watched(metric, tuple(labels.items()), tuple(functions))
+
+
+@lru_cache(maxsize=1000)  # alerts that several clusters share are asked for each
+def _watched(
+    metric: str, pairs: tuple[tuple[str, str], ...], functions: tuple[str, ...]
+) -> tuple[str, ...]:
+    labels = dict(pairs)
+    mbeans = [text for label, text in pairs if label == "name" or "name=" in text]
+    name = plain("".join([metric, *mbeans]))
+    is_missing = not _MISSING.isdisjoint(functions)
+    is_broker = _may_be_broker(labels)
+    return tuple(
+        signal.name
+        for signal in load().values()
+        if (any(part in name for part in signal.metrics) and not is_missing)
+        or (any(part in name for part in signal.missing) and (is_missing or "count" in functions))
+        or (is_broker and name.startswith(signal.processes or ("-",)))
+    )
+
+
+def plain(name: str) -> str:
+    """The letters and digits of a name, in lower case."""
+    return _NO_LETTER.sub("", name.lower())
+
+
+def _may_be_broker(labels: Mapping[str, str]) -> bool:
+    selected = [value for name, value in labels.items() if name in _OF_PROCESSES]
+    return not selected or any(_BROKER.search(value) for value in selected)

@@ -1,0 +1,226 @@
+"""Authorizers, super users, and the principals of brokers.
+
+Kafka: ServerConfigs (authorizer.class.name), StandardAuthorizer.configure (super.users split
+by `;`, allow.everyone.if.no.acl.found), SecurityUtils.parseKafkaPrincipal,
+DefaultKafkaPrincipalBuilder (the principal of a connection). AclAuthorizer, for ZooKeeper mode,
+reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was removed in 3.0.
+"""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Undecided, Value, absent, all_of, any_of, known, negate, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Cluster, Listener, Node
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
+from kafkalint.model.facts.authentication.sasl import login
+from kafkalint.model.facts.encryption.listener_tls import client_auth
+from kafkalint.model.facts.listeners.resolved_listeners import controller_listener_names, listeners
+from kafkalint.model.facts.listeners.security_protocols import protocol_map
+from kafkalint.model.facts.nodes.roles import brokers, is_kraft
+from kafkalint.model.facts.settings.effective_settings import effective, is_set, text_of
+from kafkalint.syntax.placeholders import placeholder
+
+STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+ACL = "kafka.security.authorizer.AclAuthorizer"
+SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
+ANONYMOUS = "User:ANONYMOUS"
+PLATFORMS_OWN = "the platform's own"
+MOST_SUPER_USERS = 5
+_COMMA = regex(r",\s*[A-Z][a-z]+:(?=\S)")
+_EVERYONE = "allow.everyone.if.no.acl.found"
+
+
+@fact
+def authorizer(node: Node) -> Value[str]:
+    """authorizer.class.name; "" if there is none and every client has full access.
+
+    Managed clusters always have the platform's own authorizer.
+    """
+    if node.cluster.managed is not None:
+        return known(PLATFORMS_OWN, node.anchor)
+    if node.software != "kafka":
+        return known("", node.anchor)
+    value = effective(node, "authorizer.class.name")
+    return known("", *value.origins) if value.is_absent else value
+
+
+@fact
+def shows_authorizer(node: Node) -> bool:
+    """Whether its settings show if it has an authorizer."""
+    return (
+        node.software == "kafka"
+        and node.cluster.managed is None
+        and (not node.partial or "authorizer.class.name" in node.settings)
+    )
+
+
+@fact
+def has_authorizer(node: Node) -> Value[bool]:
+    """Whether it has an authorizer."""
+    return authorizer(node).map(bool)
+
+
+@fact
+def is_authorizing(cluster: Cluster) -> Value[bool]:
+    """Whether at least one of its nodes has an authorizer."""
+    kafka = [node for node in cluster.nodes if node.software == "kafka"]
+    written = any_of([has_authorizer(node) for node in kafka])
+    if not kafka and cluster.acls:
+        written = known(True, cluster.acls[0].anchor)  # Kafka takes no ACLs without one
+    running = cluster.running
+    if running is not None and running.authorizer.is_known and not (kafka and written.is_known):
+        return running.authorizer  # known from its answers about ACLs, even without settings
+    return written
+
+
+@fact
+def sets_allow_everyone(node: Node) -> bool:
+    """Whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access."""
+    return is_set(node, _EVERYONE)
+
+
+@fact
+def allows_everyone(node: Node) -> Value[bool]:
+    """Whether resources without ACLs are open to every client (allow.everyone.if.no.acl.found)."""
+    text = text_of(node, _EVERYONE)
+    return known(text.get() is not None and text.data.lower() == "true", *text.origins)
+
+
+@fact
+def super_users(node: Node) -> Value[tuple[str, ...]]:
+    """The entries of super.users, split at `;` as Kafka does; unknown ones make it unknown."""
+    text = text_of(node, "super.users")
+    users = [user for part in (text.get() or "").split(";") if (user := part.strip())]
+    return known(tuple(users), *text.origins)
+
+
+def separated(user: str) -> list[str]:
+    """The principals in one entry of super.users, which commas may have joined."""
+    starts = [0, *(match.start() for match in _COMMA.finditer(user)), len(user)]
+    return [user[start:end].strip(", ") for start, end in pairwise(starts)]
+
+
+@fact
+def has_anonymous_super_user(node: Node) -> Value[bool]:
+    """Whether User:ANONYMOUS is a super user."""
+    return super_users(node).map(lambda users: ANONYMOUS in users)
+
+
+def serves_anonymous_super_user(node: Node) -> Value[bool]:
+    """Return whether clients without credentials get full access on a listener for clients."""
+    open_listeners = [
+        all_of([listener.is_client, negate(requires_authentication(listener))])
+        for listener in listeners(node)
+    ]
+    return all_of([has_anonymous_super_user(node), any_of(open_listeners)])
+
+
+@fact
+def denies_anonymous(node: Node) -> Value[bool]:
+    """Whether an authorizer denies clients without credentials what no ACL allows."""
+    open_to_all = any_of([allows_everyone(node), has_anonymous_super_user(node)])
+    authorizing = has_authorizer(node)
+    return negate(open_to_all) if authorizing.or_else(False) else authorizing
+
+
+@fact
+def enforces_acls(node: Node) -> Value[bool]:
+    """Whether one of Kafka's own authorizers denies everything that no ACL allows."""
+    own = authorizer(node).map(lambda name: name in (STANDARD, ACL, SIMPLE))
+    return negate(allows_everyone(node)) if own.or_else(False) else own
+
+
+@fact
+def broker_principal(node: Node) -> Value[str]:
+    """The principal with which the broker connects to others, "User:admin"."""
+    if is_set(node, "principal.builder.class"):
+        builder = node.settings["principal.builder.class"]
+        return unknown("the principal depends on principal.builder.class", *builder.origins)
+    between = [listener for listener in listeners(node) if listener.is_inter_broker.or_else(False)]
+    if not between:
+        return unknown("the inter-broker listener is not known", node.anchor)
+    return _principal(between[0], "sasl.mechanism.inter.broker.protocol")
+
+
+@once
+def controller_principal(listener: Listener) -> Value[str]:
+    """The principal that nodes have on a controller listener."""
+    return _principal(listener, "sasl.mechanism.controller.protocol")
+
+
+def _principal(listener: Listener, key: str) -> Value[str]:
+    protocol, required = listener.protocol, client_auth(listener).or_else("")
+    if protocol.need() == "PLAINTEXT" or (protocol.data == "SSL" and required == "none"):
+        return known(ANONYMOUS, *protocol.origins)
+    if protocol.data == "SSL":
+        text = "the principal is the subject of the broker's certificate, which is not available"
+        raise Undecided(text, *protocol.origins)
+    mechanism = effective(listener.node, key)
+    if not mechanism.is_known or mechanism.data in ("GSSAPI", "OAUTHBEARER"):
+        text = f"with {mechanism.data}, the principal is known only after login"
+        raise Undecided(mechanism.reason or text, *mechanism.origins)
+    modules = login(listener, str(mechanism.data))
+    names = [each.options.get("username", "") for each in modules.or_else(()) or ()]
+    name = next(filter(None, names), "")
+    if not name or placeholder(name):
+        raise Undecided(modules.reason or "the broker's user name is not known", *modules.origins)
+    return known(f"User:{name}", *modules.origins)
+
+
+@fact
+def suitable_authorizer(node: Node) -> Value[str]:
+    """The class of Kafka's own authorizer for the node's mode and version."""
+    is_old = not versions.at_least(node.version, "2.4").or_else(True)
+    name = STANDARD if is_kraft(node).need() else SIMPLE if is_old else ACL
+    return known(name, node.anchor)
+
+
+@fact
+def brokers_are_anonymous(cluster: Cluster) -> bool:
+    """Whether brokers may be User:ANONYMOUS to each other or to the controllers."""
+    nodes = [node for node in cluster.nodes if node.software == "kafka"]
+    return bool(any_of([_accepts_anonymous_brokers(node) for node in nodes]).or_else(True))
+
+
+def _accepts_anonymous_brokers(node: Node) -> Value[bool]:
+    """Whether a listener for brokers, the node's or its controllers', asks for no credentials."""
+    internal = [
+        listener
+        for listener in listeners(node)
+        if listener.is_inter_broker.or_else(True) or listener.is_controller.or_else(True)
+    ]
+    is_open = [negate(requires_authentication(listener)) for listener in internal]
+    if not any(listener.is_controller.or_else(True) for listener in internal):
+        # a controller listener that is described elsewhere is PLAINTEXT by default
+        protocols = protocol_map(node).or_else({})
+        is_open += [
+            controller_listener_names(node).map(
+                lambda names: any(protocols.get(name, "PLAINTEXT") == "PLAINTEXT" for name in names)
+            )
+        ]
+    return any_of(is_open)
+
+
+@fact
+def corrected_super_users(node: Node) -> Value[str]:
+    """super.users with valid entries, separated by semicolons, and without User:ANONYMOUS.
+
+    Absent where that would lock out the brokers, or where people have to decide who stays.
+    """
+    parts = [part for user in super_users(node).need() for part in separated(user)]
+    whole = dict.fromkeys(part if ":" in part else f"User:{part}" for part in parts)
+    kept = [user for user in whole if user not in (ANONYMOUS, "User:*")]
+    locks_out = ANONYMOUS in whole and brokers_are_anonymous(node.cluster)
+    if locks_out or len(kept) > MOST_SUPER_USERS:
+        return absent(node.anchor)
+    return known(";".join(kept), node.anchor)
+
+
+@fact
+def authorizer_class(cluster: Cluster) -> Value[str]:
+    """The class of Kafka's own authorizer for the mode and version of the brokers."""
+    return next(map(suitable_authorizer, brokers(cluster)), absent(cluster.anchor))

@@ -1,0 +1,198 @@
+"""Racks (zones) and machines of the brokers."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from fnmatch import fnmatchcase
+
+from kafkalint.core.hosts import is_zone_label
+from kafkalint.core.values import (
+    Undecided,
+    Value,
+    absent,
+    all_origins,
+    any_of,
+    derive,
+    known,
+    unknown,
+)
+from kafkalint.model import Cluster, Node
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.managed.platform_duties import platform_of
+from kafkalint.model.facts.nodes.roles import (
+    brokers,
+    copies,
+    described,
+    has_one_broker,
+    is_confined,
+    shown_broker_count,
+)
+from kafkalint.model.facts.settings.effective_settings import effective
+
+_ENOUGH = 1000
+"""More brokers than any topic has replicas."""
+
+
+@fact
+def rack(node: Node) -> Value[str]:
+    """broker.rack, by which Kafka spreads replicas; absent if not set."""
+    value = effective(node, "broker.rack")
+    if value.is_known and not str(value.data).strip():
+        return absent(*value.origins)
+    return value
+
+
+def zone_of_host(cluster: Cluster, host: str) -> str | None:
+    """The zone of a machine as the user's configuration names it."""
+    return next((cluster.zones[name] for name in cluster.zones if fnmatchcase(host, name)), None)
+
+
+@fact
+def allowed_zones(node: Node) -> Value[tuple[str, ...]]:
+    """The zones to which Kubernetes or Swarm confines it; absent if it can run in any."""
+    for constraint in node.container.constraints if node.container else ():
+        label, equals, name = constraint.or_else("").partition("==")
+        if equals and is_zone_label(label.strip()):
+            return constraint.with_data((name.strip(),))
+    return node.zone_placement.allowed
+
+
+@fact
+def zone(node: Node) -> Value[str]:
+    """The zone of its machine, from the configuration, a placement constraint or broker.rack."""
+    named = zone_of_host(node.cluster, node.host.data) if node.host.is_known else None
+    if named is not None:
+        return known(named, *node.host.origins)
+    allowed = allowed_zones(node)
+    if len(allowed.or_else(())) == 1:
+        return allowed.with_data(allowed.data[0])
+    return rack(node) if node.software == "kafka" else absent(node.anchor)
+
+
+def possible_zones(nodes: Sequence[Node]) -> Value[tuple[str, ...]]:
+    """Return all zones in which the nodes can run; unknown if one of them can run anywhere."""
+    zones = [
+        allowed if (allowed := allowed_zones(node)).is_known else zone(node).map(lambda x: (x,))
+        for node in nodes
+    ]
+    return derive(lambda *lists: tuple(sorted(set().union(*lists))), *zones)
+
+
+@fact
+def lacks_rack(node: Node) -> Value[bool]:
+    """Whether Kafka does not know its zone, and so cannot place replicas by it."""
+    value = rack(node)
+    if "broker.rack" in node.supplied or node.zone_placement.rack_label.or_else(""):
+        return known(False, *value.origins)
+    return known(True, *value.origins) if value.is_absent else value.map(lambda _: False)
+
+
+@fact
+def brokers_without_rack(cluster: Cluster) -> Value[int]:
+    """Number of described brokers that certainly have no rack; a managed platform sets it."""
+    if cluster.managed is not None:
+        return known(0, cluster.anchor)
+    members = brokers(cluster)
+    lacking = any_of(map(lacks_rack, members))
+    without = [node for node in members if lacks_rack(node).or_else(False)]
+    return lacking.map(lambda _: described(without))
+
+
+@fact
+def zone_sizes(cluster: Cluster) -> Value[dict[str, int]]:
+    """Number of brokers by zone; unknown unless every broker is described and has a rack."""
+    members, managed = brokers(cluster), cluster.managed
+    if managed is not None and managed.zones.is_absent:
+        raise Undecided("the platform chooses the zones", *managed.zones.origins)
+    if managed is not None:
+        managed.zones.need()
+    shown_broker_count(cluster).need()
+    sizes: Counter[str] = Counter()
+    for node in members:
+        if rack(node).is_absent:
+            raise Undecided(f"broker.rack is not set on {node.name}", *rack(node).origins)
+        sizes[zone(node).need()] += copies(node).need()
+    return known(dict(sizes), *all_origins(map(zone, members)))
+
+
+@fact
+def zone_count(cluster: Cluster) -> Value[int]:
+    """Number of zones over which Kafka can place replicas; unknown if a broker's zone is.
+
+    Brokers that share a rack count as one zone, wherever they run.
+    """
+    if cluster.managed is not None:
+        if cluster.managed.zones.is_absent:
+            raise Undecided("the platform chooses the zones", *cluster.managed.zones.origins)
+        return cluster.managed.zones
+    members = brokers(cluster)
+    if described(members) < 3:
+        shown_broker_count(cluster).need()
+    racks = derive(lambda *names: len({*names}), *map(rack, members))
+    zones = possible_zones(members).map(len)
+    if all(zone(node).is_known for node in members):
+        return racks if racks.or_else(zones.data) < zones.data else zones
+    if zones.or_else(3) < 3:  # an upper bound, as the scheduler chooses among these zones
+        return zones
+    return zone_sizes(cluster).map(len)
+
+
+def are_spread(nodes: Sequence[Node]) -> bool:
+    """Return whether Kubernetes must spread the pods of the nodes evenly over three zones."""
+    return described(nodes) >= 3 and all(
+        node.zone_placement.is_spread.or_else(False)
+        and (allowed_zones(node).is_absent or len(allowed_zones(node).or_else(())) >= 3)
+        for node in nodes
+    )
+
+
+def reads_rack_from_zone(node: Node) -> bool:
+    """Return whether each of its pods takes the zone of its machine as broker.rack."""
+    return any(map(is_zone_label, node.zone_placement.rack_label.or_else("").split(",")))
+
+
+@fact
+def room_by_zone(cluster: Cluster) -> Value[dict[str, int]]:
+    """`zone_sizes`, or enough brokers in each zone if a platform or Kubernetes balances them."""
+    sizes, members = zone_sizes(cluster), brokers(cluster)
+    zones = cluster.managed.zones if cluster.managed else absent()
+    is_spread = are_spread(members) and all(map(reads_rack_from_zone, members))
+    if is_spread or "zones" in platform_of(cluster).provides:
+        zones = known(3, cluster.anchor)
+    if sizes.is_known or not zones.is_known:
+        return sizes
+    return zones.map(lambda count: {str(number): _ENOUGH for number in range(count)})
+
+
+@fact
+def host_count(cluster: Cluster) -> Value[int]:
+    """Number of machines that run brokers; a Compose project runs on one."""
+    members = brokers(cluster)
+    if not members:
+        return absent(cluster.anchor)
+    for node in members:
+        if not node.host.is_known:
+            reason = node.host.reason or "these files do not say which machine runs each broker"
+            return unknown(reason, *node.host.origins)
+    hosts = [node.host for node in members]
+    if cluster.unknown_nodes_reason and not is_confined(cluster):
+        return unknown(cluster.unknown_nodes_reason, *all_origins(hosts))
+    places = dict.fromkeys((*all_origins(hosts), *(node.anchor for node in members)))
+    return derive(lambda *names: len({*names}), *hosts).at(tuple(places))
+
+
+@fact
+def is_on_one_machine(cluster: Cluster) -> bool:
+    """Whether all brokers are known to run on one machine."""
+    return bool(host_count(cluster).or_else(0) == 1)
+
+
+@fact
+def needs_racks(cluster: Cluster) -> bool:
+    """Whether racks can matter: not for one broker, nor on one Docker host if none has a rack."""
+    is_one_host = cluster.platform == "compose" and is_on_one_machine(cluster)
+    without = brokers_without_rack(cluster).or_else(0)
+    return not has_one_broker(cluster) and not (
+        is_one_host and without == described(brokers(cluster))
+    )

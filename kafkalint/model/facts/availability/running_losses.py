@@ -1,0 +1,210 @@
+"""Effects of losing each broker, machine and rack of a running cluster, by its current replicas.
+
+A partition stays online while an in-sync replica (or an eligible one, KIP-966) is left, and accepts
+acks=all writes while min.insync.replicas of them are. With unclean leader election any replica can
+take over. Partitions that are already offline or below min.insync.replicas count as such.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.model import Cluster, Partition
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.availability import failure_formulas
+from kafkalint.model.facts.availability.racks import rack
+from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.health.running_cluster import is_lagging
+from kafkalint.model.facts.nodes.roles import brokers, controllers
+from kafkalint.model.facts.topics.topic_list import min_isr, unclean_election
+
+WORST = 10
+
+FINE, REFUSES, OFFLINE = 0, 1, 2
+
+_NONE: frozenset[int] = frozenset()
+
+
+class AffectedTopic(NamedTuple):
+    """A topic with the number of partitions that are offline or reject acks=all after a loss."""
+
+    topic: str
+    partitions: int
+    offline: int
+    refusing: int
+
+
+class Loss(NamedTuple):
+    """The state after the loss of a broker, host or rack (`kind`) called `name`.
+
+    `offline` and `refusing` count partitions out of `partitions`; `uncounted` are those whose
+    min.insync.replicas is unknown. `quorum` tells whether a majority of the voters is left.
+    `worst` are up to ten topics with the most affected partitions.
+    """
+
+    kind: str
+    name: str
+    brokers: tuple[int, ...]
+    partitions: int
+    offline: int
+    refusing: int
+    uncounted: int
+    quorum: Value[bool]
+    worst: tuple[AffectedTopic, ...]
+
+    @property
+    def is_harmless(self) -> bool:
+        """Whether nothing is known to fail."""
+        return not (self.offline or self.refusing) and self.quorum.or_else(True) is not False
+
+
+class _Domain(NamedTuple):
+    """Brokers and voters that fail together; `maybe` are voters that may fail with them."""
+
+    kind: str
+    name: str
+    brokers: frozenset[int]
+    voters: frozenset[int]
+    maybe: frozenset[int] = _NONE
+
+
+class Now(NamedTuple):
+    """Number of partitions that are offline or reject acks=all without any further loss."""
+
+    offline: int
+    refusing: int
+
+
+class _Alike(NamedTuple):
+    """What decides the state of a partition, which is the same for many of them."""
+
+    part: Partition
+    least: int | None
+    unclean: bool
+
+    def state(self, lost: frozenset[int] = _NONE) -> int | None:
+        return state(self.part, self.least, self.unclean, lost)
+
+
+@once
+def _partitions(cluster: Cluster) -> dict[_Alike, Counter[str]]:
+    """All partitions: how many each topic has of those that are alike."""
+    partitions: dict[_Alike, Counter[str]] = {}
+    for topic in cluster.declared_topics:
+        least, unclean = min_isr(topic).or_else(None), unclean_election(topic).or_else(False)
+        for part in topic.placement.or_else(()):
+            alike = _Alike(part._replace(id=0), least, unclean)
+            partitions.setdefault(alike, Counter())[topic.name] += 1
+    return partitions
+
+
+@once
+def _now(cluster: Cluster) -> dict[int | None, Counter[str]]:
+    """The partitions of each topic by their state."""
+    now: dict[int | None, Counter[str]] = {end: Counter() for end in (FINE, REFUSES, OFFLINE, None)}
+    for alike, topics in _partitions(cluster).items():
+        now[alike.state()].update(topics)
+    return now
+
+
+@fact
+def unavailable_now(cluster: Cluster) -> Now:
+    """Partitions that are already offline or reject acks=all."""
+    return Now(_now(cluster)[OFFLINE].total(), _now(cluster)[REFUSES].total())
+
+
+@fact
+def losses(cluster: Cluster) -> tuple[Loss, ...]:
+    """Losses of brokers, then machines, then racks; empty if the cluster is not running."""
+    if cluster.running is None or not brokers(cluster):
+        return ()
+    at_broker: dict[int, list[_Alike]] = {}
+    for alike in _partitions(cluster):
+        for number in alike.part.replicas:
+            at_broker.setdefault(number, []).append(alike)
+    sizes: Counter[str] = sum(_partitions(cluster).values(), Counter())
+    return tuple(_loss(cluster, domain, at_broker, sizes) for domain in _domains(cluster))
+
+
+def _loss(
+    cluster: Cluster, domain: _Domain, at_broker: dict[int, list[_Alike]], sizes: Counter[str]
+) -> Loss:
+    ends = {end: Counter(topics) for end, topics in _now(cluster).items()}
+    uncounted = 0
+    for alike in {each for number in domain.brokers for each in at_broker.get(number, ())}:
+        topics, end = _partitions(cluster)[alike], alike.state(domain.brokers)
+        ends[alike.state()].subtract(topics)
+        ends[end].update(topics)
+        uncounted += topics.total() if end is None else 0
+    offline, refusing = +ends[OFFLINE], +ends[REFUSES]
+    worst = sorted(
+        (AffectedTopic(name, sizes[name], offline[name], refusing[name]))
+        for name in offline.keys() | refusing.keys()
+    )
+    worst.sort(key=lambda hit: (-hit.offline, -hit.refusing))
+    return Loss(
+        domain.kind,
+        domain.name,
+        tuple(sorted(domain.brokers)),
+        sizes.total(),
+        offline.total(),
+        refusing.total(),
+        uncounted,
+        _quorum_left(cluster, domain),
+        tuple(worst[:WORST]),
+    )
+
+
+def state(part: Partition, least: int | None, unclean: bool, lost: frozenset[int]) -> int | None:
+    """FINE, REFUSES or OFFLINE after the loss of the brokers `lost`; None if `least` must decide.
+
+    `least` is min.insync.replicas, None if unknown.
+    """
+    left = [number for number in part.in_sync if number not in lost and part.leader != -1]
+    able = [n for n in part.eligible if n not in lost and n not in part.offline]
+    others = [n for n in part.replicas if n not in lost and n not in part.offline]
+    if not left and (able or (unclean and part.leader != -1)):
+        left = (able or others)[:1]
+    if not left:
+        return OFFLINE
+    if least is None:
+        return None
+    return FINE if len(left) >= min(least, len({*part.replicas})) else REFUSES
+
+
+def _domains(cluster: Cluster) -> Iterator[_Domain]:
+    """Failure domains, without machines or racks if that of any broker is unknown."""
+    members = {broker_id(node): node for node in brokers(cluster)}
+    voters = cluster.running.members if cluster.running else ()
+    votes = frozenset(member.id for member in voters if member.is_voter)
+    for number, node in members.items():
+        if node.is_up.or_else(True):  # any other one is already lost
+            yield _Domain("broker", str(number), frozenset({number}), votes & {number})
+    others = {broker_id(node): node.host for node in controllers(cluster)}
+    hosts = {number: node.host for number, node in members.items()}
+    racks = {number: rack(node) for number, node in members.items()}
+    for kind, own, places in (("host", hosts, {**others, **hosts}), ("rack", racks, racks)):
+        if all(value.is_known for value in own.values()):
+            named = {number: str(value.data) for number, value in places.items() if value.is_known}
+            for name in sorted({named[number] for number in own}):
+                here = frozenset(number for number, place in named.items() if place == name)
+                yield _Domain(kind, name, here & own.keys(), here & votes, votes - named.keys())
+
+
+def _quorum_left(cluster: Cluster, domain: _Domain) -> Value[bool]:
+    running = cluster.running
+    if running is None or not running.has_quorum:
+        uses_zookeeper = any("zookeeper.connect" in node.settings for node in cluster.nodes)
+        reason = "the controller quorum could not be read"
+        return absent(cluster.anchor) if uses_zookeeper else unknown(reason)
+    voters = [member for member in running.members if member.is_voter]
+    well = {member.id for member in voters if not is_lagging(member).or_else(False)}
+    needed = failure_formulas.majority(len(voters))
+    if len(well - domain.voters) < needed:
+        return known(False, cluster.anchor)
+    if len(well - domain.voters - domain.maybe) >= needed:
+        return known(True, cluster.anchor)
+    return unknown(f"the {domain.kind} of the controllers is not known", cluster.anchor)

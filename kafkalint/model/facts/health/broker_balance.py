@@ -1,0 +1,147 @@
+"""Brokers of a running cluster: availability, leaders, replicas and disk space."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from itertools import chain
+from typing import NamedTuple
+
+from kafkalint.core.values import Value, absent, derive, known
+from kafkalint.model import Cluster, Directory, Node, Partition
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.storage.amounts import shown_bytes
+
+NAMED = 3  # topics in a message
+
+
+class Shares(NamedTuple):
+    """By broker: replicas, partitions with it as preferred leader, and those led elsewhere."""
+
+    replicas: Counter[int]
+    preferred: Counter[int]
+    led_elsewhere: Counter[int]
+
+
+@once
+def shares(cluster: Cluster) -> Shares:
+    """Shares of all brokers; empty if no placement is known."""
+    topics = [topic.placement.or_else(None) or () for topic in cluster.declared_topics]
+    held = chain.from_iterable(part.replicas for parts in topics for part in parts)
+    counts = Shares(Counter(held), Counter(), Counter())
+    for parts in topics:
+        for part in parts:
+            if not part.replicas or part.reassigning:
+                continue
+            first = part.replicas[0]
+            counts.preferred[first] += 1
+            if part.leader not in (first, -1) and first in part.in_sync and part.settled:
+                counts.led_elsewhere[first] += 1
+    return counts
+
+
+@fact
+def replica_count(node: Node) -> Value[int]:
+    """Number of replicas assigned to it."""
+    if not node.is_up.is_known:
+        return absent(node.anchor)
+    return known(shares(node.cluster).replicas[broker_id(node)], node.anchor)
+
+
+@fact
+def leaders_elsewhere(node: Node) -> Value[int]:
+    """Number of partitions that it could lead as preferred leader, but another broker does."""
+    return known(shares(node.cluster).led_elsewhere[broker_id(node)], node.anchor)
+
+
+@fact
+def preferred_leaders(node: Node) -> Value[int]:
+    """Number of partitions with it as preferred leader."""
+    return known(shares(node.cluster).preferred[broker_id(node)], node.anchor)
+
+
+@fact
+def has_fair_share(node: Node) -> Value[bool]:
+    """Whether its number of replicas is between half and twice the average."""
+    return derive(
+        lambda own, mean: mean <= 2 * own and own <= 2 * mean,
+        replica_count(node),
+        mean_replicas(node.cluster),
+    )
+
+
+@fact
+def mean_replicas(cluster: Cluster) -> Value[int]:
+    """Average number of replicas of the brokers that are up, rounded."""
+    up = [node for node in brokers(cluster) if node.is_up.or_else(False)]
+    if not up:
+        return absent(cluster.anchor)
+    total = sum(shares(cluster).replicas[broker_id(node)] for node in up)
+    return known(round(total / len(up)), cluster.anchor)
+
+
+@fact
+def is_fenced(node: Node) -> bool:
+    """Whether it is registered but fenced, so that it serves no clients."""
+    return node.is_up.or_else(True) is False and (
+        not node.host.is_absent or node.defaults is not None
+    )
+
+
+@fact
+def unneeded_id(node: Node) -> Value[int]:
+    """Its ID if it is registered but down and has no replicas; absent otherwise."""
+    is_unneeded = is_fenced(node) and replica_count(node).or_else(1) == 0
+    return known(broker_id(node), node.anchor) if is_unneeded else absent(node.anchor)
+
+
+@fact
+def affected_topics(directory: Directory) -> tuple[str, ...]:
+    """The topics with the most offline replicas on its broker."""
+    own = broker_id(directory.node)
+    return top_topics(count_partitions(directory.node.cluster, lambda part: own in part.offline))
+
+
+def top_topics(counts: Counter[str]) -> tuple[str, ...]:
+    """Return the few topics with the highest counts."""
+    return tuple(name for name, _ in counts.most_common(NAMED))
+
+
+def count_partitions(cluster: Cluster, matches: Callable[[Partition], bool]) -> Counter[str]:
+    """Count the matching partitions by topic."""
+    return Counter(
+        topic.name
+        for topic in cluster.declared_topics
+        for part in topic.placement.or_else(None) or ()
+        if matches(part)
+    )
+
+
+@fact
+def free_percent(directory: Directory) -> Value[int]:
+    """Free space of its disk in percent; unknown if the broker does not report it."""
+    return derive(_percent, directory.usable, directory.total)
+
+
+def _percent(usable: int, total: int) -> int:
+    return usable * 100 // total if total else 100
+
+
+@fact
+def has_known_size(directory: Directory) -> bool:
+    """Whether a running broker reports the size of its disk."""
+    return directory.total.is_known and directory.usable.is_known
+
+
+@fact
+def has_known_state(directory: Directory) -> bool:
+    """Whether a running broker reports if the directory is online."""
+    return directory.is_offline.is_known
+
+
+@fact
+def free_space(directory: Directory) -> str:
+    """Free space of its disk as text: "12.3 GiB"."""
+    return shown_bytes(directory.usable.or_else(0))

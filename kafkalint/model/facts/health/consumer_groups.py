@@ -1,0 +1,86 @@
+"""Consumer groups: their lag, and whether they have members."""
+
+from __future__ import annotations
+
+from kafkalint.core.values import Value, all_origins, any_of, known, unknown
+from kafkalint.model import ConsumerGroup
+from kafkalint.model.facts import fact
+
+FEW, MUCH, VERY_MUCH = 100, 10_000, 10_000_000
+"""Records: in flight at any time, written to a busy topic within seconds, and within hours."""
+SHARE = 1000  # a lag above this fraction of all records is more than a short delay
+
+_PURGED = "-repartition"
+"""Kafka Streams deletes the records of such a topic as soon as it has read them."""
+
+
+@fact
+def total_lag(group: ConsumerGroup) -> Value[int]:
+    """Number of uncommitted records in all topics with a known lag."""
+    lags = list(group.lag.values())
+    known_ones = [lag.data for lag in lags if lag.is_known]
+    if not known_ones and lags:
+        return unknown(lags[0].reason, *all_origins(lags))
+    return known(sum(known_ones), group.anchor)
+
+
+@fact
+def worst_topic(group: ConsumerGroup) -> str:
+    """The topic with the highest lag."""
+    lags = {topic: lag.data for topic, lag in group.lag.items() if lag.is_known}
+    return max(lags, key=lambda topic: lags[topic], default="")
+
+
+@fact
+def is_empty(group: ConsumerGroup) -> Value[bool]:
+    """Whether it has no members, by its state or their number."""
+    is_inactive = group.state.map(lambda state: state in ("empty", "dead"))
+    has_no_members = group.members.map(lambda members: members == 0)
+    return is_inactive if is_inactive.is_known else any_of([is_inactive, has_no_members])
+
+
+@fact
+def is_far_behind(group: ConsumerGroup) -> Value[bool]:
+    """Whether its members do not keep up with a topic: its lag grows or is large.
+
+    A lag is large if it is half of all records ever written to the topic, or at least ten thousand
+    records and a thousandth of them.
+    """
+    if group.growing.or_else(False):
+        return total_lag(group).map(lambda lag: lag > 0)
+    return (
+        any_of([_is_much(group, topic) for topic in group.lag])
+        if group.lag
+        else known(False, group.anchor)
+    )
+
+
+def _is_much(group: ConsumerGroup, topic: str) -> Value[bool]:
+    written: int | None = group.written[topic].or_else(None) if topic in group.written else None
+
+    def decide(lag: int) -> bool:
+        if lag < FEW or lag >= VERY_MUCH:
+            return lag >= VERY_MUCH
+        if written is None:
+            return lag >= MUCH
+        return lag * 2 >= written or (lag >= MUCH and lag * SHARE >= written)
+
+    return group.lag[topic].map(decide)
+
+
+@fact
+def endangered(group: ConsumerGroup) -> Value[int]:
+    """Unread records in partitions whose oldest records are deleted, and are next to go."""
+    counts = [
+        count
+        for topic, count in group.near_start.items()
+        if not topic.endswith(_PURGED) and count.or_else(0) >= FEW
+    ]
+    return known(sum(count.data for count in counts), group.anchor)
+
+
+@fact
+def most_endangered(group: ConsumerGroup) -> str:
+    """The topic with most of them."""
+    counts = {topic: count.or_else(0) for topic, count in group.near_start.items()}
+    return max(counts, key=lambda topic: counts[topic], default="")

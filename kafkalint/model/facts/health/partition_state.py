@@ -1,0 +1,166 @@
+"""Partitions of a running cluster: leaders, in-sync replicas and racks.
+
+Partitions that changed between two checks are left out, since a restart causes such changes.
+Replicas that a reassignment is still copying do not count as missing.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+from typing import NamedTuple
+
+from kafkalint.core.values import Value, known, unknown
+from kafkalint.model import Cluster, Node, Partition, Topic
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.availability.racks import rack
+from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.topics.topic_list import min_isr
+
+
+@fact
+def is_placed(topic: Topic) -> bool:
+    """Whether the placement of its replicas is known from a running cluster."""
+    return topic.placement.is_known
+
+
+@fact
+def offline_partitions(topic: Topic) -> Value[tuple[int, ...]]:
+    """Partitions without a leader, which can be neither read nor written."""
+    return _ids(topic, lambda partition: partition.leader == -1)
+
+
+@fact
+def refusing_partitions(topic: Topic) -> Value[tuple[int, ...]]:
+    """Partitions with a leader but too few in-sync replicas for acks=all."""
+    least = min_isr(topic)
+    if not least.is_known and doubtful_partitions(topic).or_else((None,)):
+        return unknown(least.reason, *least.origins)
+    return _ids(topic, lambda partition: is_refusing(partition, least.data))
+
+
+def is_refusing(partition: Partition, least: int) -> bool:
+    """Whether it has a leader but rejects acks=all; min.insync.replicas is capped (3.7)."""
+    enforced = min(least, len(set(partition.replicas)))
+    return partition.leader != -1 and (partition.is_stuck or len(partition.in_sync) < enforced)
+
+
+@fact
+def lagging_partitions(topic: Topic) -> Value[tuple[int, ...]]:
+    """Partitions with a replica that does not keep up although its broker and disk are healthy."""
+    down = brokers_down(topic.cluster)
+
+    def lags(partition: Partition) -> bool:
+        excused = {*partition.in_sync, *partition.adding, *partition.offline} | down
+        return any(number not in excused for number in partition.replicas)
+
+    return _ids(topic, lags)
+
+
+def _ids(topic: Topic, concerned: Callable[[Partition], bool]) -> Value[tuple[int, ...]]:
+    return doubtful_partitions(topic).map(
+        lambda parts: tuple(part.id for part in parts if concerned(part))
+    )
+
+
+@fact
+def doubtful_partitions(topic: Topic) -> Value[tuple[Partition, ...]]:
+    """Partitions that lastingly have no leader or a replica out of sync."""
+    return topic.placement.map(
+        lambda parts: tuple(
+            part
+            for part in parts
+            if part.settled and (part.leader == -1 or not set(part.replicas).issubset(part.in_sync))
+        )
+    )
+
+
+@once
+def brokers_down(cluster: Cluster) -> frozenset[int]:
+    """The IDs of brokers that are known to be down."""
+    down = (node for node in brokers(cluster) if node.is_up.or_else(True) is False)
+    return frozenset(broker_id(node) for node in down)
+
+
+def broker_id(node: Node) -> int:
+    """node.id or broker.id as a number; -1 if unknown."""
+    value = effective(node, "node.id")
+    return int(value.data) if value.is_known else -1
+
+
+@fact
+def partitions_sharing_racks(topic: Topic) -> Value[tuple[int, ...]]:
+    """Partitions whose replicas share racks although other racks have none."""
+    by_broker = racks(topic.cluster)
+    if not by_broker.is_known or not topic.placement.is_known:
+        unclear = by_broker if not by_broker.is_known else topic.placement
+        return unknown(unclear.reason, *unclear.origins)
+    names: dict[int, str | None] = by_broker.data
+    spreads = [(part.id, _spread(topic.cluster, part, names)) for part in topic.placement.data]
+    sharing = [number for number, spread in spreads if spread is not None and spread.is_uneven]
+    if not sharing and None in names.values() and _is_unclear(topic.placement.data, names):
+        return unknown("the rack of a broker that is down is not known", topic.anchor)
+    return known(tuple(sharing), *topic.placement.origins)
+
+
+def _is_unclear(parts: Iterable[Partition], names: dict[int, str | None]) -> bool:
+    return any(names.get(number) is None for part in parts for number in part.replicas)
+
+
+class RackSpread(NamedTuple):
+    """Number of replicas of a partition, and the most of them in one rack (`here`).
+
+    `is_uneven` if replicas share a rack although another rack has none.
+    """
+
+    replicas: int
+    here: int
+    is_uneven: bool = False
+
+
+@once
+def _spreads(cluster: Cluster) -> dict[object, RackSpread | None]:
+    """Cache of spreads by placement."""
+    return {}
+
+
+def _spread(cluster: Cluster, part: Partition, names: dict[int, str | None]) -> RackSpread | None:
+    """The spread of `part` over the racks; None if a rack is unknown."""
+    cache = _spreads(cluster)
+    placement = (part.replicas, part.removing)
+    if placement in cache:
+        return cache[placement]
+    taken = Counter(names.get(number) for number in set(part.replicas) - set(part.removing))
+    spread = None
+    if None not in taken:
+        replicas, there = taken.total(), len({*names.values()} - {None})
+        is_uneven = replicas > 1 and len(taken) < min(replicas, there)
+        spread = RackSpread(replicas, max(taken.values(), default=0), is_uneven)
+    cache[placement] = spread
+    return spread
+
+
+@fact
+def worst_rack(topic: Topic) -> Value[tuple[RackSpread, ...]]:
+    """The distinct spreads of its partitions over racks; unknown if a rack is."""
+    by_broker, placement = racks(topic.cluster), topic.placement
+    for value in (by_broker, placement):
+        if not value.is_known:
+            return unknown(value.reason, *value.origins)
+    spreads = {_spread(topic.cluster, part, by_broker.data): None for part in placement.data}
+    if None in spreads:
+        return unknown("the rack of a broker that is down is not known", topic.anchor)
+    return known(tuple(spreads), *placement.origins)
+
+
+@fact
+def racks(cluster: Cluster) -> Value[dict[int, str | None]]:
+    """Rack by broker, None if it is not known; unknown if broker.rack is not set on all."""
+    by_broker: dict[int, str | None] = {}
+    for node in brokers(cluster):
+        value = rack(node)
+        if value.is_absent:
+            return unknown(f"broker.rack is not set on {node.name}", *value.origins)
+        by_broker[broker_id(node)] = value.data if value.is_known else None
+    return known(by_broker, cluster.anchor)

@@ -1,0 +1,159 @@
+"""Quorum, features, dynamic settings and anonymous access of a running cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.knowledge import config_commands
+from kafkalint.model import Cluster, Member, Node
+from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.authorization.authorizer import ANONYMOUS
+from kafkalint.model.facts.health.partition_state import broker_id
+from kafkalint.model.facts.nodes.roles import brokers, controllers
+
+SILENT_SECONDS = 10  # five times controller.quorum.fetch.timeout.ms
+BEHIND_SECONDS = 30
+BEHIND_RECORDS = 10_000
+_DANGEROUS = ("all", "alter", "alter_configs", "cluster_action", "create", "delete")
+"""Operations that change the cluster (kafka.server.KafkaApis, ControllerApis)."""
+
+
+@subject("voter")
+def voters(cluster: Cluster) -> Iterable[Member]:
+    """Voters of the quorum of a running cluster."""
+    members = cluster.running.members if cluster.running else ()
+    return (member for member in members if member.is_voter)
+
+
+@subject("observer")
+def observers(cluster: Cluster) -> Iterable[Member]:
+    """Observers of the quorum: brokers, and controllers not yet added as voters."""
+    members = cluster.running.members if cluster.running else ()
+    return (member for member in members if not member.is_voter)
+
+
+@fact
+def is_also_broker(member: Member) -> Value[bool]:
+    """Whether it is a broker, as observers normally are."""
+    mine = [node for node in brokers(member.cluster) if broker_id(node) == member.id]
+    if not mine and member.cluster.unknown_nodes_reason:
+        return unknown(member.cluster.unknown_nodes_reason, member.anchor)
+    return known(bool(mine), member.anchor)
+
+
+def is_lagging(member: Member) -> Value[bool]:
+    """Return whether a quorum member is disconnected from the leader or far behind it."""
+    silent, lag = member.silent, member.lag
+    if member.is_leader:
+        return known(False, member.anchor)
+    if silent.is_known:
+        is_behind = member.behind.or_else(0) > BEHIND_SECONDS
+        return known(is_behind or silent.data > SILENT_SECONDS, member.anchor)
+    # Before Kafka 3.5, the leader reports offsets but no fetch times.
+    if silent.is_absent or not lag.is_known or lag.data > BEHIND_RECORDS:
+        return known(True, member.anchor)
+    return known(False, member.anchor) if lag.data == 0 else unknown(silent.reason, member.anchor)
+
+
+@fact
+def has_active_controller(cluster: Cluster) -> Value[bool]:
+    """Whether a controller answers the brokers of a running cluster."""
+    return cluster.running.has_controller if cluster.running else absent(cluster.anchor)
+
+
+@fact
+def voters_down(cluster: Cluster) -> tuple[str, ...]:
+    """The names of the voters that are known to be down."""
+    return tuple(node.name for node in controllers(cluster) if node.is_up.or_else(True) is False)
+
+
+@fact
+def metadata_level(cluster: Cluster) -> Value[int]:
+    """The finalized metadata.version, as a level."""
+    return _level(cluster, "finalized")
+
+
+@fact
+def metadata_level_possible(cluster: Cluster) -> Value[int]:
+    """The newest metadata.version that the nodes support, as a level."""
+    return _level(cluster, "newest")
+
+
+def _level(cluster: Cluster, which: str) -> Value[int]:
+    features = cluster.running.features if cluster.running else {}
+    feature = features.get("metadata.version")
+    level = getattr(feature, which) if feature else None
+    return absent(cluster.anchor) if level is None else known(level, cluster.anchor)
+
+
+@fact
+def dynamic_overrides(node: Node) -> Value[tuple[str, ...]]:
+    """Settings of its file that a dynamic setting overrides, with both values."""
+    if node.partial:
+        return unknown(node.partial, node.anchor)
+    texts = tuple(
+        f"{each.key}={each.static.data} -> {each.dynamic.data}" for each in node.overridden_settings
+    )
+    origins = [origin for each in node.overridden_settings for origin in each.dynamic.origins]
+    return known(texts, *(dict.fromkeys(origins) or (node.anchor,)))
+
+
+@fact
+def keys_overridden_for_all(node: Node) -> Value[str]:
+    """Settings of its file that a dynamic setting for all brokers overrides; absent if none."""
+    return _deletable(node, for_all=True)
+
+
+@fact
+def keys_overridden_alone(node: Node) -> Value[str]:
+    """Settings of its file that a dynamic setting of its own overrides; absent if none."""
+    return _deletable(node, for_all=False)
+
+
+def _deletable(node: Node, for_all: bool) -> Value[str]:
+    """The keys as kafka-configs.sh takes them, without what Kafka does not let go of."""
+    own = f"{node.name} "
+    keys = [
+        each.key
+        for each in node.overridden_settings
+        if config_commands.KEY.fullmatch(each.key)
+        and any(origin.logical.startswith(own) for origin in each.dynamic.origins) is not for_all
+        and not (each.key == "min.insync.replicas" and uses_eligible_replicas(node.cluster))
+    ]
+    return known(",".join(keys), node.anchor) if keys else absent(node.anchor)
+
+
+def uses_eligible_replicas(cluster: Cluster) -> bool:
+    """Whether eligible leader replicas are enabled (KIP-966).
+
+    Kafka then keeps one min.insync.replicas for all brokers itself and refuses to delete it.
+    """
+    features = cluster.running.features if cluster.running else {}
+    feature = features.get("eligible.leader.replicas.version")
+    return feature is not None and bool(feature.finalized)
+
+
+@fact
+def powers_of_anonymous(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Administrative operations that a cluster with an authorizer allows without credentials.
+
+    Known if kafkalint connected without any or found a listener that serves such clients; absent
+    otherwise.
+    """
+    running = cluster.running
+    if running is None or not running.authorizer.or_else(False):
+        return absent(cluster.anchor)
+    allowed = [each.anonymous_operations for each in running.endpoints]
+    if ANONYMOUS in (running.principal, _implied(running.protocol)):
+        allowed.insert(0, running.operations)
+    known_ones = [each for each in allowed if each.is_known]
+    if not known_ones:
+        return next((each for each in allowed if each.is_unknown), absent(cluster.anchor))
+    widest = max(known_ones, key=lambda each: len(each.data))
+    return widest.map(lambda names: tuple(name.upper() for name in names if name in _DANGEROUS))
+
+
+def _implied(protocol: str) -> str:
+    """The principal of clients on a listener without authentication; "" for other protocols."""
+    return ANONYMOUS if protocol == "PLAINTEXT" else ""

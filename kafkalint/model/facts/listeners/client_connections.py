@@ -1,0 +1,83 @@
+"""The brokers and listeners that the addresses of a client lead to."""
+
+from __future__ import annotations
+
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback
+from kafkalint.model import Cluster, Container, Listener, Node, Port, RelatedService
+from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
+from kafkalint.model.facts.listeners.named_addresses import named_addresses
+from kafkalint.model.facts.listeners.published_ports import has_own_network
+from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.readers.containers.addresses import Address, servers
+from kafkalint.syntax.numbers import whole_number
+
+
+def reached_listeners(related_service: RelatedService) -> list[Listener]:
+    """The listeners at the addresses that a container names."""
+    if not isinstance(related_service.container, Container):
+        return []
+    return [
+        listener
+        for *_, listed in named_addresses(related_service.container)
+        for listener in listeners_at(servers(listed)[0], related_service.cluster)
+    ]
+
+
+def listeners_at(addresses: list[Address], cluster: Cluster) -> list[Listener]:
+    """Return the listeners that containers reach at these addresses."""
+    return [
+        listener
+        for address in addresses
+        if (node := broker_called(address.host, cluster)) is not None
+        for listener in listeners(node)
+        if listener.port.or_else(None) == whole_number(address.port)
+    ]
+
+
+def leads_to(address: Address, node: Node) -> bool:
+    """Whether the address is the node's: by its name, as it is advertised, or through the host."""
+    port = whole_number(address.port)
+    if address.host in container_names(node):
+        return True
+    if is_loopback(address.host) or address.host in DOCKER_HOST:
+        published = [own.published.or_else(None) for own in _ports(node)]
+        return port in (*published, *(own.port.or_else(None) for own in listeners(node)))
+    return any(
+        (own.advertised_host.or_else(None), own.advertised_port.or_else(None))
+        == (address.host, port)
+        for own in advertised_listeners(node)
+    )
+
+
+def _ports(node: Node) -> tuple[Port, ...]:
+    return node.container.ports if node.container else ()
+
+
+def container_names(node: Node) -> list[str]:
+    """Return the host names of the node's container, in lower case."""
+    return [name.lower() for name in node.container.names] if node.container else []
+
+
+def broker_called(host: str, cluster: Cluster) -> Node | None:
+    """Return the broker with its own network that has this host name."""
+    for node in cluster.nodes:
+        if is_broker(node).or_else(False) and host in container_names(node):
+            return node if has_own_network(node.container) else None
+    return None
+
+
+def broker_on_host_port(port: str, cluster: Cluster) -> tuple[Node | None, int | None]:
+    """The broker that clients on the host reach on this port, and the port in its container.
+
+    Else one that listens on this port: it is what a client means that looks for it on localhost.
+    """
+    meant = None
+    for node in cluster.nodes:
+        if has_own_network(node.container) and is_broker(node).or_else(False):
+            for own in _ports(node):
+                if str(own.published.or_else("")) == port:
+                    return node, own.target.or_else(None)
+            if any(str(own.port.or_else("")) == port for own in listeners(node)):
+                meant = meant or node
+    return meant, None

@@ -1,0 +1,173 @@
+"""Secure successors for listeners that lack TLS or authentication.
+
+Nodes cannot connect to each other while a listener's protocol differs between them. So each such
+listener gets a successor on its own port, and is removed when nothing uses it any more.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from itertools import count
+
+from kafkalint.model import Cluster, Container, Listener, Node
+from kafkalint.model.facts import once
+from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
+from kafkalint.model.facts.encryption.listener_tls import uses_tls
+from kafkalint.model.facts.listeners.resolved_listeners import listeners, ports_of_own_vote
+from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS
+from kafkalint.model.facts.settings.effective_settings import text_of
+from kafkalint.syntax.numbers import whole_number
+
+MECHANISM = "SCRAM-SHA-512"
+
+
+@dataclass(frozen=True)
+class Move:
+    """An insecure listener and its successor on the same node.
+
+    Attributes:
+        old_port: The port at which others reach the insecure listener, or 0 if it is unknown.
+        existing: The successor, if the node has it already.
+    """
+
+    old: Listener
+    old_port: int
+    name: str
+    port: int
+    existing: Listener | None
+
+    @property
+    def is_controller(self) -> bool:
+        """Whether both are controller listeners."""
+        return bool(self.old.is_controller.or_else(False))
+
+    @property
+    def protocol(self) -> str:
+        """The successor's protocol. Controllers cannot rely on SCRAM (KAFKA-15513)."""
+        if self.existing is not None:
+            return self.existing.protocol.data
+        return "SSL" if self.is_controller else "SASL_SSL"
+
+    @property
+    def prefix(self) -> str:
+        """The prefix of the successor's own settings."""
+        return f"listener.name.{self.name.lower()}."
+
+
+@once
+def moves(cluster: Cluster) -> tuple[Move, ...]:
+    """Return the successor of every listener that lacks TLS or authentication."""
+    insecure = [
+        (listener, _existing_successor(listener))
+        for node in cluster.nodes
+        for listener in listeners(node)
+        if not _is_secure(listener)
+    ]
+    taken = taken_ports(cluster)
+    ports = {(old.name, _port(old)): _port(new) for old, new in insecure if new}
+    names = {listener.name for node in cluster.nodes for listener in listeners(node)}
+    new_names = {old.name: new.name for old, new in insecure if new and _is_planned(old, new)}
+    result = []
+    for old, existing in insecure:
+        port = _port(old)
+        if existing is not None:
+            result.append(Move(old, port, existing.name, _port(existing), existing))
+            continue
+        if (old.name, port) not in ports:
+            # An unknown port is usually 9092, or 9093 for a controller.
+            ports[old.name, port] = next(
+                free for free in count(port + 1 if port else 9094) if free not in taken
+            )
+            taken.add(ports[old.name, port])
+        if old.name not in new_names:
+            new_names[old.name] = next(name for name in _names(old) if name not in names)
+            names.add(new_names[old.name])
+        result.append(Move(old, port, new_names[old.name], ports[old.name, port], None))
+    return tuple(result)
+
+
+def _is_secure(listener: Listener) -> bool:
+    return all(test(listener).or_else(False) for test in (uses_tls, requires_authentication))
+
+
+def _port(listener: Listener) -> int:
+    if listener.is_controller.or_else(False):
+        names = text_of(listener.node, "controller.listener.names").or_else("") or ""
+        votes = ports_of_own_vote(listener.node).or_else(None)
+        if votes and names.partition(",")[0].strip().upper() == listener.name:
+            return whole_number(min(votes)) or 0
+    return listener.advertised_port.or_else(0) or listener.port.or_else(0) or 0
+
+
+def _names(old: Listener) -> Iterator[str]:
+    """Yield names for a successor, such as SECUREHOST for PLAINTEXT_HOST.
+
+    Some images have no variables for names with "_", and some require more variables as soon as
+    a name contains "SSL" or "SASL".
+    """
+    stem = re.sub(r"PLAINTEXT|SASL|SSL|[^A-Z0-9]", "", old.name)
+    name = f"{stem}TLS" if old.is_controller.or_else(False) else f"SECURE{stem}"
+    yield name
+    yield from (f"{name}{number}" for number in count(2))
+
+
+def _is_planned(old: Listener, new: Listener) -> bool:
+    """Return whether an earlier step of this migration added `new` for `old`."""
+    mechanisms = text_of(new.node, f"{new.prefix}sasl.enabled.mechanisms").or_else("")
+    fits = new.protocol.data == "SSL" if old.is_controller.data else mechanisms == MECHANISM
+    return fits and bool(re.fullmatch(rf"{next(_names(old))}\d*", new.name))
+
+
+def _existing_successor(old: Listener) -> Listener | None:
+    secure = [
+        listener
+        for listener in listeners(old.node)
+        if _is_secure(listener) and listener.is_controller.data == old.is_controller.data
+    ]
+    candidates = [listener for listener in secure if _is_planned(old, listener)]
+    # Nodes may have no credentials for any other listener.
+    if not (old.is_inter_broker.data or old.is_controller.data):
+        host = old.advertised_host.or_else("?")
+        candidates += [
+            listener
+            for listener in secure
+            if listener.is_client.data and listener.advertised_host.data == host
+        ]
+    return next(iter(candidates), None)
+
+
+def taken_ports(cluster: Cluster) -> set[int]:
+    """Return all ports that something listens on, or that are published."""
+    own = [
+        port.or_else(None)
+        for node in cluster.nodes
+        for listener in listeners(node)
+        for port in (listener.port, listener.advertised_port)
+    ]
+    containers = [node.container for node in cluster.nodes]
+    for container in (*containers, *(service.container for service in cluster.related_services)):
+        if isinstance(container, Container):
+            for mapping in container.ports:
+                own += (mapping.target.or_else(None), mapping.published.or_else(None))
+    return {port for port in own if port}
+
+
+def protocol_map(node: Node, more: Mapping[str, str]) -> str:
+    """Return the whole listener.security.protocol.map with the protocols of `more` listeners.
+
+    As soon as there is one, Kafka's own entries do not count.
+    """
+    written = node.settings.get(KEY)
+    if written is not None and written.is_known:
+        present = [written.data]
+        names = {entry.partition(":")[0].strip().upper() for entry in written.data.split(",")}
+    else:
+        protocols = {listener.name: listener.protocol.or_else("") for listener in listeners(node)}
+        controllers = node.settings.get("controller.listener.names")
+        for name in (controllers.or_else("") or "").split(",") if controllers else ():
+            protocols.setdefault(name.strip().upper(), "PLAINTEXT")
+        names = {name for name, protocol in protocols.items() if protocol in PROTOCOLS}
+        present = [f"{name}:{protocols[name]}" for name in protocols if name in names]
+    return ",".join([*present, *(f"{name}:{more[name]}" for name in more if name not in names)])

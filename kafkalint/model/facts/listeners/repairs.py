@@ -1,0 +1,188 @@
+"""Listener settings as they were meant, where the rest of the deployment shows it, for fixes.
+
+Each fact gives the whole value of a setting with just the mistake corrected, "" without one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.model import Cluster, Container, Node
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.listeners.advertised_ports import is_overridable
+from kafkalint.model.facts.listeners.bound_addresses import is_foreign
+from kafkalint.model.facts.listeners.controller_listeners import rejected_wildcards
+from kafkalint.model.facts.listeners.mapped_listeners import mapped_names
+from kafkalint.model.facts.listeners.published_ports import (
+    PublishedPort,
+    admin_interface,
+    has_own_network,
+    is_on_host_network,
+    listener,
+    published_ports,
+)
+from kafkalint.model.facts.listeners.resolved_listeners import (
+    controller_listener_names,
+    endpoints,
+    listeners,
+    listeners_by_own_vote,
+    ports_of_own_vote,
+)
+from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
+from kafkalint.model.facts.nodes.roles import brokers, is_controller
+from kafkalint.model.facts.settings.effective_settings import is_set
+
+_USUAL_PORT = "9093"
+"""Of controllers, in Kafka's own files."""
+_BY_NAME = ("SASL_SSL", "SASL_PLAINTEXT", "SSL", "PLAINTEXT")
+
+
+def written_text(node: Node, key: str) -> str:
+    """Return the text that the files set for `key`, or "" if it is not set or unknown."""
+    value = node.settings.get(key)
+    return (value.or_else("") or "") if value is not None and is_set(node, key) else ""
+
+
+@fact
+def repaired_listeners(node: Node) -> str:
+    """`listeners` with the controller's own, and without what a broker or Kafka refuses."""
+    names = controller_listener_names(node)
+    written = written_text(node, "listeners")
+    if not names.is_known or not written:
+        return ""
+    kept = []
+    for entry in written.split(","):
+        name = entry.partition("://")[0].strip().upper()
+        if name in names.data and not is_controller(node).or_else(True):
+            continue
+        is_refused = name in rejected_wildcards(node)
+        entry = entry.replace("://0.0.0.0:", "://:") if is_refused else entry
+        foreign = [point for point in endpoints(entry) if is_foreign(node, point)]
+        is_bound = has_own_network(node.container) and foreign
+        kept.append(entry.replace(f"://{foreign[0].host}:", "://:") if is_bound else entry)
+    opened = {point.name: point.port for point in endpoints(written)}
+    missing = [name for name in names.data if name not in opened]
+    ports = (ports_of_own_vote(node).data or {_USUAL_PORT}) - {*opened.values()}
+    if missing and ports and is_controller(node).or_else(False):
+        kept.append(f"{missing[0]}://:{min(ports)}")
+    return ",".join(kept) if kept and kept != written.split(",") else ""
+
+
+@fact
+def repaired_protocol_map(node: Node) -> str:
+    """listener.security.protocol.map with SASL-SSL as SASL_SSL, and with all listeners."""
+    written = written_text(node, KEY)
+    mapped = list(mapped_names(node))
+    missing = [name for name, value in mapped if value.is_known and not value.data]
+    if missing and not written:
+        return _protocols([name for name, _ in mapped], {})
+    entries = []
+    for entry in written.split(","):
+        name, colon, protocol = entry.partition(":")
+        spelt = protocol.strip().upper().replace("-", "_").replace(".", "_")
+        is_misspelt = protocol.strip().upper() not in PROTOCOLS and spelt in PROTOCOLS
+        entries.append(f"{name}{colon}{spelt}" if is_misspelt else entry)
+    added = _protocols(missing, protocol_map(node).or_else({}))
+    entries += [added] if added else []
+    return ",".join(entries) if entries != written.split(",") else ""
+
+
+def _protocols(names: list[str], mapped: Mapping[str, str]) -> str:
+    """Entries for `names`, each with the protocol that it speaks of; "" if one is unclear.
+
+    Beside listeners that are all PLAINTEXT, so is one that speaks of none.
+    """
+    meant = {name: next((each for each in _BY_NAME if each in name), "") for name in names}
+    others = {*mapped.values(), *meant.values()} - {""}
+    if not all(meant.values()) and others != {"PLAINTEXT"}:
+        return ""
+    return ",".join(f"{name}:{protocol or 'PLAINTEXT'}" for name, protocol in meant.items())
+
+
+@fact
+def missing_controller_names(node: Node) -> str:
+    """controller.listener.names, as the node's own vote or the name of a listener shows it."""
+    if is_set(node, "controller.listener.names") or not is_controller(node).or_else(False):
+        return ""
+    names = listeners_by_own_vote(node)
+    if names is not None:
+        return ",".join(names.data)
+    return next((each.name for each in listeners(node) if each.name == "CONTROLLER"), "")
+
+
+_LOOPBACK = "127.0.0.1"
+
+
+@fact
+def address_to_bind(port: PublishedPort) -> str:
+    """127.0.0.1 where no other machine can need the port; "" where one may, and in Swarm.
+
+    "" on the host's network, too, where nothing is published.
+    """
+    node = port.node
+    if node is None:
+        return _LOOPBACK  # a console or an API: people come through SSH or a proxy
+    same_line = [each for each in published_ports(node) if each.port.origin == port.port.origin]
+    is_needed = any(_may_serve_others(node, each) for each in same_line)
+    is_open = is_needed or is_on_host_network(port.container)
+    return "" if is_open or node.cluster.platform != "compose" else _LOOPBACK
+
+
+def _may_serve_others(node: Node, port: PublishedPort) -> bool:
+    """Whether brokers, servers or clients on other machines may connect to it."""
+    inside = _names(node.cluster)
+    if node.software == "zookeeper":
+        servers = (
+            v.or_else("") or "?" for k, v in node.settings.items() if k.startswith("server.")
+        )
+        hosts = [server.partition(":")[0] for server in servers]
+        return not brokers(node.cluster) or any(not _is_here(host, inside) for host in hosts)
+    own = listener(port)
+    if own is None:
+        return not admin_interface(port).or_else("")  # the ZooKeeper of this broker alone
+    if own.is_controller.or_else(False):
+        voters = node.settings.get("controller.quorum.voters")
+        entries = (voters.or_else("") or "?@?" if voters else "?@?").split(",")
+        hosts = [entry.partition("@")[2].rpartition(":")[0] for entry in entries]
+        return not brokers(node.cluster) or any(not _is_here(host, inside) for host in hosts)
+    shown = own.advertised_host
+    return is_overridable(shown) or not _is_here(shown.or_else("?") or "", inside)
+
+
+def _names(cluster: Cluster) -> set[str]:
+    """The names by which only containers of the same project find each other."""
+    containers = [*(node.container for node in cluster.nodes)]
+    containers += [each.container for each in cluster.related_services]
+    return {n.lower() for each in containers if isinstance(each, Container) for n in each.names}
+
+
+def _is_here(host: str, inside: set[str]) -> bool:
+    return not host or is_loopback(host) or host.lower() in inside
+
+
+@fact
+def opened_listeners(port: PublishedPort) -> str:
+    """`listeners` without the address of the container itself; "" where that is not at fault."""
+    own, written = listener(port), written_text(port.node, "listeners") if port.node else ""
+    if own is None or not is_loopback(own.host.or_else("") or ""):
+        return ""
+    opened = written.replace(f"{own.name}://{own.host.data}:", f"{own.name}://:")
+    return opened if opened != written else ""
+
+
+@fact
+def port_to_lead_to(port: PublishedPort) -> str:
+    """The container's port that the published one is meant for; "" where that is not clear."""
+    node, public = port.node, port.published.or_else(None)
+    if node is None or public is None:
+        return ""
+    if node.software == "zookeeper":
+        client = node.settings.get("clientPort")
+        return (client.or_else("") or "") if client is not None and public == 2181 else ""
+    meant = [
+        each.port.or_else(None)
+        for each in listeners(node)
+        if each.advertised_port.or_else(None) == public
+    ]
+    return str(meant[0]) if len(meant) == 1 and meant[0] else ""

@@ -1,0 +1,64 @@
+"""Tags that have moved: to Kafka 4 under a node that needs ZooKeeper mode, or to another name."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known
+from kafkalint.knowledge import versions
+from kafkalint.model import Node
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.nodes.roles import is_kraft
+from kafkalint.model.facts.operations.node_operation import CONFLUENT_WITH_ZOOKEEPER
+
+_LAST_WITH_ZOOKEEPER = {
+    "confluentinc/cp-kafka": f"confluentinc/cp-kafka:{CONFLUENT_WITH_ZOOKEEPER}",
+    "confluentinc/cp-server": f"confluentinc/cp-server:{CONFLUENT_WITH_ZOOKEEPER}",
+    "bitnami/kafka": "bitnamilegacy/kafka:3.9",
+    "bitnamilegacy/kafka": "bitnamilegacy/kafka:3.9",
+}
+"""Images that are Kafka 4 or later now, and the last one of each that knows ZooKeeper."""
+
+
+@fact
+def is_past_zookeeper(node: Node) -> Value[bool]:
+    """Whether the next pull of the image brings a Kafka without the ZooKeeper mode it runs in."""
+    image = node.container.image if node.container else None
+    if not image_with_zookeeper(node) or image is None or is_kraft(node).or_else(True):
+        return known(False, node.anchor)
+    return known(True, *image.reference.origins, *node.settings["zookeeper.connect"].origins)
+
+
+@fact
+def follows_latest(node: Node) -> bool:
+    """Whether its image has no tag of a release, so that the next pull may bring another Kafka."""
+    tag = node.container.image.tag if node.container and node.container.image else known("")
+    return tag.is_absent or tag.or_else("") == "latest"
+
+
+@fact
+def image_with_zookeeper(node: Node) -> str:
+    """The last image with ZooKeeper mode, for a node with `latest` or Kafka 4; "" for any other."""
+    image = node.container.image if node.container else None
+    if image is None or image.digest or "zookeeper.connect" not in node.settings:
+        return ""
+    is_past = follows_latest(node) or versions.at_least(node.version, "4.0").or_else(False)
+    return _LAST_WITH_ZOOKEEPER.get(image.repository, "") if is_past else ""
+
+
+_HUB = r"\A(?:(?:\w+\.)?docker\.io/)?"
+_MOVED = {
+    regex(_HUB + r"bitnami/(?=(?:kafka|zookeeper)(?:[:@]|\Z))"): "bitnamilegacy/",
+    regex(_HUB + r"debezium/zookeeper(?::latest)?\Z"): "quay.io/debezium/zookeeper:2.7",
+}
+"""Images that are gone from Docker Hub, and what stands in the place of the text that matches."""
+
+
+@fact
+def moved_image(node: Node) -> Value[str]:
+    """Return the new reference of an image that was removed from Docker Hub, or absent."""
+    image = node.container.image if node.container else None
+    reference = image.reference if image and not image.is_base else known("", node.anchor)
+    text = reference.or_else("") or ""
+    places = (each.sub(new, text, count=1) for each, new in _MOVED.items() if each.match(text))
+    moved = next(places, None)
+    return known(moved, *(reference.origins or (node.anchor,))) if moved else absent(node.anchor)

@@ -1,0 +1,126 @@
+"""Settings that must be the same on all brokers of a cluster, and are not.
+
+Otherwise topic defaults, permissions and connections between brokers depend on which broker handles
+a request. Settings of one node (IDs, racks, addresses, directories, thread counts) and those that
+differ during a rolling upgrade (versions, protocol versions) are left out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+from typing import Any
+
+from kafkalint.core.record import field
+from kafkalint.core.values import Origin, Value, absent, known
+from kafkalint.knowledge.definitions.settings import alternatives, relations
+from kafkalint.model import Cluster, Entity, Node
+from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.listeners.resolved_listeners import inter_broker_listener
+from kafkalint.model.facts.nodes.roles import brokers, may_run_together
+from kafkalint.model.facts.settings.effective_settings import effective, is_set
+
+SHARED: Sequence[str] = relations()["same_on_all_brokers"]
+INTER_BROKER = "inter.broker.listener.name"
+_DECIDED_APART = (INTER_BROKER, "zookeeper.connect", "principal.builder.class", "super.users")
+"""Beside those of the authorizer and of SASL: no broker can take another's value just so."""
+
+
+class ConfigMismatch(Entity):
+    """A setting with different values on brokers of one cluster; `name` is the key.
+
+    `sides` are the values with the brokers that have them, the rarest value first.
+    """
+
+    cluster: Cluster = field(kw_only=True)
+    sides: tuple[tuple[str, tuple[Node, ...]], ...] = ()
+
+    @property
+    def described(self) -> str:
+        return f"{self.name} of {self.cluster.name}"
+
+
+@subject("config-mismatch")
+def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
+    """Settings that differ between brokers that run together; none if a value is unknown."""
+    members = brokers(cluster)
+    if len(members) < 2 or not all(may_run_together(members[0], node) for node in members):
+        return
+    for key in (*SHARED, INTER_BROKER):
+        values = [inter_broker_listener(node) for node in members] if key == INTER_BROKER else []
+        if any(is_set(node, one) for node in members for one in alternatives(key)):
+            values = values or [_value(node, key) for node in members]
+        if key == "zookeeper.connect":
+            values = _ensembles(values)
+        if any(value.is_unknown for value in values):
+            continue
+        sides: dict[str, list[Node]] = {}
+        for node, value in zip(members, values, strict=False):
+            sides.setdefault(_shown(key, value), []).append(node)
+        if len(sides) > 1:
+            ordered = sorted(sides.items(), key=lambda side: len(side[1]))
+            pairs = tuple((text, tuple(nodes)) for text, nodes in ordered)
+            yield ConfigMismatch(key, origin_of(key, pairs[0][1][0]), cluster=cluster, sides=pairs)
+
+
+def _value(node: Node, key: str) -> Value[Any]:
+    """What decides among the keys that set the same, in the unit of this one."""
+    for one, unit in alternatives(key).items():
+        value = effective(node, one)
+        if not value.is_absent:
+            return value.map(partial(_converted, unit)) if unit > 1 else value
+    return value
+
+
+def _converted(unit: int, number: int) -> int:
+    return max(number * unit, -1)
+
+
+def _ensembles(values: list[Value[Any]]) -> list[Value[Any]]:
+    """The part of an ensemble that each value leads to, as any of its servers does.
+
+    Lists of several servers that have none in common are two ensembles.
+    """
+    servers = [{*str(value.data or "").partition("/")[0].split(",")} for value in values]
+    several = [each for each in servers if len(each) > 1]
+    is_one = all(one & other for one in several for other in several)
+    return [
+        value.map(lambda text: f"/{text.partition('/')[2]}" if is_one else text) for value in values
+    ]
+
+
+def _shown(key: str, value: Value[Any]) -> str:
+    """The value as text, the same for equivalent values."""
+    data = value.data
+    if isinstance(data, tuple):
+        return ",".join(sorted(map(str, data)))
+    if key == "super.users":
+        return ";".join(sorted(part.strip() for part in str(data or "").split(";")))
+    return "" if data is None else str(data).lower() if isinstance(data, bool) else str(data)
+
+
+def origin_of(key: str, node: Node) -> Origin:
+    """Return where a node sets the key or an alternative to it, or else the node's location."""
+    written = (node.settings[one].origins for one in alternatives(key) if one in node.settings)
+    return next(iter(next(written, ())), node.anchor)
+
+
+@fact
+def common_value(config_mismatch: ConfigMismatch) -> Value[str]:
+    """What most brokers have, or the only value that is written; absent where neither decides.
+
+    Of elections that lose records, none is right, however many brokers allow them.
+    """
+    key, sides = config_mismatch.name, config_mismatch.sides
+    if key == "unclean.leader.election.enable":
+        return known("false", config_mismatch.anchor)
+    if key in _DECIDED_APART or key.startswith(("sasl.", "authorizer.", "allow.")):
+        return absent(config_mismatch.anchor)
+    written = [text for text, nodes in sides if is_set(nodes[0], key)]
+    fewer, more = sides[-2:]
+    is_decided = len(more[1]) > len(fewer[1])
+    text = more[0] if is_decided else written[0] if len(written) == 1 else ""
+    copies = effective(more[1][0], "default.replication.factor").or_else(3)
+    if not text or (key == "min.insync.replicas" and int(text) >= copies):
+        return absent(config_mismatch.anchor)  # as many as there are copies would stop all writes
+    return known(text, config_mismatch.anchor)

@@ -1,0 +1,102 @@
+"""References like `${file:/path:key}` in settings, and the config providers that resolve them.
+
+Kafka: AbstractConfig.resolveConfigVariables and ConfigTransformer, for brokers and Connect alike.
+What no provider of `config.providers` resolves stays as it is, and the program takes the reference
+itself for the value. Other tools fill in `${NAME}` and `${NAME:-default}`, and Spring
+`${name:default}`, so only what none of them writes counts as a reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from kafkalint.core.record import field
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, all_origins
+from kafkalint.knowledge import versions
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.model import Cluster, Entity, Node, RelatedService
+from kafkalint.model.facts import fact, subject
+
+_KEY = "config.providers"
+_REFERENCE = regex(r"\$\{([a-z][\w-]*):(?![-=?+])([^{}:]*)(:[^{}]+)?\}")
+_PACKAGE = "org.apache.kafka.common.config.provider"
+_OF_KAFKA = {
+    "file": ("FileConfigProvider", "2.3"),
+    "directory": ("DirectoryConfigProvider", "2.7"),
+    "env": ("EnvVarConfigProvider", "3.5"),
+}
+"""The usual names of Kafka's own providers, their classes and the versions that brought these."""
+
+
+class ConfigReference(Entity):
+    """A config provider that settings of a process refer to; `name` is the provider's."""
+
+    owner: Node | RelatedService = field(kw_only=True)
+    values: dict[str, Value[str]] = field(default_factory=dict)  # the settings that refer to it
+
+    @property
+    def keys(self) -> tuple[str, ...]:
+        """The settings that refer to it."""
+        return tuple(self.values)
+
+    @property
+    def described(self) -> str:
+        return f"config provider {self.name} of {self.owner.name}"
+
+
+@subject("config-reference")
+def config_references(cluster: Cluster) -> Iterable[ConfigReference]:
+    """Config providers to which settings of brokers, controllers and Connect refer."""
+    if cluster.managed is not None:
+        return
+    for node in cluster.nodes:
+        if node.software == "kafka":
+            yield from _references(node)
+    for service in cluster.related_services:
+        if service.role == "connect":
+            yield from _references(service)
+
+
+def _references(owner: Node | RelatedService) -> Iterator[ConfigReference]:
+    by_provider: dict[str, dict[str, Value[str]]] = {}
+    for key, value in owner.settings.items():
+        if value.is_known and "${" in value.data and not key.startswith(_KEY):
+            for name, path, rest in _REFERENCE.findall(value.data):
+                is_defined = f"{_KEY}.{name}.class" in owner.settings
+                is_clear = rest and ("/" in path or is_sensitive(key))
+                if name in _OF_KAFKA or is_defined or is_clear:
+                    by_provider.setdefault(name, {})[key] = value
+    for name, values in by_provider.items():
+        place = next(iter(all_origins(values.values())), owner.anchor)
+        yield ConfigReference(name, place, owner=owner, values=values)
+
+
+def listed_providers(owner: Node | RelatedService) -> list[str]:
+    """Return the names in config.providers."""
+    names = (owner.settings.get(_KEY, absent()).or_else("") or "").split(",")
+    return [name.strip() for name in names if name.strip()]
+
+
+@fact
+def provider_class(config_reference: ConfigReference) -> str:
+    """Kafka's class for a provider of this name; "" if it is set, or Kafka has none."""
+    owner, name = config_reference.owner, config_reference.name
+    if name not in _OF_KAFKA or f"{_KEY}.{name}.class" in owner.settings:
+        return ""
+    short, since = _OF_KAFKA[name]
+    is_there = not isinstance(owner, Node) or versions.at_least(owner.version, since).or_else(True)
+    return f"{_PACKAGE}.{short}" if is_there else ""
+
+
+@fact
+def needed_providers(config_reference: ConfigReference) -> str:
+    """config.providers with all that settings refer to and that have a class."""
+    owner = config_reference.owner
+    usable = [
+        each.name
+        for each in _references(owner)
+        if provider_class(each) or f"{_KEY}.{each.name}.class" in owner.settings
+    ]
+    wanted = dict.fromkeys([*listed_providers(owner), *usable])
+    return ",".join(wanted) if config_reference.name in usable else ""

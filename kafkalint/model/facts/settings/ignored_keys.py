@@ -1,0 +1,206 @@
+"""Keys that have no effect on a broker, or lose it with a later version, and what to write instead.
+
+They are misspelled, settings of other programs or of topics, or have been removed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.knowledge.definitions import foreign_keys, history, validation
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Cluster, Node, Setting
+from kafkalint.model.facts import fact, once, subject
+from kafkalint.model.facts.nodes.possible_versions import possible_versions
+from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.settings.invalid_settings import (
+    invalid_settings,
+    is_harmless_leftover,
+    is_of_confluent,
+    is_of_msk,
+    is_only_topic_key,
+    successor,
+    variable_of,
+)
+from kafkalint.syntax.numbers import whole_number
+
+_PLUGIN_ENDS = (
+    *(".class", ".class.name", ".classes", ".assignors"),
+    *("metric.reporters", "metrics.reporters", "security.providers"),
+)
+"""How settings end that name classes, which may be plug-ins."""
+OPTION = regex(r"--[a-z]")
+_MOST = 100
+_KAFKAS_OWN = ("org.apache.kafka.", "kafka.", "com.sun.")
+
+
+@fact
+def is_unknown_key(setting: Setting) -> bool:
+    """Whether neither brokers, topics nor known plug-ins have a setting of this name.
+
+    Unknown images and MSK have settings of their own. Another image's prefix, which
+    makes a key "cfg.…", and a colon in a variable's name have a rule of their own.
+    """
+    key, container = setting.name, setting.node.container
+    is_elsewhere = (
+        key.startswith("cfg.") or ":" in key or is_only_topic_key(key) or history.is_ancient(key)
+    )
+    if is_elsewhere or kafka_settings.exists_in_any_version(key) or foreign_keys.owner(key):
+        return False
+    is_judged = container is None or bool(container.image and container.image.family)
+    return is_judged and not is_of_msk(setting.node)
+
+
+@fact
+def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
+    """Whether another program may read the key; false for a misspelled one."""
+    key, node, variable = setting.name, setting.node, variable_of(setting)
+    if similar_key(setting) or foreign_keys.clients(key) or OPTION.match(key):
+        return known(False, setting.anchor)
+    other = f"something else in the container may read {variable.name}" if variable else ""
+    if reason := other or reading_plugin(node) or node.partial:
+        return unknown(reason, setting.anchor)
+    return known(key.startswith("listener.name."), setting.anchor)
+
+
+@once
+def reading_plugin(node: Node) -> str:
+    """Why a plug-in, which sees all settings, may read them; "" without plug-ins."""
+    for key, value in node.settings.items():
+        if key.endswith(_PLUGIN_ENDS):
+            for name in map(str.strip, (value.or_else("") or "").split(",")):
+                if "." in name and not name.startswith(_KAFKAS_OWN):
+                    return f"the plug-in {name} ({key}) may read this setting"
+    return "Confluent Server has settings of its own" if is_of_confluent(node) else ""
+
+
+@once
+def nearest_key(setting: Setting) -> str:
+    """The key that was probably intended, in the node's version; "" if that is unclear."""
+    key = "" if foreign_keys.clients(setting.name) else similar_key(setting)
+    if key and kafka_settings.definition(key, possible_versions(setting.node)[-1]) is None:
+        return history.advice(key).instead or key
+    return key
+
+
+def similar_key(setting: Setting) -> str:
+    """Return the key of any Kafka version that an unknown key resembles, or an empty string."""
+    return foreign_keys.nearest(setting.name) if setting.name in guessed_keys(setting.node) else ""
+
+
+@fact
+def guessed_keys(node: Node) -> frozenset[str]:
+    """Unknown keys to correct, at most 100: a file full of them is no Kafka configuration."""
+    return frozenset([one.key for one in invalid_settings(node) if is_unknown_key(one)][:_MOST])
+
+
+@subject("setting")
+def written_settings(cluster: Cluster) -> Iterable[Setting]:
+    """Every setting written for a Kafka node; those of images and platforms are left out."""
+    return (
+        Setting(key, next(iter(value.origins), node.anchor), node=node, value=value)
+        for node in cluster.nodes
+        if node.software == "kafka"
+        for key, value in node.settings.items()
+        if is_set(node, key)
+    )
+
+
+@fact
+def is_topic_key(setting: Setting) -> bool:
+    """Whether only topics have a setting of this name."""
+    return is_only_topic_key(setting.name)
+
+
+@fact
+def broker_key(setting: Setting) -> str:
+    """The broker setting with the default for this topic setting; "" if there is none."""
+    return next(iter(kafka_settings.synonyms(setting.name)), "")
+
+
+_KEYS = regex(r"[\w.-]+(?: and [\w.-]+)*")
+_LOCKS = ("authorizer.", "sasl.", "super.")
+"""What may lock clients or brokers out if it comes into force, which takes more than a new name."""
+_MILLISECONDS = {"ms": 1, "seconds": 1000, "mins": 60_000, "minutes": 60_000, "hours": 3_600_000}
+"""How keys end that say their unit."""
+
+
+@fact
+def replacing_keys(setting: Setting) -> Value[str]:
+    """The keys that take its value, with commas between; absent if it does not fit them."""
+    keys, text = successor_keys(setting), replacing_value(setting).need()
+    is_free = not any(is_set(setting.node, key) for key in keys)
+    if keys and is_free and all(_takes(setting, key, text) for key in keys):
+        return known(",".join(keys), setting.anchor)
+    return absent(setting.anchor)
+
+
+def _instead(setting: Setting) -> str:
+    key = nearest_key(setting) or (broker_key(setting) if is_topic_key(setting) else "")
+    return key or successor(setting)
+
+
+def successor_keys(setting: Setting) -> list[str]:
+    """The keys instead of it; none if that takes more than other keys."""
+    instead = _instead(setting)
+    return instead.split(" and ") if _KEYS.fullmatch(instead) else []
+
+
+def _takes(setting: Setting, key: str, text: str) -> bool:
+    newest = possible_versions(setting.node)[-1]
+    if kafka_settings.definition(key, newest) is None or key.startswith(_LOCKS):
+        return False
+    if key == "log.cleanup.policy" and "compact" in text:  # topics using broker defaults lose data
+        return False
+    return not validation.fault(key, text, newest)
+
+
+@fact
+def replacing_value(setting: Setting) -> Value[str]:
+    """Its value as the key that replaces it takes it: in that one's unit, an address for a host."""
+    instead, text = _instead(setting), setting.value
+    if instead.endswith("listeners") and "://" not in text.or_else(""):
+        return _address(setting, instead)
+    ours, theirs = (_MILLISECONDS.get(key.rpartition(".")[2], 1) for key in (setting.name, instead))
+    if ours == theirs:
+        return text
+    number = whole_number(text.need().strip())
+    if number is None or number < 0:
+        return absent(setting.anchor)
+    return text.map(lambda _: str(number * ours // theirs))
+
+
+def _address(setting: Setting, key: str) -> Value[str]:
+    """What the keys for a host and a port say together; absent beside listeners with names.
+
+    It is absent as well where the old keys still work, since images may ask for them.
+
+    Source: KafkaConfig.advertisedListeners and KafkaConfig.listeners of Kafka 2.8.
+    """
+    written, newest = setting.node.settings, possible_versions(setting.node)[-1]
+    if "listeners" in written or kafka_settings.definition(setting.name, newest) is not None:
+        return absent(setting.anchor)
+    start = "advertised." if key.startswith("advertised.") else ""
+    hosts = [f"{start}host.name", "host.name"]
+    if not setting.name.endswith(("port", "host.name")):
+        hosts = [setting.name]  # a misspelled one
+    host = next((written[name].need() for name in hosts if name in written), "")
+    ports = (written[name].need() for name in (f"{start}port", "port") if name in written)
+    if start and not host:
+        return absent(setting.anchor)
+    return known(f"PLAINTEXT://{host.strip()}:{next(ports, '9092').strip()}", setting.anchor)
+
+
+@fact
+def removable_key(setting: Setting) -> Value[str]:
+    """Its own key if nothing is lost without it; absent if its value needs another place."""
+    if OPTION.match(setting.name):
+        return absent(setting.anchor)
+    keys = successor_keys(setting)
+    is_replaced = bool(keys) and all(is_set(setting.node, key) for key in keys)
+    is_moved = replacing_keys(setting).is_known
+    if is_moved or is_replaced or is_harmless_leftover(setting) or not _instead(setting):
+        return known(setting.name, setting.anchor)
+    return absent(setting.anchor)

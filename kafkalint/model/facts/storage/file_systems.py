@@ -1,0 +1,79 @@
+"""File systems of data directories: those of other machines, and what a new one contains."""
+
+from __future__ import annotations
+
+import posixpath
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, derive, known
+from kafkalint.model import Directory
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.storage.container_paths import is_within, normal
+from kafkalint.model.facts.storage.data_directories import directories, mount_of
+
+_SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
+_REMOTE = regex(r"nfs4?|efs|cifs|smb3?|smbfs|glusterfs|ceph|lustre|fuse\.\w+")
+"""What fstab and mount(8) call file systems of other machines."""
+_WITH_LOST_FILES = regex(r"ext[234]")
+"""Those that are created with a folder lost+found."""
+
+
+@fact
+def network_share(directory: Directory) -> Value[str]:
+    """The kind of file server that its files are on: "nfs"; absent where they are on none.
+
+    On a machine, its own files tell it, such as fstab, or the name of the path: /mnt/nfs/kafka.
+    """
+    mount = mount_of(directory)
+    is_on_machine = mount is None and directory.node.container is None
+    path = directory.path.or_else("") if is_on_machine else ""
+    if named := _SHARE.search(path):
+        return known(named[1], *directory.path.origins)
+    for kind in _mounts(directory).values() if path else ():
+        if _REMOTE.fullmatch(kind.or_else("") or ""):
+            return kind
+    return directory.file_server if mount is None else mount.file_server
+
+
+def _mounts(directory: Directory) -> dict[str, Value[str]]:
+    """The types of the file systems above a path of a machine, as its other files say."""
+    path = str(directory.path.or_else("") or "")
+    return {
+        normal(mount_point): value.at((*value.origins, *directory.path.origins))
+        for service in directory.node.cluster.related_services
+        for mount_point, value in service.host_setup.file_systems.items()
+        if path and is_within(path, mount_point)
+    }
+
+
+@fact
+def is_volume_root(directory: Directory) -> Value[bool]:
+    """Kafka's log directory is the top folder of a file system that is made with lost+found.
+
+    Block volumes of Kubernetes have ext4 unless their class says otherwise.
+    """
+    mount, path = mount_of(directory), str(directory.path.or_else("") or "")
+    if directory.node.software != "kafka" or directory.purpose != "log" or not path:
+        return known(False, directory.anchor)
+    if directory.node.container is None:
+        kind = _mounts(directory).get(normal(path), known("", directory.anchor))
+        return kind.map(lambda name: _WITH_LOST_FILES.fullmatch(name) is not None)
+    if mount is None or mount.kind != "volume" or mount.file_server.is_known:
+        return known(False, mount.origin if mount else directory.anchor)
+    is_top = normal(path) == normal(mount.target.or_else("") or "")
+    is_disk = directory.node.pod is not None or _WITH_LOST_FILES.fullmatch(mount.file_system)
+    return mount.source.map(lambda source: bool(is_top and is_disk and "/" not in source)).at(
+        (mount.origin,)
+    )
+
+
+@fact
+def paths_below_root(directory: Directory) -> Value[str]:
+    """log.dirs of its node with a folder below each disk's own: "/disk1/logs,/disk2/logs"."""
+    own = (each for each in directories(directory.node) if each.purpose == "log")
+    return derive(lambda *paths: ",".join(paths), *map(_path_below_root, own))
+
+
+def _path_below_root(directory: Directory) -> Value[str]:
+    is_root = is_volume_root(directory).or_else(False)
+    return directory.path.map(lambda path: posixpath.join(path, "logs") if is_root else path)

@@ -1,0 +1,69 @@
+"""Data directories that several nodes use."""
+
+from __future__ import annotations
+
+import posixpath
+
+from kafkalint.core.values import Value, all_origins, known
+from kafkalint.model import Directory, Node
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.nodes.roles import may_run_together
+from kafkalint.model.facts.storage.container_paths import normal
+from kafkalint.model.facts.storage.data_directories import KEPT, directories, innermost, mount_of
+
+
+@fact
+def shared_with(directory: Directory) -> Value[str]:
+    """Another node with the same data directory; "" if there is none."""
+    node = directory.node
+    mine = place(directory)
+    if mine is None:
+        return known("", directory.node.anchor)
+    for other_node in directory.node.cluster.nodes:
+        if other_node is node or not may_run_together(node, other_node):
+            continue
+        for other in directories(other_node):
+            theirs = place(other)
+            if theirs == mine and not _has_own_machine(directory, other_node):
+                origins = all_origins([_place_value(directory), _place_value(other)])
+                return known(other_node.name, *origins)
+    return known("", directory.node.anchor)
+
+
+def _has_own_machine(directory: Directory, other: Node) -> bool:
+    """Whether the volume is on a machine where `other` does not run, as far as is written."""
+    mount = mount_of(directory)
+    is_claim = mount is not None and mount.kind == "volume" and directory.node.pod is not None
+    if is_claim or (mount is not None and mount.shared_storage):
+        return False
+    is_apart = directory.node.separation.or_else("") == "required"
+    return is_apart or _constraints(directory.node) != _constraints(other)
+
+
+def _constraints(node: Node) -> set[str]:
+    written = node.container.constraints if node.container else ()
+    return {" ".join(str(each.data).split()) for each in written}
+
+
+def place(directory: Directory) -> tuple[str, str, str] | None:
+    """Machine, volume or host path, and the path inside, to compare directories."""
+    node = directory.node
+    if not directory.path.is_known or node.cluster.running is not None:
+        return None  # running nodes lock their directories
+    if node.container is None:
+        host = node.host.or_else("")
+        return ("host", host, normal(directory.path.data)) if host else None
+    mount = mount_of(directory)
+    if mount is None or mount.kind not in KEPT or not mount.source.is_known:
+        return None
+    inside = posixpath.relpath(innermost(directory), normal(mount.target.data))
+    if "$" in inside:
+        return None
+    if mount.kind == "bind":
+        return ("bind", "", posixpath.normpath(posixpath.join(mount.source.data, inside)))
+    return ("volume", mount.source.data, inside)
+
+
+def _place_value(directory: Directory) -> Value[str]:
+    mount = mount_of(directory)
+    return known("", mount.origin) if mount else directory.path

@@ -1,0 +1,116 @@
+"""Where data should go that is lost or shared now, for fixes: paths, and volumes to mount."""
+
+from __future__ import annotations
+
+import posixpath
+
+from kafkalint.core.values import Value, absent, known
+from kafkalint.knowledge import images
+from kafkalint.model import Directory, Node
+from kafkalint.model.facts import fact
+from kafkalint.model.facts.storage.container_paths import is_within, normal
+from kafkalint.model.facts.storage.data_directories import (
+    directories,
+    has_one_copy,
+    is_cleared,
+    is_temporary,
+    misplaced_mount,
+    mount_of,
+    storage_kind,
+)
+from kafkalint.model.facts.storage.shared_directories import shared_with
+from kafkalint.model.facts.swarm.services import is_pinned
+
+
+@fact
+def usual_path(directory: Directory) -> str:
+    """Its path, or the usual data directory if the path is temporary or unknown."""
+    path = directory.path.or_else("")
+    if path and not is_temporary(directory).or_else(True):
+        return str(path)
+    return (
+        "/var/lib/zookeeper/data"
+        if directory.node.software == "zookeeper"
+        else "/var/lib/kafka/data"
+    )
+
+
+@fact
+def kept_path(directory: Directory) -> Value[str]:
+    """Where its data should go instead of a directory that is cleared.
+
+    That is the mount meant for it, else the volume that the image has for it; absent where
+    nothing here says it. A folder named after the container's host name is a new one in each
+    container, so it gets a name that stays.
+    """
+    node, container = directory.node, directory.node.container
+    is_only = len(directories(node)) == 1 and directory.purpose == "log"
+    has_volume = _keeps_volumes(node) or misplaced_mount(directory).or_else("")
+    if container is None or not (is_only and has_volume):
+        return absent(node.anchor)
+    if not directory.path.is_known and directory.folder in container.volumes_from_image:
+        return known(posixpath.join(directory.folder, "data"), node.anchor)
+    if not is_temporary(directory).or_else(False):
+        return absent(node.anchor)
+    image = container.image
+    family = images.recognise(image.repository) if image and image.repository else None
+    own = [path for path in family.data_directories if not is_cleared(path)] if family else []
+    if usual_path(directory) in container.volumes_from_image:
+        own.append(usual_path(directory))
+    path = misplaced_mount(directory).or_else("") or next(iter(own), "")
+    return known(path, node.anchor) if path else absent(node.anchor)
+
+
+@fact
+def new_mount(directory: Directory) -> Value[str]:
+    """A volume that keeps its data, as Compose writes it; absent where that takes another change.
+
+    It is mounted where the image declares one, since the image's user may write there.
+    """
+    node, container = directory.node, directory.node.container
+    path = kept_path(directory).or_else("") or directory.path.or_else("")
+    is_disk = storage_kind(directory).or_else("") not in ("memory", "emptied", "renamed")
+    if (
+        container is None
+        or misplaced_mount(directory).or_else("")
+        or not (is_disk and _keeps_volumes(node))
+    ):
+        return absent(node.anchor)
+    if not path or is_cleared(path) or not has_one_copy(node).data:
+        return absent(node.anchor)
+    above = [volume for volume in container.volumes_from_image if is_within(path, volume)]
+    return known(_own_volume(node, max(above, key=len, default=path)), node.anchor)
+
+
+def _keeps_volumes(node: Node) -> bool:
+    """Whether its next container gets the same local volumes: Swarm may choose another machine."""
+    platform = node.cluster.platform
+    return platform == "compose" or (platform == "swarm" and is_pinned(node).or_else(False))
+
+
+def _own_volume(node: Node, target: str) -> str:
+    """A named volume of one node, as Compose writes it: "kafka-1-data:/var/lib/kafka/data"."""
+    folder = posixpath.basename(normal(target))
+    return f"{node.name}-{'data' if folder in node.name else folder}:{target}"
+
+
+@fact
+def unshared_mount(directory: Directory) -> Value[str]:
+    """A volume of its own in the place of one that another node uses, as Compose writes it.
+
+    Absent for the first of these nodes, which keeps what is there.
+    """
+    node, mount = directory.node, mount_of(directory)
+    names = [other.name for other in node.cluster.nodes]
+    other = shared_with(directory).or_else("")
+    if not other or mount is None or names.index(other) > names.index(node.name):
+        return absent(node.anchor)
+    return mount.target.map(lambda target: _own_volume(node, target))
+
+
+@fact
+def mount_target(directory: Directory) -> Value[str]:
+    """Where `misplaced_mount` should be mounted; absent where the data should move instead."""
+    if is_temporary(directory).or_else(True) or not misplaced_mount(directory).or_else(""):
+        return absent(directory.node.anchor)
+    return directory.path

@@ -1,0 +1,139 @@
+"""Topics in which programs keep their state: they read them whole at every start."""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.model import Cluster, Node, Topic
+from kafkalint.model.facts import fact, once
+from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.storage.amounts import shown_time
+from kafkalint.model.facts.storage.retention import duration
+
+
+class Program(NamedTuple):
+    """Whose topics have such names, or the one that a setting of `keys` has.
+
+    `is_log` where it needs every record, not the last of a key. `expires_by_design` where it
+    deletes old keys itself, from topics that are compacted as well.
+    """
+
+    name: str
+    topics: re.Pattern[str]
+    has_one_partition: bool
+    is_log: bool = False
+    expires_by_design: bool = False
+    keys: tuple[str, ...] = ()
+
+
+CONNECT = "Kafka Connect"
+_PROGRAMS = (
+    Program(
+        "Schema Registry",
+        regex(r"_schemas(?:[-_.].+)?"),
+        has_one_partition=True,
+        keys=("kafkastore.topic",),
+    ),
+    Program("ksqlDB", regex(r"_confluent-ksql-.+_command_topic"), True, is_log=True),
+    Program(
+        CONNECT,
+        regex(r"(?i)(?:.*[-_.])?(?:connect|mm2|mirror-?maker)(?:.*[-_.])?configs?(?:[-_.].+)?"),
+        has_one_partition=True,
+        keys=("config.storage.topic",),
+    ),
+    Program(
+        CONNECT,
+        regex(
+            r"(?i)(?:.*[-_.])?(?:connect|mm2|mirror-?maker)(?:[-_.]cluster)?[-_.]"
+            r"(?:offsets?|status(?:es)?|storage[-_.]offsets?|offset-storage|status-storage)"
+            r"(?:[-_.].*)?"
+        ),
+        has_one_partition=False,
+        keys=("offset.storage.topic", "status.storage.topic"),
+    ),
+    Program(
+        CONNECT,
+        regex(r"(?i)(?:debezium|dbz)[-_](?:offsets?|configs?|status(?:es)?)"),
+        has_one_partition=False,
+    ),
+    Program(
+        "Debezium",
+        regex(r"(?i)(?:.*[-_.])?(?:schema[-_.]?(?:history|changes)|db-?history)(?:[-_.].+)?"),
+        has_one_partition=True,
+        is_log=True,
+        keys=("schema.history.internal.kafka.topic", "database.history.kafka.topic"),
+    ),
+    Program("Apicurio Registry", regex("kafkasql-journal"), has_one_partition=False, is_log=True),
+    Program(
+        "Kafka Streams",
+        regex(r".+-(?:store|(?:KSTREAM|KTABLE)-.+)-changelog"),
+        has_one_partition=False,
+        expires_by_design=True,
+    ),
+    Program("Confluent Platform", regex(r"_confluent-(?:license|command)"), has_one_partition=True),
+    Program("Kafka", regex("__transaction_state"), has_one_partition=False),
+    Program("Kafka", regex("__consumer_offsets"), has_one_partition=False),
+)
+"""Names that these programs' own documentation gives the topics."""
+
+
+def state_program(topic: Topic) -> Program | None:
+    """Return the program that keeps its state in the topic, if one is known to."""
+    named = _by_setting(topic.cluster).get(topic.name)
+    return named or next((each for each in _PROGRAMS if each.topics.fullmatch(topic.name)), None)
+
+
+@once
+def _by_setting(cluster: Cluster) -> dict[str, Program]:
+    """The programs beside a cluster by the topics that their own settings name."""
+    return {
+        service.settings[key].or_else("") or "": program
+        for program in _PROGRAMS
+        for key in program.keys
+        for service in cluster.related_services
+        if key in service.settings
+    }
+
+
+@fact
+def needs_single_partition(topic: Topic) -> bool:
+    """Whether the program that keeps its state in the topic takes no more than one partition."""
+    program = state_program(topic)
+    return program is not None and program.has_one_partition
+
+
+@fact
+def state_owner(topic: Topic) -> str:
+    """The program that keeps its state in the topic: "Kafka Connect"; "" if none is known to.
+
+    Internal topics that do not exist yet are created as they have to be.
+    """
+    program = state_program(topic)
+    is_expected = topic.kind == "internal" and topic.placement.is_absent
+    return "" if program is None or is_expected else program.name
+
+
+_MOST_MINUTES = 2**31 - 1  # of offsets.retention.minutes
+_WEEK = 604_800_000
+
+
+@fact
+def offsets_retention_ms(node: Node) -> Value[int]:
+    """offsets.retention.minutes, 7 days by default since 2.0 (KIP-186)."""
+    return effective(node, "offsets.retention.minutes").map(lambda minutes: minutes * 60_000)
+
+
+@fact
+def offsets_retention_time(node: Node) -> str:
+    """The same as people write it: "1 day"."""
+    return shown_time(offsets_retention_ms(node).or_else(0))
+
+
+@fact
+def needed_offsets_retention_ms(node: Node) -> Value[int]:
+    """As long as topics keep their records by default, if that has an end; a week at least."""
+    kept = duration(node.cluster, "log.retention")
+    return kept.map(lambda age: age if _WEEK < age < _MOST_MINUTES * 60_000 else _WEEK)

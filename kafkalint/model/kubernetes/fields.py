@@ -1,0 +1,165 @@
+"""Fields of Kubernetes resources as values: written, absent, or decided by a template."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.readers.kubernetes.manifest_files import is_kustomization
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.scalar import boolean, integer
+from kafkalint.syntax.scalar import text as scalar_text
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+
+_CONDITION = "the value depends on a condition in the template"
+_QUANTITY = regex(r"([0-9]{1,18}(?:\.[0-9]{1,9})?)([kMGTP]|[KMGTP]i|)\Z")
+_UNITS = {unit: 1000**power for power, unit in enumerate(("", "k", "M", "G", "T", "P"))}
+_UNITS |= {f"{unit}i": 1024**power for power, unit in enumerate("KMGTP", 1)}
+
+
+class Field(NamedTuple):
+    """A field of a resource, or the place where it would stand.
+
+    `node` is None where it is absent; `place` is then the closest field that exists.
+    `reason` says why it is not known whether or with what it is set.
+    """
+
+    owner: KubernetesObject
+    node: Node | None
+    place: Origin
+    reason: str = ""
+
+    @property
+    def is_absent(self) -> bool:
+        """It is not written, and no template may add it."""
+        return not self.reason and (
+            self.node is None or (isinstance(self.node, Scalar) and self.node.is_null)
+        )
+
+    @property
+    def is_known(self) -> bool:
+        return self.node is not None and not self.reason and not self.is_absent
+
+    @property
+    def is_filled(self) -> bool:
+        """It is a mapping or a list with something in it."""
+        return bool(getattr(self.node, "entries", None) or getattr(self.node, "items", None))
+
+    def get(self, *keys: str) -> Field:
+        """The field at the path `keys` below this one; below the unknown all is unknown."""
+        field = self
+        for key in keys:
+            field = field._child(key)
+        return field
+
+    def find(self, path: str) -> list[Field]:
+        """Return the fields at a dotted path, in which `listeners[]` stands for every item."""
+        fields = [self]
+        for key in path.split("."):
+            fields = [field.get(key.removesuffix("[]")) for field in fields]
+            if key.endswith("[]"):
+                fields = [item for field in fields for item in field.items()]
+        return fields
+
+    def _child(self, key: str) -> Field:
+        if self.reason or not isinstance(self.node, Mapping):
+            return Field(self.owner, None, self.place, self.reason)
+        entry = self.node.entries.get(key)
+        if entry is None:
+            return Field(self.owner, None, self.place, _CONDITION if self.is_open else "")
+        return self._of(entry)
+
+    def _of(self, entry: Entry) -> Field:
+        reason = ""
+        line, conditional = entry.key.span.line, self.owner.conditional
+        is_empty = isinstance(entry.value, Scalar) and entry.value.is_null
+        if line in conditional or (is_empty and line + 1 in conditional):
+            reason = _CONDITION
+        elif isinstance(entry.value, Scalar) and (hole := placeholder(entry.value.text)):
+            overlay = hole[2:-1]  # as `Customized.apply` marks what an overlay changes
+            is_patched = is_kustomization(overlay)
+            reason = (
+                f"{overlay} changes it" if is_patched else f"{hole} has no value in these files"
+            )
+        return Field(self.owner, entry.value, entry.origin, reason)
+
+    def entries(self) -> Iterator[tuple[str, Field]]:
+        """The keys of a mapping with their fields, in order."""
+        if isinstance(self.node, Mapping):
+            for entry in self.node:
+                field = self._of(entry)
+                yield entry.key.text, field._replace(reason=self.reason or field.reason)
+
+    def items(self) -> list[Field]:
+        """The items of a list, in order; none where it is absent or unknown."""
+        if not isinstance(self.node, Sequence):
+            return []
+        return [self._item(node) for node in self.node]
+
+    def _item(self, node: Node) -> Field:
+        reason = self.reason
+        if not reason and node.span.line in self.owner.conditional:
+            reason = _CONDITION
+        return Field(self.owner, node, node.origin, reason)
+
+    @property
+    def is_open(self) -> bool:
+        """A template may add keys or items to what is written."""
+        conditional, node = self.owner.conditional, self.node
+        if self.reason or not conditional or not isinstance(node, (Mapping, Sequence)):
+            return bool(self.reason)
+        return any(line in conditional for line in range(node.span.line, node.span.end_line + 2))
+
+    def texts(self) -> dict[str, Value[str]]:
+        """The texts of a mapping by their keys, without those that are null."""
+        return {key: field.text() for key, field in self.entries() if not field.is_absent}
+
+    @property
+    def word(self) -> str:
+        """The text of a scalar, "" where it is absent or unknown."""
+        return str(self.text().or_else(""))
+
+    def text(self) -> Value[str]:
+        """The text of a scalar, trimmed; a mapping or list is unknown as one."""
+        return self._value(scalar_text, "text")
+
+    def integer(self) -> Value[int]:
+        """The whole number that is written."""
+        return self._value(integer, "a whole number")
+
+    def boolean(self) -> Value[bool]:
+        """The boolean that is written."""
+        return self._value(boolean, "true or false")
+
+    def quantity(self) -> Value[int]:
+        """A quantity of Kubernetes ("1400Mi", "2G") in bytes."""
+        return self._value(_bytes, "a quantity of memory")
+
+    def _value(self, convert: Any, kind: str) -> Value[Any]:
+        if self.reason:
+            return unknown(self.reason, self.place)
+        if self.is_absent:
+            return absent(self.place)
+        data = convert(self.node) if isinstance(self.node, Scalar) else None
+        if data is None:
+            return unknown(f"the value is not {kind}", self.place)
+        return Value(data, (self.place,))
+
+
+def _bytes(scalar: Scalar) -> int | None:
+    return in_bytes(scalar.text)
+
+
+def in_bytes(quantity: str) -> int | None:
+    """A quantity of Kubernetes as a number; None for any other text."""
+    match = _QUANTITY.match(quantity.strip())
+    return int(float(match[1]) * _UNITS[match[2]]) if match else None
+
+
+def root(owner: KubernetesObject) -> Field:
+    """The whole resource, at the line of its name."""
+    name = owner.root.entry("metadata", "name")
+    return Field(owner, owner.root, name.origin if name else owner.root.origin)

@@ -1,0 +1,156 @@
+"""Strimzi resources and their relations."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from kafkalint.core.values import Origin, Value, derive, unknown
+from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.resources import KubernetesResource
+from kafkalint.model.kubernetes.strimzi_index import Resources
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+
+KRAFT = "strimzi.io/kraft"
+NODE_POOLS = "strimzi.io/node-pools"
+KEPT_BY = {"ephemeral": "pod", "persistent-claim": "volume"}
+"""The types of a volume, and what its data lives as long as."""
+
+
+def volumes(storage: Field) -> list[Field]:
+    """The volumes of a `storage` block: itself, unless it is a JBOD."""
+    if storage.get("type").word == "jbod":
+        return storage.get("volumes").items()
+    return [] if storage.is_absent else [storage]
+
+
+class StrimziListener(NamedTuple):
+    """One entry of `spec.kafka.listeners`."""
+
+    field: Field
+    name: Value[str]
+    port: Value[int]
+    kind: Value[str]  # "internal", "loadbalancer"…
+    tls: Value[bool]
+
+    @property
+    def authentication(self) -> Value[str]:
+        """ "tls", "scram-sha-512", "custom"…; absent where there is none."""
+        return self.field.get("authentication", "type").text()
+
+    @property
+    def identifier(self) -> str:
+        """What the operator calls it: "external-9094"."""
+        return f"{self.name.data}-{self.port.or_else('?')}" if self.name.is_known else "?"
+
+
+class Pool(NamedTuple):
+    """Nodes that are described together: a `KafkaNodePool`, or `spec.kafka` and `spec.zookeeper`.
+
+    `field` holds replicas and storage; `roles` are "broker" and "controller".
+    """
+
+    name: str
+    field: Field
+    roles: Value[tuple[str, ...]]
+    labels: dict[str, str]
+
+    @property
+    def replicas(self) -> Value[int]:
+        return self.field.get("replicas").integer()
+
+    @property
+    def place(self) -> Field:
+        """The line that says how many nodes there are, else the resource."""
+        replicas = self.field.get("replicas")
+        return replicas if replicas.node is not None else self.field
+
+
+class DescribedKafka(NamedTuple):
+    """A `Kafka`, and the `releases` of the operator that may run it."""
+
+    resource: KubernetesObject
+    spec: Field
+    listeners: list[StrimziListener]
+    releases: tuple[str, ...]
+    pools: tuple[Pool, ...]
+
+    @property
+    def kafka(self) -> Field:
+        return self.spec.get("kafka")
+
+    @property
+    def is_kraft(self) -> bool:
+        has_zookeeper = self.spec.get("zookeeper").is_known
+        is_switched = self.resource.annotations.get(KRAFT) == "enabled"
+        return self.resource.version == "v1" or not has_zookeeper or is_switched
+
+    @property
+    def has_inline_brokers(self) -> bool:
+        """Whether `spec.kafka` defines the brokers without node pools, as up to Strimzi 0.45."""
+        uses_pools = self.resource.annotations.get(NODE_POOLS) == "enabled"
+        is_supported = self.resource.version != "v1" and not uses_pools
+        return is_supported and not self.kafka.get("replicas").is_absent
+
+    @property
+    def broker_count(self) -> Value[int]:
+        """The number of brokers in these files."""
+        if not self.pools and self.has_inline_brokers:
+            return self.kafka.get("replicas").integer()
+        counts = [pool.replicas for pool in self.pools if "broker" in pool.roles.or_else(())]
+        if not counts:
+            return unknown("no brokers are described here", self.spec.place)
+        return derive(lambda *numbers: sum(numbers), *counts)
+
+
+class StrimziResource(KubernetesResource):
+    """A resource of a cluster. `kafka` is None if the cluster's `Kafka` is not in these files."""
+
+    kafka: DescribedKafka | None
+    index: Resources
+
+
+class StrimziWorkload(StrimziResource):
+    """A resource that runs Kafka; `operators` are the closest installed Strimzi releases."""
+
+    operators: Mapping[str, Origin]
+
+
+class StrimziKafka(StrimziWorkload):
+    """A `Kafka` resource."""
+
+    kafka: DescribedKafka
+
+
+class StrimziClient(StrimziWorkload):
+    """Connect, MirrorMaker 2 or a bridge; `target` is the field with its `bootstrapServers`."""
+
+    target: Field
+
+
+class StrimziConnector(KubernetesResource):
+    """A `KafkaConnector` in the directory of the `KafkaConnect` resource `worker`."""
+
+    worker: KubernetesObject
+    index: Resources
+
+
+class UnownedResource(KubernetesResource):
+    """A node pool, topic or user near a cluster that no `Kafka` in these files selects."""
+
+    cluster_name: str
+    kafka: KubernetesObject | None
+    index: Resources
+
+
+class KafkaListeners(DeclaredResource):
+    """The listeners of a `Kafka`, as a subject of their own."""
+
+    kafka: DescribedKafka
+
+
+class KafkaSuperUsers(DeclaredResource):
+    """The super users of a `Kafka`, as a subject of their own."""
+
+    users: Field

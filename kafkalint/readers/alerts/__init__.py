@@ -1,0 +1,30 @@
+"""Alerting rules and scrape targets of Prometheus, wherever they stand, and others' alerts."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+
+NAME = "prometheus"
+
+_ENDINGS = (".yaml", ".yml", ".rules", ".rule", ".tpl", ".j2", ".tmpl", ".template")
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Whether this may hold alerts, say who gets them, or where their metrics come from.
+
+    Alerts on disks matter to Kafka, too.
+    """
+    if path.lower().endswith(".json"):
+        return b'"query"' in content and b' alert"' in content and b"kafka" in content
+    if not path.lower().endswith(_ENDINGS):
+        return False
+    is_monitor = b"Monitor" in content and b"ndpoints:" in content and b"strimzi.io/" in content
+    if is_monitor or (b"job_name:" in content and b"_configs:" in content):
+        return True
+    if b"expr:" in content:
+        return b"alert:" in content or (b"condition:" in content and b"datasourceUid" in content)
+    is_route = b"receivers:" in content and (b"route:" in content or b"contactPoints:" in content)
+    return is_route or (b"rules:" in content and b"pattern" in content and b"kafka." in content)
+
+
+read = reader("kafkalint.readers.alerts.alerting_rules")

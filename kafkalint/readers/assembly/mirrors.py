@@ -1,0 +1,81 @@
+"""Which cluster MirrorMaker 2 copies to which: its file names both by their addresses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import absent
+from kafkalint.model import Cluster, Mirror, RelatedService
+from kafkalint.readers.assembly.identity import listener_addresses
+
+_FLOW = regex(r"(.+)->(.+)\.enabled")
+_END_OF_NAME = regex(r"[.:]")
+
+
+def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
+    """Return the clusters, each with the mirrors that copy records to it."""
+    if not any(_flows(service) for cluster in clusters for service in cluster.related_services):
+        return tuple(clusters)
+    strimzi = (cluster for cluster in clusters if cluster.platform == "strimzi")
+    homes = {f"{cluster.name}-kafka-bootstrap": cluster for cluster in strimzi}
+    for cluster in clusters:
+        for node in cluster.nodes:
+            homes |= dict.fromkeys(listener_addresses(node), cluster)
+    incoming = {
+        cluster: [
+            mirror
+            for service in cluster.related_services
+            for mirror in _mirrors(cluster, service, homes)
+        ]
+        for cluster in clusters
+    }
+
+    def with_reverse(mirror: Mirror, target: Cluster) -> Mirror:
+        reverse = (other for other in incoming[mirror.source] if other.source is target)
+        return replace(mirror, reverse=tuple(reverse))
+
+    return tuple(
+        replace(cluster, mirrors=tuple(with_reverse(mirror, cluster) for mirror in mirrors))
+        for cluster, mirrors in incoming.items()
+    )
+
+
+def _flows(service: RelatedService) -> list[tuple[str, str]]:
+    """The aliases of source and target, for each pair that is enabled."""
+    matches = ((_FLOW.fullmatch(key), value) for key, value in service.settings.items())
+    return [(match[1], match[2]) for match, value in matches if match and value.data == "true"]
+
+
+def _mirrors(
+    cluster: Cluster, service: RelatedService, homes: Mapping[str, Cluster]
+) -> Iterator[Mirror]:
+    for source, target in _flows(service):
+        copied, home = (_home(service, alias, homes) for alias in (source, target))
+        if copied is None or home is not cluster:
+            continue
+        name, nothing = f"{source}->{target}", absent(service.anchor)
+        limit = service.settings.get(f"{target}.producer.max.request.size", nothing)
+        limit = service.settings.get(f"{name}.producer.override.max.request.size", limit)
+        policy, topics = (
+            service.settings.get(f"{name}.{key}", service.settings.get(key, nothing))
+            for key in ("replication.policy.class", "topics")
+        )
+        yield Mirror(
+            name,
+            service.anchor,
+            source=copied,
+            largest_request=limit,
+            policy=policy,
+            topics=topics,
+        )
+
+
+def _home(service: RelatedService, alias: str, homes: Mapping[str, Cluster]) -> Cluster | None:
+    servers = service.settings.get(f"{alias}.bootstrap.servers", absent()).or_else("") or ""
+    for address in map(str.strip, servers.lower().split(",")):
+        service_name = _END_OF_NAME.split(address)[0]  # of Kubernetes
+        if home := homes.get(address) or homes.get(service_name):
+            return home
+    return None

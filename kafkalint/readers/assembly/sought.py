@@ -1,0 +1,36 @@
+"""Which clusters programs elsewhere look for: the only one near the file that configures them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value
+from kafkalint.model import Cluster
+from kafkalint.workspace.environment_files import telling_word
+
+_LEVELS = 2
+"""How many folders above a cluster's own may be the one that it shares with its clients."""
+
+
+def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tuple[Cluster, ...]:
+    """Return the clusters, each with the bootstrap addresses of the clients nearest to it."""
+    assigned: dict[Cluster, list[Value[str]]] = {cluster: [] for cluster in clusters}
+    for address in addresses:
+        near = [*_near(clusters, address.origins[0].path)]
+        if len(near) == 1:
+            assigned[near[0]].append(address)
+    return tuple(
+        replace(cluster, sought=(*cluster.sought, *own)) for cluster, own in assigned.items()
+    )
+
+
+def _near(clusters: Sequence[Cluster], path: str) -> Iterator[Cluster]:
+    """The clusters around a file that is for the same environment."""
+    for cluster in clusters:
+        place = cluster.files[0] if cluster.files else cluster.anchor.path
+        shared = "/".join(place.split("/")[: -1 - _LEVELS])
+        is_around = not shared or path.startswith(f"{shared}/")
+        has_brokers = any(node.software == "kafka" for node in cluster.nodes)
+        if has_brokers and is_around and telling_word(path) == telling_word(place):
+            yield cluster

@@ -1,0 +1,193 @@
+"""Which clusters are monitored: those in the closest folder around the monitoring's files."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Sequence
+from itertools import islice
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import absent
+from kafkalint.knowledge import signals
+from kafkalint.model import Alert, Cluster, ScrapeTarget
+from kafkalint.model.facts.monitoring.metrics_pipeline import exporter_of
+
+_LEVELS = 4
+"""How many folders around alerts may be those of their clusters, their own included."""
+_ELSEWHERE = "these files describe alerts, but not the cluster"
+
+_CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
+"""Labels that select something inside a cluster, which may have the name of another cluster."""
+_PLAIN_NAMES = regex(r"[\w|-]+")
+
+_MOST_CLUSTERS = 20
+"""Folders with more are collections, where it is unknown which cluster an alert watches."""
+
+
+def watched(
+    clusters: Sequence[Cluster], alerts: Sequence[Alert], for_all: Sequence[str] = ()
+) -> tuple[Cluster, ...]:
+    """The clusters with their alerts; without any, a cluster that only has alerts.
+
+    Alerts count only in places where one is about Kafka. `for_all` are files and folders with
+    monitoring of all clusters, wherever these stand.
+    """
+    places: dict[str, list[Alert]] = {}
+    folders = _folders(clusters) if alerts else set()
+    for alert in alerts:
+        if _is_about_kafka(alert) or signals.watched(alert.metric.or_else("") or "", {}):
+            places.setdefault(_folder(alert.anchor.path, folders, for_all), []).append(alert)
+    result = list(clusters)
+    for folder, group in places.items():
+        if not any(map(_is_about_kafka, group)):
+            continue
+        below = _below(result, folder, for_all)
+        if not below:
+            below = [len(result)]
+            result.append(_unseen(folder, group))
+        candidates = [result[number] for number in below]
+        by_alert = {alert: _watched_clusters(alert, candidates) for alert in group}
+        for number, cluster in zip(below, candidates, strict=True):
+            own = [
+                replace(
+                    alert,
+                    is_shared=len(targets) > 1,
+                    unknown_cluster_reason=_doubt(alert, cluster, targets),
+                )
+                for alert, targets in by_alert.items()
+                if cluster in targets
+            ]
+            if any(map(_is_about_kafka, own)):
+                files = dict.fromkeys([*cluster.files, *(alert.anchor.path for alert in own)])
+                every = (*cluster.alerts, *own)
+                result[number] = replace(
+                    cluster, alerts=every, files=tuple(files), unknown_alerts_reason=""
+                )
+    return tuple(result)
+
+
+def _watched_clusters(alert: Alert, candidates: Sequence[Cluster]) -> Sequence[Cluster]:
+    """Return the candidates that the labels of the alert select, or all if they select none."""
+    words = {
+        word
+        for label, value in alert.dimensions.items()
+        if label not in _CONTENT_LABELS
+        for word in value.or_else("").split("|")
+    }
+    by_name = [
+        cluster
+        for cluster in candidates
+        if any(word == cluster.name or word.startswith(f"{cluster.name}-kafka") for word in words)
+    ]
+    named = by_name or candidates
+    return [cluster for cluster in named if _namespace(cluster) in words] or named
+
+
+def _namespace(cluster: Cluster) -> str | None:
+    namespace: str | None = cluster.metadata.get("namespace", absent()).or_else(None)
+    return namespace
+
+
+def _doubt(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> str:
+    """Return why the alert may not watch `cluster`, or "" if nothing suggests that."""
+    identity = {"namespace": _namespace(cluster), "kubernetes_namespace": _namespace(cluster)}
+    if cluster.platform == "strimzi":
+        identity["strimzi_io_cluster"] = cluster.name
+    for label, own in identity.items():
+        selected = alert.dimensions.get(label, absent()).or_else("")
+        if own and _PLAIN_NAMES.fullmatch(selected) and own not in selected.split("|"):
+            return f"its alerts select {label} {selected}, not {own}"
+    metric = alert.metric.or_else("") or ""
+    if not signals.is_of_kafka(metric):
+        return ""
+    exporter = signals.exporter_of(metric)
+    if exporter in ("jmx", "msk"):
+        is_closed = cluster.managed and cluster.managed.open_monitoring.or_else(True) is False
+        return "its alerts need open monitoring, which is off" if is_closed else ""
+    owners = [other for other in targets if exporter in map(exporter_of, other.related_services)]
+    is_foreign = owners and cluster not in owners
+    return f"the only {exporter} in these files belongs to another cluster" if is_foreign else ""
+
+
+def scraped(
+    clusters: Sequence[Cluster], targets: Sequence[ScrapeTarget], for_all: Sequence[str] = ()
+) -> tuple[Cluster, ...]:
+    """The clusters with the targets that are theirs, or that no cluster around describes."""
+    folders = _folders(clusters) if targets else set()
+    own: dict[int, list[ScrapeTarget]] = {}
+    below: dict[str, list[int]] = {}
+    for target in targets:
+        path = target.anchor.path
+        if path not in below:
+            below[path] = _below(clusters, _folder(path, folders, for_all), for_all)
+        reached = [number for number in below[path] if _may_reach(target, clusters[number])]
+        for number in reached or below[path]:
+            own.setdefault(number, []).append(replace(target, is_shared=len(reached) > 1))
+    result = list(clusters)
+    for number, group in own.items():
+        paths = [each.anchor.path for each in group if _may_reach(each, clusters[number])]
+        files = tuple(dict.fromkeys([*clusters[number].files, *paths]))
+        result[number] = replace(clusters[number], scrape_targets=tuple(group), files=files)
+    return tuple(result)
+
+
+def _may_reach(target: ScrapeTarget, cluster: Cluster) -> bool:
+    if target.monitor:
+        return cluster.platform == "strimzi"
+    return cluster.member(target.host) is not None
+
+
+def _is_about_kafka(alert: Alert) -> bool:
+    return signals.is_about_kafka(alert.expression.or_else(""))
+
+
+def _folder(path: str, folders: Container[str], for_all: Iterable[str]) -> str:
+    """The closest of `folders` around `path`, or the file's own folder if there is none."""
+    if any(f"{path}/".startswith(f"{place}/") for place in for_all):
+        return ""
+    around = (folder for folder in islice(_around(path), _LEVELS) if folder in folders)
+    return next(around, path.rpartition("/")[0])
+
+
+def _around(path: str) -> Iterator[str]:
+    """The folders that a file is in, the closest first."""
+    while path:
+        path = path.rpartition("/")[0]
+        yield path
+
+
+def _folders(clusters: Iterable[Cluster]) -> set[str]:
+    """Every folder with a cluster in or below it."""
+    paths = {path for cluster in clusters if _has_brokers(cluster) for path in cluster.files}
+    own = {path.rpartition("/")[0] for path in paths}
+    return {"", *own}.union(*map(_around, own)) if clusters else set()
+
+
+def _has_brokers(cluster: Cluster) -> bool:
+    """Alerts on Kafka watch no ZooKeeper ensemble."""
+    return not cluster.nodes or any(node.software != "zookeeper" for node in cluster.nodes)
+
+
+def _below(clusters: Sequence[Cluster], folder: str, for_all: Sequence[str]) -> list[int]:
+    """The numbers of the clusters that a file in `folder` describes, unless it is a collection."""
+    start = f"{folder}/" if folder else ""
+    below = [
+        number
+        for number, cluster in enumerate(clusters)
+        if _has_brokers(cluster) and any(path.startswith(start) for path in cluster.files)
+    ]
+    return below if len(below) <= _MOST_CLUSTERS or for_all else []
+
+
+def _unseen(folder: str, alerts: Sequence[Alert]) -> Cluster:
+    """The cluster that is described elsewhere."""
+    paths = sorted({alert.anchor.path for alert in alerts})
+    place = paths[0] if len(paths) == 1 else folder or "."
+    return Cluster(
+        f"the cluster that {place} watches",
+        alerts[0].anchor,
+        id=f"{place}#alerts",
+        platform="kafka",
+        unknown_nodes_reason=_ELSEWHERE,
+        unknown_topics_reason=_ELSEWHERE,
+    )

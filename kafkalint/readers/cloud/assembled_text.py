@@ -1,0 +1,186 @@
+"""Text assembled from pieces, each with its position in a file.
+
+Unknown parts stay in the text as placeholders (`${KafkaVersion}`). The value is then unknown but
+still has the text as its data, so that the known parts can be checked.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable
+from typing import Any, Self
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Span, Value
+from kafkalint.readers.cloud.resource import Reference, used_at
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Scalar
+
+_AFTER_BREAK = regex(r"(?<=\n)")
+
+
+class Written(str):
+    """Text with the position of each of its lines.
+
+    `lines` has an origin for each line. Parts that could not be resolved are placeholders,
+    `${var.replicas}`: the Value with such a text is unknown, but its known lines can be checked.
+    """
+
+    lines: tuple[Origin, ...]
+
+    def __new__(cls, text: str, lines: tuple[Origin, ...] = ()) -> Self:
+        text_ = super().__new__(cls, text)
+        text_.lines = lines
+        return text_
+
+    def line(self, number: int, fallback: Origin) -> Origin:
+        """The position of line `number` (from 1); `fallback` if it is not known."""
+        return self.lines[number - 1] if 0 < number <= len(self.lines) else fallback
+
+
+class Encoded(Written):
+    """JSON or YAML generated from Values, whose positions are more precise than its lines."""
+
+    value: Value[Any]
+
+    def __new__(cls, text: str, lines: tuple[Origin, ...] = (), value: Any = None) -> Self:
+        text_ = super().__new__(cls, text, lines)
+        text_.value = value
+        return text_
+
+
+Piece = tuple[str, Origin]
+"""A stretch of text within one line (a line break may end it), and its place."""
+
+MAX_LENGTH = 1_000_000
+
+
+def written(scalar: Scalar, text: str, logical: str = "") -> str:
+    """The text of a scalar, with the position of each line if there are several."""
+    return _joined(list(pieces(scalar, text, logical)))
+
+
+def pieces(scalar: Scalar, text: str, logical: str = "") -> Iterable[Piece]:
+    """The lines of a scalar's text, each with its place."""
+    lines = _lines(text)
+    if len(lines) < 2:
+        yield text, Origin(scalar.path, scalar.span, logical)
+        return
+    place = scalar.read_on() if scalar.text == text else Text(scalar.path, text, within=scalar.span)
+    for number, line in enumerate(lines, 1):
+        first = len(line) - len(line.lstrip()) + 1
+        last = len(line.rstrip()) + 1
+        span = place.span(number, min(first, last), number, last)
+        yield line, Origin(scalar.path, span, logical)
+
+
+def filled(
+    scalar: Scalar,
+    logical: str,
+    placeholders: re.Pattern[str],
+    resolve: Callable[[re.Match[str], Origin], Value[Any] | str],
+) -> Iterable[tuple[Value[Any], str]]:
+    """A scalar's text as parts for `assembled`, with what each placeholder in it resolves to.
+
+    A placeholder that resolves to a `str` is literal text.
+    """
+    for line, origin in pieces(scalar, scalar.text, logical):
+        begin = 0
+        for match in placeholders.finditer(line):
+            yield Value(line[begin : match.start()], (origin,)), ""
+            begin = match.end()
+            value = resolve(match, origin)
+            if isinstance(value, Value):
+                yield used_at(value, origin), match[0]
+            else:
+                yield Value(value, (origin,)), ""
+        yield Value(line[begin:], (origin,)), ""
+
+
+def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterable[Piece]:
+    """The text of a value as pieces; `placeholder` where it is not known."""
+    data = value.data
+    place = value.origins[0] if value.origins else origin
+    if isinstance(data, Written):
+        for number, line in enumerate(_lines(data), 1):
+            yield line, data.line(number, place)
+    elif not isinstance(data, str):
+        yield (shown(data) if value.is_known and is_simple(data) else placeholder), place
+    else:
+        yield data, place
+
+
+def assembled(
+    parts: Iterable[tuple[Value[Any], str]], origins: tuple[Origin, ...], at: Origin
+) -> Value[Any]:
+    """One text of values, each with the placeholder that stands for it where it is unknown.
+
+    `origins` come first. A text that is one reference and nothing else is that reference.
+    """
+    parts = [(value, placeholder) for value, placeholder in parts if value.data != ""]
+    if len(parts) == 1 and isinstance(parts[0][0].data, Reference):
+        return Value(parts[0][0].data, origins)
+    pieces_: list[Piece] = []
+    reason, how, where = "", Provenance.EXPLICIT, [*origins]
+    for value, placeholder in parts:
+        pieces_.extend(value_pieces(value, placeholder, at))
+        if placeholder:
+            where += [origin for origin in value.origins if not _covers(origins, origin)]
+        if not value.is_known or not is_simple(value.data):
+            reason = reason or value.reason or f"{placeholder} is known only after it is created"
+        elif value.provenance is not Provenance.EXPLICIT:
+            how = value.provenance
+    hide = any(value.sensitive for value, _ in parts)
+    is_long = sum(len(text) for text, _ in pieces_) > MAX_LENGTH
+    text = None if is_long or (hide and reason) else _joined(pieces_)
+    reason = "the text is too long" if is_long else reason
+    how = Provenance.UNKNOWN if reason else how
+    return Value(text, tuple(dict.fromkeys(where)), how, reason, hide)
+
+
+def is_simple(data: Any) -> bool:
+    """Whether it is text, a number or a boolean."""
+    return isinstance(data, (str, int, float))
+
+
+def shown(data: Any) -> str:
+    """A simple value as text."""
+    return str(data).lower() if isinstance(data, bool) else str(data)
+
+
+def _covers(origins: tuple[Origin, ...], inner: Origin) -> bool:
+    """Whether one of `origins` contains `inner`."""
+    return any(
+        inner.path == outer.path
+        and inner.span is not None
+        and outer.span is not None
+        and outer.span.line <= inner.span.line <= outer.span.end_line
+        for outer in origins
+    )
+
+
+def _lines(text: str) -> list[str]:
+    return [line for line in _AFTER_BREAK.split(text) if line]
+
+
+def _joined(pieces: list[Piece]) -> str:
+    text = "".join(piece for piece, _ in pieces)
+    if "\n" not in text:
+        return text
+    lines: list[Origin] = []
+    has_begun = False
+    for piece, origin in pieces:
+        for part in _lines(piece):
+            if has_begun:
+                lines[-1] = _extended(lines[-1], origin)
+            else:
+                lines.append(origin)
+            has_begun = not part.endswith("\n")
+    return Written(text, tuple(lines))
+
+
+def _extended(begin: Origin, end: Origin) -> Origin:
+    """From the beginning of one place to the end of another one on the same line."""
+    if begin.path != end.path or not begin.span or not end.span or begin.line != end.line:
+        return begin
+    return begin._replace(span=Span(*begin.span[:2], *max(begin.span[2:], end.span[2:])))

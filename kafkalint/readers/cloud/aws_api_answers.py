@@ -1,0 +1,196 @@
+"""Responses of the AWS API as resources of Terraform's provider.
+
+Its answers are close to CloudFormation's properties; what differs is put right here, and
+`aws_shapes` does the rest. Answers are as boto3 gives them: plain data.
+"""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from typing import Any
+
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.readers.cloud import aws_shapes
+from kafkalint.readers.cloud.resource import Resource
+
+Answer = Mapping[str, Any]
+
+
+def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
+    """A `ClusterInfo` of `DescribeClusterV2` or `ListClustersV2`.
+
+    `keys` has the owner of each KMS key by ARN (`KeyManager`: "AWS" or "CUSTOMER"). Every MSK
+    cluster has a key; if it is not in `keys`, its owner is unknown.
+    """
+    name = str(answer.get("ClusterName", ""))
+    properties: dict[str, Any] = {"ClusterName": name, "Tags": answer.get("Tags") or {}}
+    if answer.get("ClusterType") == "SERVERLESS" or "Serverless" in answer:
+        serverless = dict(answer.get("Serverless") or {})
+        properties["ClientAuthentication"] = serverless.get("ClientAuthentication") or {}
+        properties["VpcConfigs"] = [
+            {"SubnetIds": each.get("SubnetIds"), "SecurityGroups": each.get("SecurityGroupIds")}
+            for each in serverless.get("VpcConfigs") or ()
+        ]
+        return _resource("AWS::MSK::ServerlessCluster", properties, name, answer, origin)
+    provisioned = dict(answer.get("Provisioned") or {})
+    software = provisioned.pop("CurrentBrokerSoftwareInfo", None) or {}
+    properties |= {key: value for key, value in provisioned.items() if key not in _NOT_CONFIGURED}
+    properties["KafkaVersion"] = software.get("KafkaVersion")
+    if software.get("ConfigurationArn"):
+        properties["ConfigurationInfo"] = {
+            "Arn": software["ConfigurationArn"],
+            "Revision": software.get("ConfigurationRevision"),
+        }
+    group = dict(properties.get("BrokerNodeGroupInfo") or {})
+    group.pop("ZoneIds", None)
+    if str(group.get("InstanceType", "")).startswith("express."):
+        properties.pop("StorageMode", None)  # filled in by AWS: Express brokers have none
+    properties["BrokerNodeGroupInfo"] = group
+    resource = _resource("AWS::MSK::Cluster", properties, name, answer, origin)
+    return _with_key(resource, keys or {})
+
+
+def configuration(described: Answer, revision: Answer, origin: Origin) -> Resource:
+    """`DescribeConfiguration` with one of its revisions, whose properties are bytes."""
+    text = revision.get("ServerProperties") or b""
+    properties = {
+        "Name": described.get("Name"),
+        "Description": described.get("Description"),
+        "KafkaVersionsList": described.get("KafkaVersions"),
+        "LatestRevision": {"Revision": revision.get("Revision")},
+        "ServerProperties": text.decode(errors="replace") if isinstance(text, bytes) else text,
+    }
+    name = str(described.get("Name", ""))
+    return _resource("AWS::MSK::Configuration", properties, name, described, origin)
+
+
+def scram_secrets(cluster_arn: str, secret_arns: list[str], origin: Origin) -> Resource:
+    """The SCRAM secrets of a cluster from `ListScramSecrets`."""
+    properties = {"ClusterArn": cluster_arn, "SecretArnList": secret_arns}
+    return _resource("AWS::MSK::BatchScramSecret", properties, cluster_arn, {}, origin)
+
+
+def cluster_policy(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
+    """`GetClusterPolicy`."""
+    properties = {"ClusterArn": cluster_arn, "Policy": answer.get("Policy")}
+    return _resource("AWS::MSK::ClusterPolicy", properties, cluster_arn, {}, origin)
+
+
+def topic(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
+    """A topic of `ListTopics` or `DescribeTopic`; its settings are in Base64."""
+    names = ("TopicName", "PartitionCount", "ReplicationFactor", "Configs")
+    properties = {name: answer.get(name) for name in names} | {"ClusterArn": cluster_arn}
+    with suppress(KeyError, ValueError):  # there are none, or they are text already
+        properties["Configs"] = base64.b64decode(str(answer["Configs"]), validate=True).decode()
+    return _resource(
+        "AWS::MSK::Topic", properties, str(answer.get("TopicName", "")), answer, origin
+    )
+
+
+def security_group(answer: Answer, origin: Origin) -> Resource:
+    """One of `DescribeSecurityGroups`; each range of a permission is a rule of its own."""
+    properties = {
+        "GroupName": answer.get("GroupName"),
+        "SecurityGroupIngress": _rules(answer.get("IpPermissions") or ()),
+    }
+    name = str(answer.get("GroupId") or "")
+    return _resource("AWS::EC2::SecurityGroup", properties, name, answer, origin)
+
+
+def _picked(kind: str, named_by: str, names: str) -> Callable[[Answer, Origin], Resource]:
+    """A resource of some members of its answer, under the names that they have there."""
+
+    def made(answer: Answer, origin: Origin) -> Resource:
+        properties = {name: answer.get(name) for name in names.split()}
+        return _resource(kind, properties, str(answer.get(named_by) or ""), answer, origin)
+
+    return made
+
+
+alarm = _picked(
+    "AWS::CloudWatch::Alarm",
+    "AlarmName",
+    """
+    ActionsEnabled AlarmActions AlarmName ComparisonOperator DatapointsToAlarm Dimensions
+    EvaluationPeriods MetricName Metrics Namespace Period Statistic Threshold TreatMissingData
+    """,
+)
+"""One of `DescribeAlarms`' `MetricAlarms`."""
+scalable_target = _picked(
+    "AWS::ApplicationAutoScaling::ScalableTarget",
+    "ResourceId",
+    "MaxCapacity ResourceId ScalableDimension ServiceNamespace",
+)
+"""One of `DescribeScalableTargets`."""
+scaling_policy = _picked(
+    "AWS::ApplicationAutoScaling::ScalingPolicy", "PolicyName", "ResourceId ScalableDimension"
+)
+"""One of `DescribeScalingPolicies`."""
+secret = _picked("AWS::SecretsManager::Secret", "Name", "Name KmsKeyId")
+"""`DescribeSecret`: the secret's name and key, never its value."""
+subnet = _picked("AWS::EC2::Subnet", "SubnetId", "AvailabilityZone AvailabilityZoneId")
+"""One of `DescribeSubnets`."""
+
+_NOT_CONFIGURED = frozenset(
+    {"CustomerActionStatus", "ZookeeperConnectString", "ZookeeperConnectStringTls"}
+)
+_ARNS = ("ClusterArn", "Arn", "ARN", "TopicArn", "SubnetArn", "SecurityGroupArn", "AlarmArn")
+_IDS = ("SubnetId", "GroupId", "Name", "ClusterName", "TopicName")
+
+
+def _resource(kind: str, properties: Answer, name: str, answer: Answer, origin: Origin) -> Resource:
+    type_ = aws_shapes.terraform_type(kind)
+    names = [str(answer[key]) for key in (*_ARNS, *_IDS) if answer.get(key)]
+    return Resource(
+        type=type_,
+        address=f"{type_}.{name}" if name else type_,
+        anchor=origin,
+        arguments=aws_shapes.arguments(kind, _wrapped(properties, origin)),
+        identities=tuple(dict.fromkeys((*names, name) if name else names)),
+    )
+
+
+def _wrapped(data: Any, origin: Origin) -> Value[Any]:
+    """Plain data as nested Values, each with its logical place; null is what is not set."""
+    if isinstance(data, Mapping):
+        members = {}
+        for name, inner in data.items():
+            if inner is not None:
+                logical = f"{origin.logical}.{name}".lstrip(".")
+                members[str(name)] = _wrapped(inner, origin._replace(logical=logical))
+        return Value(members, (origin,))
+    if isinstance(data, (list, tuple)):
+        return Value(tuple(_wrapped(item, origin) for item in data), (origin,))
+    return Value(data, (origin,))
+
+
+def _with_key(resource: Resource, keys: Mapping[str, str]) -> Resource:
+    """The resource with its encryption key only if that is customer managed."""
+    for block in resource.blocks("encryption_info"):
+        value = block.data.get(_KEY) if isinstance(block.data, dict) else None
+        manager = keys.get(value.data) if value is not None else "CUSTOMER"
+        if value is not None and manager == "AWS":
+            block.data[_KEY] = absent(*value.origins)
+        elif value is not None and manager != "CUSTOMER":
+            reason = "the owner of the encryption key is not known"
+            block.data[_KEY] = unknown(reason, *value.origins)
+    return resource
+
+
+_KEY = "encryption_at_rest_kms_key_arn"
+
+
+def _rules(permissions: Any) -> list[dict[str, Any]]:
+    rules: list[dict[str, Any]] = []
+    for permission in permissions:
+        base = {name: permission.get(name) for name in ("IpProtocol", "FromPort", "ToPort")}
+        for listed, inner, name in (
+            ("IpRanges", "CidrIp", "CidrIp"),
+            ("Ipv6Ranges", "CidrIpv6", "CidrIpv6"),
+            ("PrefixListIds", "PrefixListId", "SourcePrefixListId"),
+            ("UserIdGroupPairs", "GroupId", "SourceSecurityGroupId"),
+        ):
+            rules += [{**base, name: each.get(inner)} for each in permission.get(listed) or ()]
+    return rules

@@ -1,0 +1,10 @@
+"""Templates of AWS CloudFormation, also those that CDK and SAM put out."""
+
+from __future__ import annotations
+
+from kafkalint.readers.cloud.cloudformation.template_files import may_be_template
+from kafkalint.readers.interface import reader
+
+NAME = "cloudformation"
+claims = may_be_template
+read = reader("kafkalint.readers.cloud.cloudformation.template_clusters")

@@ -1,0 +1,92 @@
+"""From template files to clusters."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Sequence
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.readers.cloud import platforms
+from kafkalint.readers.cloud.cloudformation import parameter_files
+from kafkalint.readers.cloud.cloudformation.stack_resources import build_stack, left_out
+from kafkalint.readers.cloud.cloudformation.stacks import StackLoader
+from kafkalint.readers.cloud.cloudformation.template_sections import read
+from kafkalint.readers.cloud.cloudformation.template_values import UNDEFINED
+from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+
+_CLUSTERS = ("aws_msk_cluster", "aws_msk_serverless_cluster")
+_MOST_NAMED = 5
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters that the templates describe, and what could not be read of them."""
+    reading = Reading()
+    for stack, notices in read_stacks(files, workspace):
+        if stack is not None:
+            clusters = platforms.clusters(stack).clusters
+            reading.clusters.extend(clusters)
+            if clusters:
+                reading.consumed.update(stack.files)
+        reading.notices.extend(notices)
+    return reading
+
+
+def read_stacks(
+    files: Sequence[SourceFile], workspace: Workspace
+) -> Iterable[tuple[Stack | None, list[Notice]]]:
+    """Every outermost stack, and what there is to say about its files."""
+    opener = StackLoader(workspace, [])
+    broken = []
+    for file in files:
+        try:
+            opener.templates[file.path] = read(file.text)
+        except InputError as problem:
+            opener.templates[file.path] = None
+            broken.append(Notice("unreadable", file.path, problem.line, problem.message))
+    parameters = {
+        name: Value(text, (Origin("--var-file", None, name),), Provenance.SUPPLIED)
+        for name, text in workspace.variables().items()
+    }
+    opened = []
+    for path, template in list(opener.templates.items()):
+        if template is None:
+            continue
+        opener.notices = []
+        try:
+            beside = parameter_files.parameter_values(posixpath.dirname(path), workspace)
+            scopes = opener.open(template, {**beside, **parameters})
+            stack = build_stack(scopes)
+            has_cluster = any(each.type in _CLUSTERS for each in stack.resources)
+            absent = () if has_cluster else left_out(scopes)
+            opened.append((path, stack, [*opener.notices, *absent]))
+        except InputError as problem:
+            broken.append(Notice("unreadable", path, problem.line, problem.message))
+    for path, stack, notices in opened:
+        if path not in opener.inner:
+            yield stack, _together(notices)
+    yield None, broken
+
+
+def _together(notices: list[Notice]) -> list[Notice]:
+    """The names that a template does not have as one notice for each file."""
+    undefined: dict[str, list[Notice]] = {}
+    others = []
+    for notice in notices:
+        if notice.message.endswith(UNDEFINED):
+            undefined.setdefault(notice.path, []).append(notice)
+        else:
+            others.append(notice)
+    for path, same_file in undefined.items():
+        if len(same_file) == 1:
+            others.extend(same_file)
+            continue
+        first, line = same_file[0], min(notice.line for notice in same_file)
+        names = [notice.message.removesuffix(UNDEFINED) for notice in same_file]
+        shown = ", ".join(names[:_MOST_NAMED])
+        more = f" and {len(names) - _MOST_NAMED} more" if len(names) > _MOST_NAMED else ""
+        message = f"{shown}{more} are not parameters or resources of the template"
+        others.append(Notice(first.kind, path, line, message))
+    return others

@@ -1,0 +1,57 @@
+"""Large JSON documents of which a few objects matter, and where these stand."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from typing import Any
+
+from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.regex import regex
+from kafkalint.syntax.text import Lines, Text
+
+_OBJECT = regex(r'"(?:attributes|inputs|outputs|values)"\s*:\s*(?=\{)')
+"""What the objects that matter are called."""
+
+
+def load(text: Text) -> Any:
+    """The data of a document. Raises SyntaxProblem."""
+    line, column = 1, 0
+    try:
+        return json.loads(text.content)
+    except json.JSONDecodeError as error:
+        is_cut = error.pos >= len(text.content.rstrip()) or error.msg.startswith("Unterminated")
+        message = "the file is incomplete" if is_cut else error.msg.lower()
+        line, column = error.lineno, error.colno
+    except RecursionError:
+        message = "nested too deeply"
+    except ValueError:
+        message = "a number has too many digits"
+    raise SyntaxProblem(f"not valid JSON: {message}", path=text.path, line=line, column=column)
+
+
+def inside(data: Any, *path: str) -> Any:
+    """What stands at a path of names; None where nothing does."""
+    for name in path:
+        data = data.get(name) if isinstance(data, dict) else None
+    return data
+
+
+def listed(data: Any) -> Sequence[Any]:
+    """The items of a list; none of anything else."""
+    return data if isinstance(data, list) else ()
+
+
+def parts(text: Text, wanted: Sequence[Any]) -> list[Text]:
+    """The text of each of the `wanted` objects of a document, with its place in the file."""
+    slices: list[Text | None] = [None] * len(wanted)
+    lines, decoder = Lines(text), json.JSONDecoder()
+    for match in _OBJECT.finditer(text.content):
+        data, end = decoder.raw_decode(text.content, match.end())
+        for index, each in enumerate(wanted):
+            if slices[index] is None and each == data:
+                line, column = lines.place(match.end())
+                slices[index] = Text(text.path, text.content[match.end() : end], line, column)
+        if all(slices):
+            break
+    return [each for each in slices if each is not None]

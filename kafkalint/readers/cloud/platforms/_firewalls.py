@@ -1,0 +1,67 @@
+"""Firewall rules of Google Cloud and Azure for machines that run self-managed Kafka."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known
+from kafkalint.model.managed import Ingress
+from kafkalint.readers.cloud.resource import Resource
+from kafkalint.readers.cloud.typed_arguments import items, text
+
+_GOOGLE = "google_compute_firewall"
+_AZURE = ("azurerm_network_security_group", "azurerm_network_security_rule")
+TYPES = frozenset({_GOOGLE, *_AZURE})
+
+_PORTS = regex(r"(\d{1,5})(?:-(\d{1,5}))?")
+_ANY_PORT = "0-65535"
+_ANYWHERE = dict.fromkeys(("*", "Internet", "Any"), "0.0.0.0/0")
+"""What Azure calls every address."""
+
+
+def ingress(firewalls: Iterable[Resource]) -> Iterator[Ingress]:
+    """What their rules let in, by port and address range."""
+    for firewall in firewalls:
+        if firewall.type == _GOOGLE:
+            for allowed in firewall.blocks("allow"):
+                rule = allowed.data if allowed.is_known else {}
+                ports = _listed(rule, "ports") or [known(_ANY_PORT, *allowed.origins)]
+                yield from _pairs(firewall, ports, _listed(firewall.arguments, "source_ranges"))
+            continue
+        for written in firewall.blocks("security_rule") or (known(firewall.arguments),):
+            rule = written.data if written.is_known else {}
+            words = [text(rule.get(key, absent())).or_else("") for key in ("access", "direction")]
+            if words == ["Allow", "Inbound"]:
+                ports = _listed(rule, "destination_port_range", "destination_port_ranges")
+                ranges = _listed(rule, "source_address_prefix", "source_address_prefixes")
+                yield from _pairs(firewall, ports, ranges)
+
+
+def _listed(rule: dict[str, Value[Any]], *keys: str) -> list[Value[str]]:
+    """The texts at the keys, each of which holds one or a list of them."""
+    listed = []
+    for value in (rule[key] for key in keys if key in rule):
+        each = items(value) if isinstance(value.data, tuple) else (value,)
+        listed += [text(item).at(item.origins or value.origins) for item in each or ()]
+    return [each for each in listed if each.is_known]
+
+
+def _pairs(
+    firewall: Resource, ports: Iterable[Value[str]], ranges: Iterable[Value[str]]
+) -> Iterator[Ingress]:
+    for port in ports:
+        match = _PORTS.fullmatch(port.data.replace("*", _ANY_PORT))
+        if match is None:
+            continue
+        first, last = int(match[1]), int(match[2] or match[1])
+        for source in ranges:
+            yield Ingress(
+                firewall.address,
+                (source.origins or (firewall.anchor,))[0],
+                range=source.with_data(_ANYWHERE.get(source.data, source.data)),
+                from_port=port.with_data(first),
+                to_port=port.with_data(last),
+                zookeeper=known(True),
+            )

@@ -1,0 +1,192 @@
+"""Topics, ACLs and listeners of the platforms' Terraform providers, in Kafka's terms."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.sentences import ALL_BROKERS
+from kafkalint.core.values import Origin, Provenance, Value, absent, all_origins, any_of, known
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.model import Acl, Cluster, Listener, Node, RelatedService, Topic
+from kafkalint.readers.cloud.embedded_documents import read_json, read_settings
+from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.readers.cloud.typed_arguments import boolean, integer, items, name, paths, text
+
+ELSEWHERE = "the cluster is described elsewhere"
+MORE_ACLS = "other files may show more ACLs"
+_MADE = regex(
+    r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)\w+\.[\w-]+(?:\[[^\]]*\])?\.\w+\}"
+)
+_NOBODY_SAYS: Value[Any] = absent()
+_CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")
+
+
+def topic(
+    resource: Resource,
+    topic_name: Value[Any],
+    partitions: Value[Any],
+    replicas: Value[Any],
+    settings: Value[Any],
+) -> Topic:
+    """A topic with its settings in a map (or in JSON), whose keys may be written with `_`."""
+    held = settings if isinstance(settings.data, dict) else read_json(settings)
+    config = read_settings(held, "its settings")
+    known_name = text(topic_name)
+    return Topic(
+        str(known_name.or_else(resource.address)),
+        resource.anchor,
+        partitions=integer(partitions),
+        replicas=integer(replicas),
+        settings=config.settings,
+        partial=config.partial,
+        is_protected=protection(resource),
+        unnamed="" if known_name.is_known else known_name.reason or "the name is not known",
+    )
+
+
+def acl(
+    resource: Resource,
+    principal: Value[Any],
+    permission: Value[Any],
+    operation: Value[Any],
+    resource_type: Value[Any],
+    resource_name: Value[Any],
+    pattern: Value[Any] = _NOBODY_SAYS,
+    host: Value[Any] = _NOBODY_SAYS,
+) -> Acl:
+    """One ACL; words become Kafka's own in lower case."""
+    who, allows, what = _shown(principal), _word(permission), _word(operation)
+    kind, of = _word(resource_type), _shown(resource_name)
+    parts = (allows, who, what, kind, of)
+    return Acl(
+        " ".join(str(part.or_else("?")) for part in parts),
+        resource.anchor,
+        principal=who,
+        permission=allows,
+        operation=what,
+        resource_type=kind,
+        resource_name=of,
+        pattern=_word(pattern) if not pattern.is_absent else known("literal", resource.anchor),
+        host=text(host) if not host.is_absent else known("*", resource.anchor),
+    )
+
+
+def _shown(value: Value[Any]) -> Value[str]:
+    """A name, or the address of the resource that defines it.
+
+    A text with such an address ("User:${account.orders.id}") is known, since it is unique.
+    """
+    if value.is_unknown and isinstance(value.data, str) and _MADE.fullmatch(value.data):
+        return known(str(value.data), *value.origins)
+    return name(value)
+
+
+def _word(value: Value[Any]) -> Value[str]:
+    """ "transactional_id" of "TRANSACTIONAL_ID" and of "TransactionalID"."""
+    return text(value).map(lambda word: _CAPITALS.sub("_", word).lower())
+
+
+def listener(
+    node: Node, named: str, port: Value[int], protocol: Value[str], is_client: bool = True
+) -> Listener:
+    """A listener that a platform opens, for clients or between brokers."""
+    where: Origin = protocol.origins[0] if protocol.origins else node.anchor
+    return Listener(
+        named,
+        where,
+        node=node,
+        protocol=protocol,
+        host=known("", node.anchor),
+        port=port,
+        advertised_host=absent(node.anchor),
+        advertised_port=port,
+        is_controller=known(False, where),
+        is_inter_broker=known(not is_client, where),
+        is_client=known(is_client, where),
+    )
+
+
+def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
+    """One node for all brokers of a platform that decides on their number."""
+    return Node(
+        name=ALL_BROKERS,
+        anchor=anchor,
+        settings=settings,
+        explicit_directories=(),
+        files=(anchor.path,),
+    )
+
+
+def with_listener(
+    cluster: Cluster, protocol: str, port: int, reason: str, named: str = ""
+) -> Cluster:
+    """Return the cluster with the platform's only listener; `reason` explains its protocol."""
+    (node,) = cluster.nodes
+    value = by_platform(protocol, reason, node.anchor)
+    opened = listener(node, named or protocol, known(port, node.anchor), value)
+    return replace(cluster, nodes=(replace(node, explicit_listeners=(opened,)),))
+
+
+def by_platform(data: Any, reason: str, *origins: Origin) -> Value[Any]:
+    """A value that the platform sets by itself."""
+    return Value(data, origins, Provenance.PLATFORM, reason)
+
+
+def elsewhere(stack: Stack, title: str, platform: str, parts: Sequence[Resource]) -> dict[str, Any]:
+    """What a cluster is called and known by whose parts are here, and which itself is not."""
+    return {
+        "name": title,
+        "anchor": parts[0].anchor,
+        "id": f"{stack.name}#{platform}",
+        "unknown_nodes_reason": ELSEWHERE,
+        "files": paths(parts),
+    }
+
+
+def with_logins(
+    stack: Stack, provider: str, platform: str, clusters: Iterable[Cluster]
+) -> Iterator[Cluster]:
+    """The clusters, the first one with the secrets in the provider's configuration.
+
+    Without any, such secrets are all that is known of a cluster.
+    """
+    logins = list(stack.of_type(f"provider.{provider}"))
+    holders = tuple(_login(login, provider) for login in logins)
+    described = [*clusters]
+    if described:
+        first, *others = described
+        files = tuple(dict.fromkeys((*first.files, *paths(logins))))
+        yield replace(first, related_services=(*first.related_services, *holders), files=files)
+        yield from others
+    elif any(v.is_known and v.sensitive for holder in holders for v in holder.settings.values()):
+        yield Cluster(
+            **elsewhere(stack, f"the cluster of {holders[0].name}", f"provider.{provider}", logins),
+            platform=platform,
+            related_services=holders,
+        )
+
+
+def _login(resource: Resource, provider: str) -> RelatedService:
+    """What a provider logs in with, and what Mongey's one says of the connection."""
+    arguments = resource.arguments
+    settings = {key: text(arguments[key]).as_secret() for key in arguments if is_sensitive(key)}
+    if provider == "kafka":
+        settings["tls_enabled"] = by_platform("true", "the provider uses TLS", resource.anchor)
+    for key in ("tls_enabled", "skip_tls_verify", "ca_cert", "ca_cert_file", "sasl_mechanism"):
+        if key in arguments:
+            settings[key] = text(arguments[key])
+    addresses = [text(item) for item in items(resource.value("bootstrap_servers")) or ()]
+    if addresses and all(each.is_known for each in addresses):
+        listed = ",".join(each.data for each in addresses)
+        settings["bootstrap.servers"] = known(listed, *all_origins(addresses))
+    return RelatedService(f"provider {provider}", resource.anchor, settings=settings)
+
+
+def protection(resource: Resource, *arguments: str) -> Value[bool]:
+    """Protection against accidental deletion, by the tool or by one of `arguments`."""
+    values = (boolean(resource.value(argument)) for argument in arguments)
+    guards = [*resource.guards.values(), *(value for value in values if not value.is_absent)]
+    return any_of(guards) if guards else known(False, *resource.places)

@@ -1,0 +1,105 @@
+"""Aiven for Apache Kafka: TLS always, and a plan that decides how many brokers there are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, absent, known
+from kafkalint.knowledge import platforms, versions
+from kafkalint.model import Cluster
+from kafkalint.model.managed import Managed
+from kafkalint.readers.cloud.embedded_documents import read_settings
+from kafkalint.readers.cloud.platforms import _kafka
+from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.readers.cloud.typed_arguments import boolean, paths, refers_to, text
+
+TYPES = frozenset({"aiven_kafka", "aiven_kafka_topic", "aiven_kafka_acl"})
+_SERVICE = "aiven"
+_REMOTE = "remote.log.storage.system.enable"  # of tiered_storage, with whatever else it takes
+
+
+def clusters(stack: Stack) -> Iterator[Cluster]:
+    """The clusters of `stack`, and one for topics and ACLs whose cluster is defined elsewhere."""
+    return _kafka.with_logins(stack, "aiven", _SERVICE, _clusters(stack))
+
+
+def _clusters(stack: Stack) -> Iterator[Cluster]:
+    described = list(stack.of_type("aiven_kafka"))
+    left = list(stack.of_type("aiven_kafka_topic", "aiven_kafka_acl"))
+    for resource in described:
+        parts = []
+        for part in left:
+            service = part.value("service_name")
+            if refers_to(service, resource) or (len(described) == 1 and not service.is_known):
+                parts.append(part)
+        left = [part for part in left if part not in parts]
+        yield _cluster(stack, resource, parts)
+    if left:
+        title = "an Aiven cluster that is described elsewhere"
+        yield Cluster(
+            **_kafka.elsewhere(stack, title, _SERVICE, left),
+            **_objects(left),
+            platform=_SERVICE,
+            managed=Managed(_SERVICE),
+        )
+
+
+def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster:
+    settings = read_settings(_dotted(resource, "kafka_user_config", "kafka"), "kafka").settings
+    tiered = boolean(resource.value("kafka_user_config", "tiered_storage", "enabled"))
+    if tiered.is_known and not tiered.data:
+        settings[_REMOTE] = known("false", *tiered.origins)
+    settings["listener.name.ssl.ssl.client.auth"] = _kafka.by_platform(
+        "required", "Aiven asks for certificates", resource.anchor
+    )
+    node = _kafka.all_brokers(resource.anchor, settings)
+    version = text(resource.value("kafka_user_config", "kafka_version"))
+    node = replace(
+        node,
+        version=version.map(versions.minor),
+        partial="Aiven's defaults are not known",
+        open_keys=platforms.described(_SERVICE).keys | {_REMOTE},
+    )
+    cluster = Cluster(
+        name=str(text(resource.value("service_name")).or_else(resource.address)),
+        anchor=resource.anchor,
+        id=f"{stack.name}#{resource.address}",
+        platform=_SERVICE,
+        nodes=(node,),
+        files=paths((resource, *parts)),
+        **_objects(parts),
+        unknown_acls_reason=_kafka.MORE_ACLS,
+        managed=Managed(
+            _SERVICE,
+            tier=text(resource.value("plan")),
+            authentication={"mtls": _kafka.by_platform(True, "Aiven gives out certificates")},
+            deletion_protection=_kafka.protection(resource, "termination_protection"),
+        ),
+    )
+    return _kafka.with_listener(cluster, "SSL", 9092, "Aiven has no listener without TLS")
+
+
+def _dotted(resource: Resource, *path: str) -> Value[Any]:
+    """A block of settings with Kafka's own keys."""
+    for block in resource.blocks(*path):
+        return block.map(lambda held: {key.replace("_", "."): held[key] for key in held})
+    return absent(resource.anchor)
+
+
+def _objects(parts: list[Resource]) -> dict[str, Any]:
+    """The topics and ACLs; these allow "admin", "read", "readwrite" or "write" on topics."""
+    topics, acls = [], []
+    for each in parts:
+        if each.type == "aiven_kafka_topic":
+            named, partitions = each.value("topic_name"), each.value("partitions")
+            replicas, settings = each.value("replication"), _dotted(each, "config")
+            topics.append(_kafka.topic(each, named, partitions, replicas, settings))
+        else:
+            user = text(each.value("username")).map(lambda name: f"User:{name}")
+            permission = text(each.value("permission"))
+            operation = permission.map(lambda word: "all" if word == "admin" else word)
+            allow, topic = known("allow", each.anchor), known("topic", each.anchor)
+            acls.append(_kafka.acl(each, user, allow, operation, topic, each.value("topic")))
+    return {"declared_topics": tuple(topics), "acls": tuple(acls)}

@@ -1,0 +1,226 @@
+"""Clusters of Confluent Cloud, from resources of its Terraform provider."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.knowledge import platforms
+from kafkalint.model import Cluster
+from kafkalint.model.managed import Credential, Grant, Managed
+from kafkalint.readers.cloud.platforms import _kafka
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.readers.cloud.typed_arguments import belongs_to, integer, name, paths, text
+
+_NAMED_BY = {
+    "confluent_kafka_topic": "kafka_cluster",
+    "confluent_kafka_acl": "kafka_cluster",
+    "confluent_api_key": "managed_resource",
+    "confluent_role_binding": "",
+}
+"""The parts of a cluster, and the block that says of which; role bindings are the first one's."""
+TYPES = frozenset({"confluent_kafka_cluster", "provider.confluent", *_NAMED_BY})
+_SERVICE = "confluent-cloud"
+_TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")
+_ZONES = {"SINGLE_ZONE": 1, "LOW": 1, "MULTI_ZONE": 3, "HIGH": 3}
+_ALWAYS_PUBLIC = ("basic", "standard")
+_ATTACHMENTS = ("confluent_private_link_attachment", "confluent_access_point")
+_ACL = (
+    *("principal", "permission", "operation"),
+    *("resource_type", "resource_name", "pattern_type", "host"),
+)
+
+
+def clusters(stack: Stack) -> Iterator[Cluster]:
+    """The clusters of `stack`, and one for resources whose cluster is defined elsewhere."""
+    return _kafka.with_logins(stack, "confluent", _SERVICE, _clusters(stack))
+
+
+def _clusters(stack: Stack) -> Iterator[Cluster]:
+    described = list(stack.of_type("confluent_kafka_cluster"))
+    left = list(stack.of_type(*_NAMED_BY))
+    for number, cluster in enumerate(described):
+        own = []
+        for part in left:
+            block = _NAMED_BY[part.type]
+            alone = number == 0 if block != "kafka_cluster" else len(described) == 1
+            if belongs_to(part.value(block, "id"), cluster, alone):
+                own.append(part)
+        left = [part for part in left if part not in own]
+        yield _cluster(stack, cluster, own)
+    if left:
+        title = "a Confluent Cloud cluster that is described elsewhere"
+        yield Cluster(
+            **_kafka.elsewhere(stack, title, _SERVICE, left),
+            **_objects(left),
+            platform=_SERVICE,
+            managed=Managed(_SERVICE, grants=_grants(left), credentials=_credentials(stack, left)),
+        )
+
+
+def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster:
+    platform = platforms.described(_SERVICE)
+    tier = _tier(resource)
+    availability = text(resource.value("availability"))
+    settings = platforms.settings(platform, absent(), absent(), resource.anchor)
+    node = _kafka.all_brokers(resource.anchor, settings)
+    cluster = Cluster(
+        name=str(text(resource.value("display_name")).or_else(resource.address)),
+        anchor=resource.anchor,
+        id=f"{stack.name}#{resource.address}",
+        platform=_SERVICE,
+        nodes=(node,),
+        files=paths((resource, *parts)),
+        **{**_objects(parts), "unknown_acls_reason": stack.partial or _kafka.MORE_ACLS},
+        managed=Managed(
+            _SERVICE,
+            tier=tier,
+            availability=availability,
+            capacity=integer(resource.value("dedicated", "cku")),
+            zones=_zones(availability),
+            encryption_key=name(resource.value("byok_key", "id")),
+            authentication={
+                "api-key": _kafka.by_platform(True, "Confluent Cloud requires API keys")
+            },
+            public=_public(stack, resource, tier),
+            network=name(resource.value("network", "id")),
+            deletion_protection=_kafka.protection(resource, "deletion_protection"),
+            grants=_grants(parts),
+            credentials=_credentials(stack, parts),
+        ),
+    )
+    return _kafka.with_listener(cluster, "SASL_SSL", 9092, "Confluent Cloud has only this listener")
+
+
+def _tier(resource: Resource) -> Value[str]:
+    for tier in _TIERS:
+        value = resource.value(tier)
+        if value.is_known and value.data != ():
+            return known(tier, *value.origins)
+        if value.is_unknown:
+            return unknown(value.reason, *value.origins)
+    return absent(resource.anchor)
+
+
+def _zones(availability: Value[str]) -> Value[int]:
+    if availability.is_known and availability.data not in _ZONES:
+        reason = f"the number of zones for {availability.data} is not known"
+        return unknown(reason, *availability.origins)
+    return availability.map(lambda word: _ZONES[word])
+
+
+def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
+    """Whether its endpoint is on the internet."""
+    if not tier.is_known:
+        return unknown(tier.reason or "its type is not known", *tier.origins)
+    if tier.data in _ALWAYS_PUBLIC:
+        return _kafka.by_platform(True, f"{tier.data} clusters are always public", *tier.origins)
+    if tier.data == "dedicated":
+        network = resource.value("network")
+        if network.is_unknown:
+            return unknown(network.reason, *network.origins)
+        is_public = network.is_absent or network.data == ()
+        return known(is_public, *(tier if is_public else network).origins)
+    for attachment in stack.of_type(*_ATTACHMENTS):
+        return known(False, attachment.anchor)
+    return unknown("its network may be defined elsewhere", *tier.origins)
+
+
+def _of(resources: list[Resource], *types: str) -> list[Resource]:
+    return [each for each in resources if each.type in types]
+
+
+def _objects(parts: list[Resource]) -> dict[str, Any]:
+    """The topics and ACLs among the parts of a cluster."""
+    topics = (
+        _kafka.topic(
+            each,
+            each.value("topic_name"),
+            each.value("partitions_count"),
+            known(3, each.anchor),
+            each.value("config"),
+        )
+        for each in _of(parts, "confluent_kafka_topic")
+    )
+    acls = (_kafka.acl(each, *map(each.value, _ACL)) for each in _of(parts, "confluent_kafka_acl"))
+    return {
+        "declared_topics": tuple(topics),
+        "acls": tuple(acls),
+        "unknown_acls_reason": _kafka.MORE_ACLS,
+    }
+
+
+def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
+    """API keys, and credentials in topics and ACLs themselves."""
+    keys = {each.address: each for each in stack.of_type("confluent_api_key")}
+    credentials = [
+        Credential(
+            str(text(each.value("display_name")).or_else(each.address)),
+            each.anchor,
+            kind="api-key",
+            owner_kind=_owner_kind(each),
+            owner=name(each.value("owner", "id")),
+        )
+        for each in _of(parts, "confluent_api_key")
+    ]
+    for each in _of(parts, "confluent_kafka_topic", "confluent_kafka_acl"):
+        for block in each.blocks("credentials"):
+            if block.is_known:
+                secret, label = (block.data.get(key, absent()) for key in ("secret", "key"))
+                key = keys.get(name(label).or_else(""))
+                credentials.append(
+                    Credential(
+                        f"credentials of {each.address}",
+                        (secret.origins or block.origins or (each.anchor,))[0],
+                        kind="inline",
+                        label=name(label),
+                        scope=_scope(key) if key else None,
+                        target=_address(each.value("kafka_cluster", "id")).at((each.anchor,)),
+                        secret=text(secret).as_secret(),
+                    )
+                )
+    return tuple(credentials)
+
+
+def _scope(key: Resource) -> Value[str]:
+    managed = key.value("managed_resource", "id")
+    return absent(key.anchor) if managed.is_absent else _address(managed)
+
+
+def _address(value: Value[Any]) -> Value[str]:
+    if isinstance(value.data, Reference):
+        return name(value)
+    return unknown(_kafka.ELSEWHERE, *value.origins)
+
+
+def _owner_kind(key: Resource) -> Value[str]:
+    """ "ServiceAccount" or "User", from the owner's kind or from its reference."""
+    owner, kind = key.value("owner", "id"), key.value("owner", "kind")
+    reference = owner if kind.is_absent else kind
+    if reference.is_known and isinstance(reference.data, Reference):
+        is_account = "service_account" in reference.data.address
+        return reference.with_data("ServiceAccount" if is_account else "User")
+    return text(kind)
+
+
+def _grants(parts: list[Resource]) -> tuple[Grant, ...]:
+    return tuple(
+        Grant(
+            each.address,
+            each.anchor,
+            kind="role-binding",
+            principals=_listed(each.value("principal")),
+            actions=_listed(text(each.value("role_name"))),
+            resources=_listed(each.value("crn_pattern")),
+            has_condition=known(False, each.anchor),
+        )
+        for each in _of(parts, "confluent_role_binding")
+    )
+
+
+def _listed(value: Value[Any]) -> Value[tuple[str, ...]]:
+    """A text alone in a list; one that holds the address of a resource is known."""
+    if value.is_unknown and isinstance(value.data, str):
+        return known((str(value.data),), *value.origins)
+    return name(value).map(lambda shown: (shown,))

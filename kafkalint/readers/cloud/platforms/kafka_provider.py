@@ -1,0 +1,116 @@
+"""Mongey's Terraform provider for Kafka: topics, ACLs and users of an existing cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import chain
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value
+from kafkalint.model import Acl, Cluster, RelatedService
+from kafkalint.model.managed import Managed
+from kafkalint.readers.cloud.embedded_documents import read_settings
+from kafkalint.readers.cloud.platforms import _kafka
+from kafkalint.readers.cloud.resource import Resource, Stack
+from kafkalint.readers.cloud.typed_arguments import decimal, items, text
+
+_RESOURCES = ("kafka_topic", "kafka_acl", "kafka_user_scram_credential", "kafka_quota")
+_CONNECTORS = {
+    "aws_mskconnect_connector": "connector_configuration",
+    "aws_mskconnect_worker_configuration": "properties_file_content",
+    "kafka-connect_connector": "config",
+}
+TYPES = frozenset({*_RESOURCES, *_CONNECTORS, "provider.kafka"})
+_CONFLUENT = "confluent-cloud"
+_TOPIC = ("name", "partitions", "replication_factor", "config")
+_OWNER = ("acl_principal", "acl_permission_type", "acl_operation")
+
+
+def clusters(stack: Stack) -> Iterator[Cluster]:
+    """The cluster to which the provider connects."""
+    return _kafka.with_logins(stack, "kafka", "kafka", _clusters(stack))
+
+
+def _clusters(stack: Stack) -> Iterator[Cluster]:
+    resources = list(stack.of_type(*_RESOURCES))
+    if resources:
+        topics = stack.of_type("kafka_topic")
+        is_confluents = any(
+            ".confluent.cloud" in (text(each).or_else("") or "") for each in _addresses(stack)
+        )
+        named = _kafka.elsewhere(stack, "the cluster of these topics and ACLs", "kafka", resources)
+        yield Cluster(
+            **{**named, "unknown_nodes_reason": "the brokers are described elsewhere"},
+            platform=_CONFLUENT if is_confluents else "kafka",
+            managed=Managed(_CONFLUENT) if is_confluents else None,
+            declared_topics=tuple(_kafka.topic(each, *map(each.value, _TOPIC)) for each in topics),
+            related_services=(
+                *map(_user, stack.of_type("kafka_user_scram_credential")),
+                *map(_connector, stack.of_type(*_CONNECTORS)),
+            ),
+            quotas=dict(chain.from_iterable(map(_quotas, stack.of_type("kafka_quota")))),
+            acls=tuple(map(_acl, stack.of_type("kafka_acl"))),
+            unknown_acls_reason=_kafka.MORE_ACLS,
+        )
+
+
+def with_their_topics(stack: Stack, clusters: Sequence[Cluster]) -> list[Cluster]:
+    """The clusters of one stack; its only one has the topics and ACLs that the provider makes.
+
+    Where the provider is configured with other addresses, they stay apart.
+    """
+    objects = [each for each in clusters if each.platform == "kafka" and not each.nodes]
+    others = [each for each in clusters if each not in objects]
+    if len(objects) != 1 or len(others) != 1 or others[0].declared_topics:
+        return [*clusters]
+    if any(text(each).is_known for each in _addresses(stack)):
+        return [*clusters]
+    [cluster], [made] = others, objects
+    return [
+        replace(
+            cluster,
+            declared_topics=made.declared_topics,
+            quotas=made.quotas,
+            acls=(*cluster.acls, *made.acls),
+            unknown_acls_reason=cluster.unknown_acls_reason or made.unknown_acls_reason,
+            related_services=(*cluster.related_services, *made.related_services),
+            files=tuple(dict.fromkeys((*cluster.files, *made.files))),
+        )
+    ]
+
+
+def _addresses(stack: Stack) -> list[Value[Any]]:
+    """The brokers that the provider connects to."""
+    providers = stack.of_type("provider.kafka")
+    return [each for one in providers for each in items(one.value("bootstrap_servers")) or ()]
+
+
+def _acl(resource: Resource) -> Acl:
+    prefix = "acl_" if resource.has("acl_resource_type") else ""  # of older versions
+    names = (f"{prefix}resource_type", f"{prefix}resource_name")
+    rest = ("resource_pattern_type_filter", "acl_host")
+    return _kafka.acl(resource, *map(resource.value, (*_OWNER, *names, *rest)))
+
+
+def _connector(resource: Resource) -> RelatedService:
+    """A connector or the workers that run it, with the topics that it names."""
+    written = read_settings(resource.value(_CONNECTORS[resource.type]), "its settings").settings
+    topics = {key: value for key, value in written.items() if key.endswith(".topic")}
+    return RelatedService(resource.address, resource.anchor, settings=topics)
+
+
+def _quotas(resource: Resource) -> Iterator[tuple[str, Value[float]]]:
+    """The bytes a second that clients may write and read."""
+    kind, name = (text(resource.value(f"entity_{part}")).or_else("") for part in ("type", "name"))
+    limits = read_settings(resource.value("config"), "its limits").settings
+    for key in ("producer_byte_rate", "consumer_byte_rate"):
+        if key in limits:
+            yield f"{key} of {kind} {name or '<default>'}", decimal(limits[key])
+
+
+def _user(resource: Resource) -> RelatedService:
+    name = text(resource.value("username")).or_else(resource.address)
+    password = text(resource.value("password"))
+    settings = {} if password.is_absent else {"password": password.as_secret()}
+    return RelatedService(f"user {name}", resource.anchor, settings=settings)

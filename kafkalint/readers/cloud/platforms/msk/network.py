@@ -1,0 +1,153 @@
+"""Network of an MSK cluster: subnets, zones, security groups."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model.managed import Ingress
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.readers.cloud.typed_arguments import integer, items, refers_to, text
+
+_RULES = ("aws_security_group_rule", "aws_vpc_security_group_ingress_rule")
+_RANGES = ("cidr_blocks", "ipv6_cidr_blocks", "cidr_ipv4", "cidr_ipv6")
+_BLANK = regex(r"[xX]{3}|[<>]|\.\.|\?\?")
+_PORTS = ("from_port", "to_port")
+_ANY = known(0), known(65535)
+
+
+def zones(
+    stack: Stack, cluster: Resource, brokers: Value[int], *path: str
+) -> Value[tuple[str, ...]]:
+    """The zone of each client subnet, in order.
+
+    MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own.
+    """
+    listed = cluster.value(*path)
+    if not listed.is_known or listed.data == ():  # an empty default is meant to be overridden
+        return _from_broker_count(brokers, listed)
+    subnets = enumerate(items(listed) or (), 1)
+    return known(tuple(_zone(stack, item, n) for n, item in subnets), *listed.origins)
+
+
+def _from_broker_count(brokers: Value[int], listed: Value[Any]) -> Value[tuple[str, ...]]:
+    """Two or three zones, whichever divides the number of brokers; unknown if both do."""
+    number = brokers.or_else(0)
+    counts = [count for count in (2, 3) if number and number % count == 0]
+    if len(counts) != 1:
+        return unknown(listed.reason or "the subnets are not known", *listed.origins)
+    names = tuple(f"zone {index + 1}" for index in range(counts[0]))
+    reason = f"MSK supports {number} brokers only in {counts[0]} zones"
+    return known(names, *brokers.origins, reason=reason)
+
+
+def _zone(stack: Stack, item: Value[Any], number: int) -> str:
+    subnet = stack.find(item, "aws_subnet")
+    if subnet is not None:
+        for argument in ("availability_zone", "availability_zone_id"):
+            zone = subnet.value(argument)
+            if zone.is_known and isinstance(zone.data, str):
+                return zone.data
+        return subnet.address
+    if isinstance(item.data, Reference):
+        return f"{item.data.address}.{item.data.attribute}".rstrip(".")
+    named = item.is_known and _BLANK.search(str(item.data)) is None  # else "subnet-xxxx", twice
+    return str(item.data) if named else f"the zone of subnet {number}"
+
+
+def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
+    """Inbound rules for address ranges in the cluster's security groups."""
+    groups = [
+        group
+        for item in items(cluster.value(*path)) or ()
+        if (group := stack.find(item, "aws_security_group")) is not None
+    ]
+    yield from of_groups(stack, groups, _has_zookeeper(cluster))
+
+
+def of_groups(
+    stack: Stack, groups: Iterable[Resource], zookeeper: Value[bool]
+) -> Iterator[Ingress]:
+    """Inbound rules for address ranges in security groups, of which ZooKeeper may have the same."""
+    for group in groups:
+        for number, block in enumerate(group.blocks("ingress"), 1):
+            if block.is_known:
+                name = f"ingress {number} of {group.address}"
+                yield from _ranges(name, block.data, block.origins, zookeeper)
+        for rule in _rules(stack, group):
+            if not rule.uncertain:
+                yield from _ranges(rule.address, rule.arguments, (rule.anchor,), zookeeper)
+
+
+def open_ports(stack: Stack, cluster: Resource, *path: str) -> Value[tuple[tuple[int, int], ...]]:
+    """The ports that its security groups open; unknown where nothing here opens one.
+
+    Terraform removes what is not among the `ingress` blocks of a group, if there are any.
+    """
+    ranges: list[tuple[int, int]] = []
+    origins: list[Origin] = []
+    for item in items(cluster.value(*path)) or (unknown("the security groups are not known"),):
+        group = stack.find(item, "aws_security_group")
+        blocks = group.blocks("ingress") if group is not None else ()
+        if group is not None and not blocks:
+            blocks = tuple(known(rule.arguments, rule.anchor) for rule in _rules(stack, group))
+        for block in blocks or (unknown("more ports may be open", *item.origins),):
+            rule = block.data if block.is_known else {}
+            first, last = (integer(rule.get(key, unknown("not set"))) for key in _PORTS)
+            protocol = rule.get("protocol", rule.get("ip_protocol"))
+            is_open = protocol is not None and str(protocol.data) in ("-1", "all")
+            if not block.is_known or not (is_open or (first.is_known and last.is_known)):
+                return unknown("a rule of its security group is not known", *block.origins)
+            ranges.append((0, 65535) if is_open else (first.data, last.data))
+            origins += first.origins
+    return known(tuple(ranges), *origins)
+
+
+def _rules(stack: Stack, group: Resource) -> Iterator[Resource]:
+    """The inbound rules of a security group that are resources of their own."""
+    for rule in stack.of_type(*_RULES):
+        is_inbound = rule.value("type").or_else("ingress") == "ingress"
+        if is_inbound and refers_to(rule.value("security_group_id"), group):
+            yield rule
+
+
+def _has_zookeeper(cluster: Resource) -> Value[bool]:
+    """Whether its ZooKeeper nodes use the brokers' security groups, as they do by default.
+
+    https://docs.aws.amazon.com/msk/latest/developerguide/zookeeper-security-group.html
+    """
+    if cluster.type != "aws_msk_cluster":
+        return known(False, cluster.anchor)
+    version = text(cluster.value("kafka_version"))
+    return version.map(
+        lambda word: ".kraft" not in word and (versions.parts(word) or (4, 0)) < (4, 0)
+    )
+
+
+def _ranges(
+    name: str,
+    rule: dict[str, Value[Any]],
+    origins: tuple[Origin, ...],
+    zookeeper: Value[bool],
+) -> Iterator[Ingress]:
+    protocol = rule.get("protocol", rule.get("ip_protocol"))
+    first, last = rule.get("from_port"), rule.get("to_port")
+    everything = protocol is not None and str(protocol.data) in ("-1", "all")
+    low, high = _ANY
+    if not everything and first is not None and last is not None:
+        low, high = integer(first), integer(last)
+    for argument in _RANGES:
+        value = rule.get(argument, absent())
+        for item in [value] if value.is_unknown else items(value) or ():
+            place = item.origins or value.origins or origins
+            yield Ingress(
+                name,
+                place[0],
+                range=text(item).at(place),
+                from_port=low,
+                to_port=high,
+                zookeeper=zookeeper,
+            )

@@ -1,0 +1,116 @@
+"""From programs, previews and stacks to clusters."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin
+from kafkalint.readers.cloud import platforms
+from kafkalint.readers.cloud.pulumi import exported_stacks
+from kafkalint.readers.cloud.pulumi.files import is_project, speaks_of_kafka
+from kafkalint.readers.cloud.pulumi.programs import Program
+from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping
+
+PROGRAM = (
+    "a Pulumi program for {} is not evaluated: "
+    "check the output of `pulumi preview --json` or `pulumi stack export`"
+)
+_PROGRAMS = (".ts", ".js", ".mjs", ".py", ".go", ".cs", ".fs", ".java")
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters that the files describe, and what could not be read of them."""
+    reading = Reading()
+    for stack in read_stacks(files, workspace, reading.notices):
+        described = platforms.clusters(stack)
+        reading.clusters.extend(described.clusters)
+        reading.notices.extend(described.notices)
+        if described.clusters:
+            reading.consumed.update(stack.files)
+    return reading
+
+
+def read_stacks(
+    files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
+) -> Iterator[Stack]:
+    """The resources of every program, preview and stack."""
+    described: set[str] = set()
+    languages: list[tuple[str, Text]] = []
+    for file in files:
+        stack = None
+        try:
+            if file.text.content.lstrip("\ufeff \t\r\n").startswith("{"):
+                stack = _of_stack(file.text)
+                described.add(posixpath.dirname(file.path))
+            elif is_project(file.path):
+                root = _root(file.text)
+                runtime = _runtime(root)
+                if not runtime:
+                    stack = _of_program(file.text, root, workspace)
+                elif _speaks_of_kafka(file.text, workspace):
+                    languages.append((runtime, file.text))
+        except InputError as problem:
+            notices.append(Notice("unreadable", file.path, problem.line, problem.message))
+        if stack is not None:
+            yield stack
+    for runtime, text in languages:
+        if posixpath.dirname(text.path) not in described:
+            notices.append(Notice("skipped", text.path, 1, PROGRAM.format(runtime)))
+
+
+def _speaks_of_kafka(project: Text, workspace: Workspace) -> bool:
+    """Whether the project or a program beside it names Kafka or a service that is one."""
+    if speaks_of_kafka(project.content.encode()):
+        return True
+    for path in workspace.list(posixpath.dirname(project.path)):
+        if path.endswith(_PROGRAMS):
+            try:
+                text = workspace.read(path)
+            except InputError:
+                continue
+            if text is not None and speaks_of_kafka(text.plain.encode()):
+                return True
+    return False
+
+
+def _of_stack(text: Text) -> Stack | None:
+    states = exported_stacks.read(text)
+    if not states:
+        return None
+    by_urn = {state.urn: state for state in states}
+    resources = tuple(exported_stacks.resource(state, by_urn) for state in states)
+    parts = states[0].urn.split("::")
+    name = parts[1] if len(parts) > 2 else posixpath.basename(text.path)
+    return Stack(name, text.origin(1, 1, 1, 2), resources, (text.path,))
+
+
+def _root(text: Text) -> Mapping | None:
+    documents = yaml.read(text)
+    root = documents[0].root if documents else None
+    return root if isinstance(root, Mapping) else None
+
+
+def _runtime(project: Mapping | None) -> str:
+    """The language of a project's program, "" for YAML."""
+    name = project and (project.word("runtime") or project.word("runtime", "name"))
+    return name if name and name != "yaml" else ""
+
+
+def _of_program(text: Text, root: Mapping | None, workspace: Workspace) -> Stack | None:
+    if root is None:
+        return None
+    program = Program(text.path, root)
+    resources = tuple(program.resources())
+    workspace.concealed.update(program.secrets)
+    if not resources:
+        return None
+    section = root.entries["resources"].key
+    name = root.word("name") or posixpath.basename(posixpath.dirname(text.path))
+    return Stack(name, Origin(text.path, section.span, "resources"), resources, (text.path,))

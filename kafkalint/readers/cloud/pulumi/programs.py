@@ -1,0 +1,157 @@
+"""Programs in YAML: their variables and resources, and what expressions stand for.
+
+Functions (`fn::…`) and the configuration of stacks stay unknown; `pulumi preview --json` has what
+becomes of them. https://www.pulumi.com/docs/iac/languages-sdks/yaml/yaml-language-reference/
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.errors import LimitExceeded
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.readers.cloud.assembled_text import assembled, filled, written
+from kafkalint.readers.cloud.pulumi_names import resource_arguments, terraform_type
+from kafkalint.readers.cloud.resource import Reference, Resource, identities, snake, used_at
+from kafkalint.syntax import scalar
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+
+MAX_DEPTH = 80
+MAX_STEPS = 100_000
+_INTERPOLATION = regex(r"\$(\$?)\{([^{}]*)\}")
+_STEP = regex(r"\.?([A-Za-z_$][\w:-]*)|\[(\d{1,9})\]|\[\"([^\"]*)\"\]")
+_GUARDS = {"protect": "protect", "retainOnDelete": "retain"}
+
+
+class Program:
+    """One project; `secrets` are the texts that its resources have got from `fn::secret`."""
+
+    def __init__(self, path: str, root: Mapping) -> None:
+        self.path = path
+        self.declared = root.mapping("resources") or Mapping(path, root.span)
+        self._variables = root.mapping("variables") or Mapping(path, root.span)
+        self.secrets: set[str] = set()
+        self._known: dict[str, Value[Any]] = {}
+        self._steps = 0
+
+    def resources(self) -> Iterator[Resource]:
+        """The resources that it declares, in Terraform's names. Raises LimitExceeded."""
+        for entry in self.declared:
+            body = entry.value if isinstance(entry.value, Mapping) else Mapping("", entry.span)
+            name = entry.key.text
+            kind = terraform_type(body.word("type")) if "get" not in body else ""
+            if not kind:
+                continue
+            anchor = Origin(entry.key.path, entry.key.span, f"resources.{name}")
+            held: Value[Any] = Value({}, (anchor,))
+            if "properties" in body:
+                properties = body.entries["properties"]
+                place = properties.origin._replace(logical=f"{anchor.logical}.properties")
+                held = self.evaluate(properties.value, place)
+            arguments = resource_arguments(kind, held)
+            yield Resource(
+                type=kind,
+                address=name,
+                anchor=anchor,
+                arguments=arguments,
+                partial=held.reason if held.is_unknown else "",
+                identities=identities(arguments),
+                guards=dict(self._guards(body)),
+            )
+
+    def _guards(self, body: Mapping) -> Iterator[tuple[str, Value[bool]]]:
+        for entry in body.mapping("options") or ():
+            if entry.key.text in _GUARDS:
+                value = self.evaluate(entry.value, entry.origin)
+                if value.is_known:
+                    yield _GUARDS[entry.key.text], known(value.data is True, *value.origins)
+
+    def evaluate(self, node: Node, *origins: Origin, depth: int = 0) -> Value[Any]:
+        """What a piece of the program at `origins` stands for. Raises LimitExceeded."""
+        self._steps += 1
+        if self._steps > MAX_STEPS:
+            message = f"its expressions and aliases expand to more than {MAX_STEPS:,} values"
+            raise LimitExceeded(message, path=self.path)
+        if depth > MAX_DEPTH:
+            return unknown(f"nested more than {MAX_DEPTH} levels deep", *origins)
+        logical = origins[0].logical
+        if isinstance(node, Scalar):
+            return self._scalar(node, origins)
+        if isinstance(node, Sequence):
+            places = (
+                (item, Origin(item.path, item.span, f"{logical}[{index}]"))
+                for index, item in enumerate(node.items)
+            )
+            items = (self.evaluate(item, place, depth=depth + 1) for item, place in places)
+            return Value(tuple(items), origins)
+        members: dict[str, Value[Any]] = {}
+        for entry in node if isinstance(node, Mapping) else ():
+            name = entry.key.text
+            if name == "fn::secret":
+                secret = self.evaluate(entry.value, *origins, depth=depth + 1)
+                self.secrets.update([secret.data] if isinstance(secret.data, str) else ())
+                return secret.as_secret()
+            if name.startswith("fn::"):
+                return unknown(f"{name} is evaluated at deployment", *origins)
+            place = entry.origin._replace(logical=f"{logical}.{name}")
+            members[name] = self.evaluate(entry.value, place, *entry.via, depth=depth + 1)
+        return Value(members, origins)
+
+    def _scalar(self, node: Scalar, origins: tuple[Origin, ...]) -> Value[Any]:
+        logical = origins[0].logical
+        whole = _INTERPOLATION.fullmatch(node.text.strip())
+        if whole is not None and not whole[1]:
+            return used_at(self.named(whole[2].strip(), origins[0]), *origins)
+        if "${" in node.text:
+
+            def value(match: re.Match[str], origin: Origin) -> Value[Any] | str:
+                return match[0][1:] if match[1] else self.named(match[2].strip(), origin)
+
+            return assembled(filled(node, logical, _INTERPOLATION, value), origins, origins[0])
+        data = scalar.data(node)
+        if not isinstance(data, str):
+            return Value(data, origins)
+        secret = is_sensitive(logical.rpartition(".")[2])
+        return Value(written(node, data, logical), origins, sensitive=secret)
+
+    def named(self, expression: str, origin: Origin) -> Value[Any]:
+        """What `${expression}` stands for: a resource's output, a variable, a setting."""
+        steps = [match.groups() for match in _STEP.finditer(expression)]
+        first, *rest = [name or key or int(index) for name, index, key in steps] or [0]
+        if not isinstance(first, str):
+            return unknown(f"{expression} is not a valid reference", origin)
+        if first in self.declared:
+            attribute = ".".join(snake(str(name)) for name in rest) or "id"
+            return Value(Reference(first, attribute), (origin,))
+        if first == "pulumi":
+            return unknown("known only after deployment", origin)
+        value = self._variable(first, origin)
+        for name in rest:
+            value = _inner(value, name, expression)
+        return value
+
+    def _variable(self, name: str, origin: Origin) -> Value[Any]:
+        entry = self._variables.entries.get(name)
+        if entry is None:
+            return unknown(f"{name} is set by the stack's configuration", origin)
+        if name not in self._known:
+            self._known[name] = unknown(f"{name} depends on itself")
+            place = entry.origin._replace(logical=f"variables.{name}")
+            self._known[name] = self.evaluate(entry.value, place)
+        return self._known[name]
+
+
+def _inner(value: Value[Any], name: str | int, expression: str) -> Value[Any]:
+    data = value.data
+    if isinstance(data, Reference):
+        step = f"[{name}]" if isinstance(name, int) else f".{snake(name)}"
+        return value.with_data(Reference(data.address, f"{data.attribute}{step}".lstrip(".")))
+    held = dict(enumerate(data)) if isinstance(data, tuple) else data
+    if value.is_known and isinstance(held, dict) and name in held:
+        member: Value[Any] = held[name]
+        return member
+    return unknown(value.reason or f"{expression} does not exist", *value.origins)

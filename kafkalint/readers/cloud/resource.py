@@ -1,0 +1,251 @@
+"""A resource and its arguments, in the names and shapes of Terraform's providers.
+
+Arguments are `Value`s all the way down: text, numbers, booleans, None (null), a tuple of
+Values, a dict of Values, or a `Reference`. A nested block is a tuple of dicts, one for each
+time it is written, as in Terraform's own JSON.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cache
+from heapq import merge
+from typing import Any
+
+from kafkalint.core.record import Record, field
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, unknown
+
+_BREAK = regex(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
+
+
+_WORDS = (("CloudWatch", "Cloudwatch"), ("cloudWatch", "cloudwatch"))
+
+
+@cache
+def snake(name: str) -> str:
+    """`EBSStorageInfo` and `ebsStorageInfo` as `ebs_storage_info`; CloudWatch is one word."""
+    for word, spelt in _WORDS:
+        name = name.replace(word, spelt)
+    return _BREAK.sub("_", name).lower()
+
+
+LOGINS = frozenset({"provider.aiven", "provider.confluent", "provider.kafka"})
+"""Types for provider configurations, which contain credentials but are not resources."""
+
+
+@dataclass(frozen=True, slots=True)
+class Reference:
+    """An attribute of another resource, whose value is known only after creation."""
+
+    address: str  # of a resource of the same stack
+    attribute: str = ""  # "arn", "id"; "" for the whole
+
+    def __str__(self) -> str:
+        return f"{self.address}.{self.attribute}" if self.attribute else self.address
+
+
+class Resource(Record):
+    """A resource with a unique `address`.
+
+    `partial` is the reason why missing arguments may be set elsewhere; "" if they are not set.
+    `related` are other places that determine it (the module's call, a variable's definition).
+    `identities` are its ARN, ID and names, by which other resources refer to it.
+    """
+
+    type: str  # "aws_msk_cluster"
+    address: str  # "module.kafka.aws_msk_cluster.this[0]"
+    anchor: Origin
+    arguments: dict[str, Value[Any]] = field(default_factory=dict)
+    partial: str = ""
+    related: tuple[Origin, ...] = ()
+    identities: tuple[str, ...] = ()
+    guards: dict[str, Value[bool]] = field(default_factory=dict)
+    """Protections against accidental deletion: "prevent_destroy", "retain"."""
+    ignored_changes: str | None = None
+    """What Terraform does not set back (`ignore_changes`), as it is written; None elsewhere."""
+    uncertain: str = ""
+    """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
+
+    @property
+    def places(self) -> tuple[Origin, ...]:
+        """Its own position and the related ones."""
+        return tuple(dict.fromkeys((self.anchor, *self.related)))
+
+    def value(self, *path: str) -> Value[Any]:
+        """The argument at `path`: names of blocks (the first one of each) and of an attribute.
+
+        A missing argument, or null, is absent; its origins are the closest existing block and the
+        call of the module, where it could be set. Arguments below an unknown value are unknown.
+        """
+        here: Value[Any] = Value(self.arguments, (self.anchor,))
+        for name in path:
+            if not here.is_known:
+                return self._absent(here) if here.is_absent else here
+            member = _member(here.data, name)
+            if member is None:
+                if self.partial:
+                    return unknown(f"{name} is not set here: {self.partial}", *here.origins)
+                return self._absent(here)
+            here = member if member.origins else member.at(here.origins)
+        is_missing = here.is_absent or (here.is_known and here.data is None)
+        return self._absent(here) if is_missing else here
+
+    def _absent(self, at: Value[Any]) -> Value[Any]:
+        return absent(*dict.fromkeys((*at.origins, *self.related)))
+
+    def blocks(self, *path: str) -> tuple[Value[dict[str, Value[Any]]], ...]:
+        """All blocks at `path`, with one unknown Value if they are not known.
+
+        Values that are not blocks are unknown as well.
+        """
+        held = self.value(*path)
+        if held.is_unknown:
+            return (held,)
+        if held.is_absent:
+            return ()
+        blocks = held.data if isinstance(held.data, tuple) else (held,)
+        return tuple(_as_block(each) for each in blocks)
+
+    def has(self, *path: str) -> bool:
+        """Whether something is set at `path`, even if it is unknown."""
+        return not self.value(*path).is_absent
+
+
+class Stack(Record):
+    """All resources that are read together: a root module, a template, a stack, an account.
+
+    `name` and `anchor` are for clusters without a resource, such as those of topics and ACLs whose
+    cluster is defined elsewhere. `partial` is the reason why there may be more resources. `outputs`
+    are what Terraform shows of them, each with its `value`.
+    """
+
+    name: str
+    anchor: Origin
+    resources: tuple[Resource, ...] = ()
+    files: tuple[str, ...] = ()
+    partial: str = ""
+    outputs: tuple[Resource, ...] = ()
+    _by_type: dict[str, list[tuple[int, Resource]]] = field(init=False)
+    _named: dict[tuple[str, object], tuple[int, Resource]] = field(init=False)
+
+    def __post_init__(self) -> None:
+        by_type: dict[str, list[tuple[int, Resource]]] = {}
+        named: dict[tuple[str, object], tuple[int, Resource]] = {}
+        for numbered in enumerate(self.resources):
+            resource = numbered[1]
+            by_type.setdefault(resource.type, []).append(numbered)
+            for name in (Reference(resource.address), *resource.identities):
+                named.setdefault((resource.type, name), numbered)
+        object.__setattr__(self, "_by_type", by_type)
+        object.__setattr__(self, "_named", named)
+
+    def of_type(self, *types: str) -> Iterator[Resource]:
+        """The resources of any of `types`, in order."""
+        numbered = merge(*(self._by_type.get(each, ()) for each in types))
+        return (resource for _, resource in numbered)
+
+    def find(self, named: Value[Any], *types: str) -> Resource | None:
+        """The resource of one of `types` to which a value refers, by reference, ARN, ID or name."""
+        name = named.data if named.is_known else None
+        if isinstance(name, Reference):
+            name = Reference(name.address)
+        elif not isinstance(name, str):
+            return None
+        candidates = [self._named[each, name] for each in types if (each, name) in self._named]
+        return min(candidates)[1] if candidates else None
+
+
+def inside(value: Value[Any]) -> Iterator[Value[Any]]:
+    """The value and all that it holds, in order."""
+    waiting = [value]
+    while waiting:
+        here = waiting.pop()
+        yield here
+        if isinstance(here.data, dict):
+            waiting += reversed(here.data.values())
+        elif isinstance(here.data, tuple):
+            waiting += reversed(here.data)
+
+
+def changed(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
+    """The value with a change made to it and to all that it holds."""
+    data = value.data
+    if isinstance(data, dict):
+        data = {key: changed(item, change) for key, item in data.items()}
+    elif isinstance(data, tuple):
+        data = type(data)(changed(item, change) for item in data)
+    return change(value.with_data(data))
+
+
+def used_at(value: Value[Any], *origins: Origin) -> Value[Any]:
+    """The value as it is used at `origins`, then where it comes from."""
+    return value.at(tuple(dict.fromkeys((*origins, *value.origins))))
+
+
+def either(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
+    """One of two values, for which `why` is unknown: what they share is known."""
+    left, right = one.data, other.data
+    if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
+        if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
+            return one.with_data({key: either(left[key], right[key], why) for key in left})
+        if isinstance(left, tuple) and isinstance(right, tuple) and len(left) == len(right):
+            pairs = zip(left, right, strict=True)
+            return one.with_data(type(left)(either(*pair, why) for pair in pairs))
+        if left == right:
+            return one
+    return unknown(why.reason, *why.origins)
+
+
+def plain(value: Value[Any]) -> Any:
+    """The data without nested Values; raises ValueError if any of it is unknown."""
+    if value.is_unknown or isinstance(value.data, Reference):
+        raise ValueError(value.reason)
+    if isinstance(value.data, dict):
+        return {key: plain(item) for key, item in value.data.items()}
+    if isinstance(value.data, tuple):
+        return [plain(item) for item in value.data]
+    return value.data
+
+
+def wrap(data: Any, *origins: Origin, sensitive: bool = False) -> Value[Any]:
+    """Plain data as nested Values, each with `origins`; Values in it stay what they are."""
+    if isinstance(data, Value):
+        return data
+    if isinstance(data, dict):
+        data = {str(key): wrap(item, *origins, sensitive=sensitive) for key, item in data.items()}
+    elif isinstance(data, (list, tuple)):
+        kind = tuple if isinstance(data, list) else type(data)
+        data = kind(wrap(item, *origins, sensitive=sensitive) for item in data)
+    return Value(data, origins, sensitive=sensitive)
+
+
+def _as_block(value: Value[Any]) -> Value[dict[str, Value[Any]]]:
+    if value.is_known and not isinstance(value.data, dict):
+        return unknown("not a block", *value.origins)
+    return value
+
+
+def _member(data: Any, name: str) -> Value[Any] | None:
+    if isinstance(data, Reference):
+        return unknown(f"{data.address} is known only after it is created")
+    if isinstance(data, tuple):
+        for first in data[:1]:
+            member = _member(first.data, name) if first.is_known else first
+            return member if member is None or member.origins else member.at(first.origins)
+        return None
+    return data.get(name) if isinstance(data, dict) else None
+
+
+_NAMES = (
+    *("arn", "id", "identifier", "key_id", "cluster_id"),
+    *("name", "cluster_name", "service_name", "alarm_name", "topic_name", "display_name"),
+)
+
+
+def identities(arguments: Mapping[str, Value[Any]]) -> tuple[str, ...]:
+    """Its ARN, ID and names, as far as they are known."""
+    values = (arguments.get(name) for name in _NAMES)
+    texts = (value.data for value in values if value is not None and value.is_known)
+    return tuple(dict.fromkeys(text for text in texts if isinstance(text, str) and text))

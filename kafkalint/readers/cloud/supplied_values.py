@@ -1,0 +1,81 @@
+"""What files beside a template give to its variables, whatever they are written in."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from kafkalint.core.values import Value, unknown
+from kafkalint.readers.cloud.resource import plain
+from kafkalint.workspace import environment_files
+
+_DIFFER = "files of variables set it differently: choose one with --var-file"
+_PERHAPS = "its file may not be for production"
+"""The reason that marks a value of `others`."""
+
+Values = dict[str, Value[Any]]
+
+
+class SuppliedValues(NamedTuple):
+    """What comes before a template's own values and defaults, and what only fills their gaps.
+
+    `files` has all that single files set, also those for other environments.
+    """
+
+    production: Values
+    others: Values
+    files: Mapping[str, Values]
+
+
+def beside(
+    folder: str, listed: Callable[[str], Sequence[str]], read: Callable[[str], Mapping[str, Values]]
+) -> SuppliedValues:
+    """The values of the files in and around a folder that `read` knows, by what each is for."""
+    files: dict[str, Values] = {}
+    for path in environment_files.alternatives(folder, listed):
+        files.update(read(path))
+    return chosen(folder, files)
+
+
+def chosen(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
+    """Those for production, and those for no environment."""
+    others = agreed(files[path] for path in environment_files.for_any(files, folder))
+    return SuppliedValues(
+        agreed(files[path] for path in environment_files.for_production(files, folder)),
+        {name: _with_reason(value, _PERHAPS) for name, value in others.items()},
+        files,
+    )
+
+
+def before_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
+    """A supplied value; unknown where production may not get it, and has another default."""
+    if value.reason != _PERHAPS:
+        return value
+    if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
+        return _with_reason(value, "")
+    reason = "a file that may not be for production replaces its default"
+    return unknown(reason, *default.origins[:1], *value.origins[:1])
+
+
+def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
+    if not value.is_known:
+        return value
+    return Value(value.data, value.origins, value.provenance, reason, value.sensitive)
+
+
+def agreed(alternatives: Iterable[Values]) -> Values:
+    """What alternative files set, unknown where they differ."""
+    result: Values = {}
+    for values in alternatives:
+        for name, value in values.items():
+            other = result.setdefault(name, value)
+            if _plain(other) != _plain(value):
+                result[name] = unknown(_DIFFER, *other.origins[:1], *value.origins[:1])
+    return result
+
+
+def _plain(value: Value[Any]) -> Any:
+    try:
+        return plain(value)
+    except ValueError:
+        return value

@@ -1,0 +1,88 @@
+"""The body of a block to arguments: attributes, nested blocks, `dynamic` ones written out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.values import Value, absent
+from kafkalint.readers.cloud.resource import used_at
+from kafkalint.readers.cloud.terraform.evaluation import values as tf
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown, loop
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.syntax.hcl import tree
+from kafkalint.syntax.hcl.tree import Block, Body
+
+META = frozenset(
+    """
+    count for_each provider providers depends_on lifecycle provisioner connection timeouts
+    """.split()
+)
+"""What Terraform itself takes from a block."""
+
+
+def arguments(body: Body, scope: Scope) -> dict[str, Value[Any]]:
+    """Everything that a resource is given."""
+    return {name: argument(name, body, scope) for name in names(body) if name not in META}
+
+
+def names(body: Body) -> dict[str, None]:
+    """The names of all arguments, blocks and dynamic blocks among them, in order."""
+    return dict.fromkeys([*body.attributes, *map(_name, body.blocks)])
+
+
+def _name(block: Block) -> str:
+    return block.labels[0] if block.type == "dynamic" and block.labels else block.type
+
+
+def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
+    """One argument, an attribute or all blocks of that name. Raises BudgetExceeded."""
+    attribute = body.attributes.get(name)
+    if attribute is not None:
+        value = _spliced(attribute.value, evaluate_or_unknown(attribute.value, scope))
+        return used_at(value, attribute.origin)
+    declared = [block for block in body.blocks if _name(block) == name]
+    blocks: list[Value[Any]] = []
+    undecided: list[Value[Any]] = []
+    for block in declared:
+        try:
+            blocks += _written_out(block, scope) if block.type != name else [_block(block, scope)]
+        except tf.NotKnown as stopped:
+            undecided.append(used_at(stopped.value, block.origin))
+        except tf.EvaluationError as failure:
+            undecided.append(tf.unknown_from(str(failure)).at((block.origin,)))
+    if not blocks:
+        return undecided[0] if undecided else absent(*(block.origin for block in declared))
+    return tf.known_from((*blocks, *undecided), *blocks, *undecided)
+
+
+def _spliced(expression: tree.Expression, value: Value[Any]) -> Value[Any]:
+    """`["${aws_subnet.all.*.id}"]` is the list itself, as it was written before Terraform 0.12."""
+    if not isinstance(expression, tree.List) or not isinstance(value.data, tuple):
+        return value
+    items: list[Value[Any]] = []
+    for item, held in zip(expression.items, value.data, strict=True):
+        is_list = isinstance(held.data, tuple) and isinstance(item, tree.Template)
+        items += held.data if is_list else [held]
+    return value.with_data(tuple(items))
+
+
+def _block(block: Block, scope: Scope) -> Value[Any]:
+    body = block.body
+    return Value({name: argument(name, body, scope) for name in names(body)}, (block.origin,))
+
+
+def _written_out(block: Block, scope: Scope) -> Iterator[Value[Any]]:
+    """The blocks that a dynamic one makes. Raises NotKnown and EvaluationError."""
+    contents, for_each = block.body.of_type("content"), block.body.expression("for_each")
+    if for_each is None or not contents:
+        raise tf.EvaluationError("a dynamic block without for_each or content")
+    collection = evaluate_or_unknown(for_each, scope)
+    tf.require_known(collection)
+    iterator = block.body.expression("iterator")
+    name = iterator.name if isinstance(iterator, tree.Name) else block.labels[0]
+    head = tree.Loop(block.lines, block.start, block.end, "*key", "*item", for_each)
+    for inner in loop(head, collection, scope) if collection.data is not None else ():
+        key, item = inner.names["*key"], inner.names["*item"]
+        here = scope.with_(**{name: tf.known_from({"key": key, "value": item})})
+        yield used_at(_block(contents[0], here).at(item.origins), block.origin)

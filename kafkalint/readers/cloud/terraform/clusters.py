@@ -1,0 +1,209 @@
+"""All claimed files to root modules, and root modules to clusters."""
+
+from __future__ import annotations
+
+import posixpath
+import sys
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
+
+from kafkalint.core.budget import BudgetExceeded
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.readers.cloud import platforms
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.cloud.terraform import (
+    helm_releases,
+    module_calls,
+    module_resources,
+    supplied_variables,
+    terragrunt,
+    unset_variables,
+)
+from kafkalint.readers.cloud.terraform.files import is_unit, local_calls, speaks_of_kafka
+from kafkalint.readers.cloud.terraform.module_files import configuration_files
+from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, telling_word
+
+RECURSION = 20_000
+"""Python's own calls for the deepest expression that the budgets allow."""
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters of every root module among `files`."""
+    reading = Reading()
+    understood: set[str] = set()
+    with _deep_calls():
+        for root, stack in read_stacks(files, workspace):
+            if stack is None:
+                reading.notices.extend(root.notices)
+                continue
+            described = platforms.clusters(stack)
+            clusters = [*described.clusters, *helm_releases.clusters(stack)]
+            if root.unit:
+                understood.update(root.unit.files if root.unit.is_whole else ())
+                first = tuple(root.unit.files[:1])
+                clusters = [replace(c, files=(*dict.fromkeys(first + c.files),)) for c in clusters]
+            reading.clusters.extend(clusters)
+            reading.alerts.extend(described.alerts)
+            reading.notices.extend(described.notices)
+            reading.notices.extend(root.notices)
+            if clusters:
+                reading.notices.extend(unset_variables.notices(root))
+            if not any(resource.type in module_resources.CLUSTERS for resource in stack.resources):
+                reading.notices.extend(root.left_out)
+            reading.consumed.update(_configurations(root, stack), _states(root, workspace))
+    others = (file for file in files if is_unit(file.path) and file.path not in understood)
+    reading.notices.extend(terragrunt.notices(others))
+    reading.notices[:] = dict.fromkeys(reading.notices)
+    return reading
+
+
+def _configurations(root: RootModule, stack: Stack) -> set[str]:
+    """The files that brokers' properties were taken from, which are no brokers' own."""
+    written = [held.value("server_properties").data for held in stack.resources]
+    lines = [line for text in written if isinstance(text, Written) for line in text.lines]
+    return {origin.path for origin in lines} & root.read.keys()
+
+
+def _states(root: RootModule, workspace: Workspace) -> set[str]:
+    """What was made of the root module before: what it says now counts."""
+    return {path for path in workspace.list(root.folder) if path.endswith(".tfstate")}
+
+
+def read_stacks(
+    files: Sequence[SourceFile], workspace: Workspace
+) -> Iterator[tuple[RootModule, Stack | None]]:
+    """Each root module with its resources, None where it takes too much to evaluate.
+
+    A module that a root calls in a file that cannot be read is read by itself.
+    """
+    loader = ModuleLoader(workspace)
+    chosen = supplied_variables.variables(workspace)
+    folders = Folders(workspace)
+    of_terragrunt = [file for file in files if is_unit(file.path)]
+    units = [
+        unit
+        for unit in terragrunt.units(of_terragrunt, workspace)
+        if folders.leads_to_kafka(unit.module) or folders.leads_to_kafka(unit.folder)
+    ]
+    for unit in units:
+        supplied = supplied_variables.with_unit(unit, workspace, chosen)
+        root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
+        yield root, _build_stack(root)
+    read = {path for unit in units for path in unit.files}
+    named = {n for file in of_terragrunt if file.path not in read for n in terragrunt.modules(file)}
+    called = {unit.module for unit in units}
+    parts = _only_parts(units, named)
+    files = [file for file in files if not is_unit(file.path)]
+    waiting = [folder for folder in root_folders(files, folders) if folder not in parts]
+    entered: set[str] = set()
+    while waiting:
+        lost: set[str] = set()
+        for folder in waiting:
+            supplied = supplied_variables.with_production(folder, workspace, chosen)
+            is_called = folder in called or posixpath.basename(folder) in named
+            root = RootModule(folder, loader, supplied, is_called and not _is_production(folder))
+            stack = _build_stack(root)
+            yield root, stack
+            entered |= root.folders
+            if root.is_broken and stack is not None:
+                lost |= folders.reached_from(folder)
+        left = [file for file in files if posixpath.dirname(file.path) in lost - entered]
+        waiting = root_folders(left, folders)
+
+
+def _only_parts(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
+    """The folders that are no deployments beside these units: their own, and their modules.
+
+    A module may be one unless it lies among others, and no unit that is not understood `named` it.
+    """
+    shared = (unit.module for unit in units if "modules" in unit.module)
+    modules = {folder for folder in shared if posixpath.basename(folder) not in named}
+    return modules | {unit.folder for unit in units}
+
+
+def _is_production(folder: str) -> bool:
+    return telling_word(folder).lower() in PRODUCTION
+
+
+def _build_stack(root: RootModule) -> Stack | None:
+    try:
+        return module_resources.build_stack(root)
+    except BudgetExceeded as problem:
+        path = (root.configuration.files or [root.folder])[0]
+        root.notices[Notice("unreadable", path, 0, str(problem))] = None
+        return None
+
+
+def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
+    """The folders that no other one calls, of those that speak of Kafka or call ones that do.
+
+    A folder for production stays a root where only examples or tests call it.
+    """
+    named = sorted({posixpath.dirname(file.path) for file in files})
+    reached = {folder: folders.reached_from(folder) for folder in named}
+    called: set[str] = set()
+    for folder in named:  # of folders that call each other in a circle the first one is the root
+        if folder not in called:
+            is_trial = telling_word(folder).lower() in DEVELOPMENT
+            others = reached[folder] - {folder}
+            called |= {each for each in others if not (is_trial and _is_production(each))}
+    return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
+
+
+class Folders:
+    """Which folders call which, and what they speak of, by the bytes of their files alone."""
+
+    def __init__(self, workspace: Workspace) -> None:
+        self.workspace = workspace
+        self.seen: dict[str, tuple[bool, tuple[str, ...]]] = {}
+
+    def leads_to_kafka(self, folder: str) -> bool:
+        """Whether a file of the module, or of one that it calls, speaks of Kafka."""
+        return any(self._look(each)[0] for each in self.reached_from(folder))
+
+    def reached_from(self, folder: str) -> set[str]:
+        """The folder and all that it calls, directly or not."""
+        reached: set[str] = set()
+        waiting = [folder]
+        while waiting:
+            here = waiting.pop()
+            if here not in reached:
+                reached.add(here)
+                waiting += self._look(here)[1]
+        return reached
+
+    def _look(self, folder: str) -> tuple[bool, tuple[str, ...]]:
+        if folder not in self.seen:
+            texts = list(self._texts(folder))
+            content = b"\n".join(text.plain.encode("utf-8", "replace") for text in texts)
+            named = local_calls(content)
+            called = tuple(module_calls.folder(folder, each) for each in named)
+            self.seen[folder] = (speaks_of_kafka(content), called)
+        return self.seen[folder]
+
+    def _texts(self, folder: str) -> Iterator[Text]:
+        listed = self.workspace.list(folder or ".")
+        for path in configuration_files(listed):
+            try:
+                text = self.workspace.read(path)
+            except InputError:
+                continue
+            if text is not None:
+                yield text
+
+
+@contextmanager
+def _deep_calls() -> Iterator[None]:
+    """Room for expressions that are nested as deeply as the budgets allow."""
+    before = sys.getrecursionlimit()
+    sys.setrecursionlimit(max(before, RECURSION))
+    try:
+        yield
+    finally:
+        sys.setrecursionlimit(before)

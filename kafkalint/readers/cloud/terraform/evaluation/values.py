@@ -1,0 +1,264 @@
+"""The data of the language: its types, how they turn into each other, and when they are equal.
+
+Data is text, int and float, bool, None (null), a tuple of Values (a `Set` where it is one), a
+dict of Values, or a `Reference` to what exists only once it is made.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+from unicodedata import normalize
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Value, all_origins
+from kafkalint.readers.cloud.resource import Reference, inside
+
+MAX_ORIGINS = 12
+MAX_DIGITS = 15
+ANY_INSTANCE = "[*]"
+_PLACEHOLDER = regex(r"\$\{[^{}]*\}")
+_NUMBER = regex(r"[-+]?(?:\d{1,300}(?:\.\d{0,300})?|\.\d{1,300})(?:[eE][-+]?\d{1,3})?")
+_KINDS = {
+    type(None): "null",
+    bool: "bool",
+    int: "number",
+    float: "number",
+    dict: "map",
+    Reference: "reference",
+}
+
+
+class EvaluationError(Exception):
+    """An expression that nothing runs with, as Terraform would refuse it: `try` goes on."""
+
+
+class NotKnown(Exception):
+    """What is evaluated needs a value that is not known, and so is not known either."""
+
+    def __init__(self, value: Value[Any]) -> None:
+        super().__init__(value.reason)
+        self.value = value
+
+
+class Set(tuple[Value[Any], ...]):
+    """A set: sorted, each element once."""
+
+    __slots__ = ()
+
+
+def known_from(data: Any, *values: Value[Any]) -> Value[Any]:
+    """Known data that came of `values`."""
+    return Value(data, places(values), sensitive=any(value.sensitive for value in values))
+
+
+def unknown_from(reason: str, *values: Value[Any], data: Any = None) -> Value[Any]:
+    """Unknown, because of what `values` are."""
+    hide = any(value.sensitive for value in values)
+    return Value(data, places(values), Provenance.UNKNOWN, reason, hide)
+
+
+def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
+    """The first origins of all `values`."""
+    return all_origins(values)[:MAX_ORIGINS]
+
+
+def find_unknown(*values: Value[Any]) -> Value[Any] | None:
+    """The first of `values` that is unknown or not made yet, as an unknown value."""
+    for value in values:
+        if isinstance(value.data, Reference):
+            return unknown_from(known_later(value.data), value)
+        if not value.is_known:
+            return value if value.is_unknown else unknown_from("not set", value)
+    return None
+
+
+def require_known(*values: Value[Any]) -> None:
+    """Raises NotKnown for the first of `values` whose data cannot be worked with."""
+    unknown = find_unknown(*values)
+    if unknown is not None:
+        raise NotKnown(unknown_from(unknown.reason, unknown))
+
+
+def unknown_inside(value: Value[Any]) -> Value[Any] | None:
+    """The first unknown anywhere inside a value."""
+    return next((held for each in inside(value) if (held := find_unknown(each)) is not None), None)
+
+
+def known_later(reference: Reference) -> str:
+    """Why the value of a reference is not known yet: a resource is made, data are looked up."""
+    is_data = reference.address.startswith("data.") or ".data." in reference.address
+    return f"{reference} is {'read when Terraform runs' if is_data else 'known after apply'}"
+
+
+def is_any_instance(reference: Reference) -> bool:
+    """Whether it is one of an unknown number of instances: `aws_subnet.private[*]`."""
+    return reference.address.endswith(ANY_INSTANCE) and not reference.attribute
+
+
+def are_zones(data: Any) -> bool:
+    """Whether these are a region's zones: their names are unknown, but each has a number."""
+    return isinstance(data, Reference) and data.attribute in ("names", "zone_ids")
+
+
+def zone(of: Value[Any], number: int) -> Value[Any]:
+    """One of these zones."""
+    return known_from(Reference(of.data.address, f"{of.data.attribute}[{number}]"), of)
+
+
+def kind(data: Any) -> str:
+    """The name of the type of some data, for messages."""
+    return _KINDS.get(type(data), "string" if isinstance(data, str) else "list")
+
+
+def to_text(data: Any) -> str:
+    """Raises EvaluationError for what is no string, number or boolean."""
+    if isinstance(data, bool):
+        return "true" if data else "false"
+    if isinstance(data, (int, float)):
+        return number_text(data)
+    if isinstance(data, str):
+        return data
+    raise EvaluationError(f"expected a string, got a {kind(data)}")
+
+
+def number_text(number: int | float) -> str:
+    """A number as templates write it: never with an exponent."""
+    if isinstance(number, int):
+        return str(number)
+    text = repr(number)
+    if "e" not in text and "n" not in text:
+        return text.removesuffix(".0")
+    return f"{number:.20f}".rstrip("0").rstrip(".") if abs(number) < 1 else f"{number:.0f}"
+
+
+def to_number(data: Any) -> int | float:
+    """Raises EvaluationError for a value that is not a number."""
+    if isinstance(data, str):
+        if _NUMBER.fullmatch(data) is None:
+            raise EvaluationError("expected a number, got other text")
+        return int(data) if data.lstrip("+-").isdigit() else tidy(float(data))
+    if isinstance(data, (int, float)) and not isinstance(data, bool):
+        return data
+    raise EvaluationError(f"expected a number, got a {kind(data)}")
+
+
+def to_whole(data: Any) -> int:
+    """Raises EvaluationError for what is no whole number."""
+    number = to_number(data)
+    if isinstance(number, float):
+        raise EvaluationError("expected a whole number")
+    return number
+
+
+def tidy(number: float) -> int | float:
+    """A result of arithmetic, without what binary fractions add to it.
+
+    Raises EvaluationError for a value that is not a number at all.
+    """
+    if number != number or number in (float("inf"), float("-inf")):
+        raise EvaluationError("a number that is too large")
+    if float(number).is_integer():
+        return int(number)
+    return float(f"{number:.16g}")
+
+
+def to_bool(data: Any) -> bool:
+    """Raises EvaluationError for what is no boolean."""
+    if isinstance(data, bool):
+        return data
+    if isinstance(data, str) and data in ("true", "1", "false", "0"):
+        return data in ("true", "1")
+    raise EvaluationError(f"expected a bool, got a {kind(data)}")
+
+
+def to_list(data: Any) -> tuple[Value[Any], ...]:
+    """The items of a list, set or tuple. Raises EvaluationError for what is none."""
+    if isinstance(data, tuple):
+        return data
+    raise EvaluationError(f"expected a list, got a {kind(data)}")
+
+
+def to_map(data: Any) -> dict[str, Value[Any]]:
+    """The entries of a map or object. Raises EvaluationError for what is none."""
+    if isinstance(data, dict):
+        return data
+    raise EvaluationError(f"expected a map, got a {kind(data)}")
+
+
+def unified(values: Iterable[Value[Any]]) -> list[Value[Any]]:
+    """Values of different simple types as text, as lists, sets and maps need them."""
+    items = list(values)
+    kinds = {kind(item.data) for item in items if item.is_known} - {"null"}
+    if len(kinds) > 1 and kinds <= {"string", "number", "bool"}:
+        return [item if item.data is None else item.map(to_text) for item in items]
+    return items
+
+
+def as_set(values: Iterable[Value[Any]]) -> Value[Any]:
+    """A set of `values`. Raises NotKnown where two of them may be the same."""
+    items = distinct(values)
+    if not any(isinstance(item.data, (tuple, dict)) for item in items):
+        are_numbers = all(kind(item.data) == "number" for item in items)
+        items.sort(key=lambda item: item.data if are_numbers else str(item.data))
+    return known_from(Set(items), *items)
+
+
+def distinct(values: Iterable[Value[Any]]) -> list[Value[Any]]:
+    """Each of `values` once, the first of equals. Raises NotKnown where one is unknown."""
+    items = unified(values)
+    for item in items:
+        if item.is_unknown:
+            raise NotKnown(unknown_from(item.reason, item))
+    unique: dict[object, Value[Any]] = {}
+    for item in items:
+        unique.setdefault(_mark(item), item)
+    return list(unique.values())
+
+
+def _mark(value: Value[Any]) -> object:
+    """Something hashable that equal values share."""
+    data = value.data
+    if isinstance(data, tuple):
+        return ("list", *map(_mark, data))
+    if isinstance(data, dict):
+        return ("map", *((key, _mark(data[key])) for key in sorted(data)))
+    return (kind(data), data)
+
+
+def equal(one: Value[Any], other: Value[Any]) -> bool | None:
+    """Whether two values are the same; None where that cannot be known."""
+    left, right = one.data, other.data
+    if (_is_nothing(one) and _is_something(right)) or (_is_something(left) and _is_nothing(other)):
+        return False
+    if not one.is_known or not other.is_known:
+        return None
+    if isinstance(left, Reference) or isinstance(right, Reference):
+        return True if left == right else None
+    if isinstance(left, dict) and isinstance(right, dict):
+        if left.keys() != right.keys():
+            return False
+        answers = {equal(left[key], right[key]) for key in left}
+    elif isinstance(left, tuple) and isinstance(right, tuple):
+        if len(left) != len(right):
+            return False
+        answers = set(map(equal, left, right))
+    elif isinstance(left, str) and isinstance(right, str):
+        return normalize("NFC", left) == normalize("NFC", right)
+    elif isinstance(left, float) and left == right and len(repr(left)) > MAX_DIGITS:
+        return None  # Terraform has more digits
+    else:
+        return kind(left) == kind(right) and bool(left == right)
+    return False if False in answers else None if None in answers else True
+
+
+def _is_nothing(value: Value[Any]) -> bool:
+    """Null or empty text."""
+    return value.is_known and (value.data is None or value.data == "")
+
+
+def _is_something(data: Any) -> bool:
+    """Neither null nor empty, whatever it will be: an ARN, text with something around it."""
+    return isinstance(data, Reference) or (
+        isinstance(data, str) and bool(_PLACEHOLDER.sub("", data))
+    )

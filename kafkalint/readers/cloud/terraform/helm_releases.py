@@ -1,0 +1,96 @@
+"""Charts of Kafka that `helm_release` resources install."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.values import Origin, Span, Value
+from kafkalint.model import Cluster
+from kafkalint.readers.cloud.assembled_text import Encoded, Written
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack
+from kafkalint.readers.kubernetes.patched_fields import nested
+from kafkalint.syntax import yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+
+_ANYWHERE = Span(1, 1, 1, 1)
+
+
+def clusters(stack: Stack) -> Iterator[Cluster]:
+    """The clusters of the known charts among a stack's releases."""
+    for release in stack.of_type("helm_release"):
+        from kafkalint.readers.kubernetes.helm import (
+            bundled_charts,
+            chart_clusters,
+            chart_values,
+            installations,
+        )
+        from kafkalint.readers.kubernetes.helm.chart_values import merged
+
+        repository, name, version = (
+            str(release.value(key).or_else("") or "") for key in ("repository", "chart", "version")
+        )
+        chart = chart_values.recognise(repository, name, version)
+        bundle = bundled_charts.find(repository, name, version)
+        if chart is None and bundle is None:
+            continue
+        values = Mapping(release.anchor.path, release.anchor.span or _ANYWHERE)
+        for layer in _layers(release):
+            values = merged(values, layer)
+        place = release.anchor
+        if bundle:
+            chart, (values, place) = bundle.chart, bundle.complete(values, place)
+        for chosen in installations.values_for(chart, values, place):
+            cluster = chart_clusters.cluster(chosen)
+            if cluster is not None:
+                yield cluster
+
+
+def _layers(release: Resource) -> Iterator[Mapping]:
+    """What sets values, later ones over earlier ones: the texts, then each `set`."""
+    texts = release.value("values")
+    for text in texts.data if isinstance(texts.data, tuple) else ():
+        node = _document(text)
+        if isinstance(node, Mapping):
+            yield node
+    for block in release.blocks("set"):
+        if block.is_known:
+            name, value = (block.data.get(key, Value(None)) for key in ("name", "value"))
+            yield nested(str(name.data).split("."), _node(value, release.anchor))
+
+
+def _document(text: Value[Any]) -> Node | None:
+    if isinstance(text.data, Encoded):
+        return _node(text.data.value, text.origins[0])
+    if not isinstance(text.data, str):
+        return None
+    first = (
+        text.data.line(1, text.origins[0]) if isinstance(text.data, Written) else text.origins[0]
+    )
+    line, column, _, _ = first.span or _ANYWHERE
+    try:
+        documents = yaml.read(Text(first.path, str(text.data), line, column, column - 1))
+    except InputError:
+        return None
+    return documents[0].root if documents else None
+
+
+def _node(value: Value[Any], around: Origin) -> Node:
+    """An evaluated value as a part of a document; a placeholder where it is unknown."""
+    place = value.origins[0] if value.origins else around
+    span = place.span or _ANYWHERE
+    if value.is_known and isinstance(value.data, dict):
+        mapping = Mapping(place.path, span)
+        for key, item in value.data.items():
+            node = _node(item, place)
+            mapping.entries[key] = Entry(Scalar(node.path, node.span, key), node)
+        return mapping
+    if value.is_known and isinstance(value.data, tuple) and not isinstance(value.data, Reference):
+        items = Sequence(place.path, span)
+        items.items += [_node(item, place) for item in value.data]
+        return items
+    data = value.data if value.is_known else "${value}"
+    text = str(data).lower() if isinstance(data, bool) else "" if data is None else str(data)
+    return Scalar(place.path, span, text)

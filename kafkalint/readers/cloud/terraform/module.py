@@ -1,0 +1,319 @@
+"""A module as it is called once: its variables, locals, outputs, resources and modules."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, NamedTuple
+
+from kafkalint.core.values import Origin, Provenance, Value
+from kafkalint.knowledge.secrets.detection import is_distinct, is_sensitive
+from kafkalint.readers.cloud.resource import Reference, changed, inside, used_at
+from kafkalint.readers.cloud.supplied_values import before_default
+from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
+from kafkalint.readers.cloud.terraform.evaluation import type_constraints
+from kafkalint.readers.cloud.terraform.evaluation import values as tf
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope, Surroundings
+from kafkalint.readers.cloud.terraform.instances import Expansion, expand
+from kafkalint.readers.cloud.terraform.module_files import Configuration
+from kafkalint.readers.cloud.terraform.root_module import (
+    DeclaredBlock,
+    RootModule,
+    UnreadableModule,
+)
+from kafkalint.readers.cloud.terraform.supplied_variables import private
+from kafkalint.syntax.hcl.tree import Attribute, Block, Body, Literal
+from kafkalint.syntax.text import Text
+
+_REFERRED_TO = {
+    "aws_availability_zones": ("names", "zone_ids"),
+    "aws_iam_policy_document": ("json",),
+}
+"""What is made of data sources although only a deployment has it."""
+
+
+class Argument(NamedTuple):
+    """What a call gives to a variable, evaluated where the call is written."""
+
+    attribute: Attribute
+    scope: Scope
+
+
+class Module(Surroundings):
+    """A module under one address.
+
+    `related` are the places of the calls that led here, the innermost first. Where it is
+    `published`, its own text is ours and never shown: what it says stands at the call.
+    """
+
+    def __init__(
+        self,
+        root: RootModule,
+        configuration: Configuration,
+        address: str = "",
+        call_arguments: Mapping[str, Argument] | None = None,
+        related: tuple[Origin, ...] = (),
+        ancestors: tuple[str, ...] = (),
+        by: str = "",
+        uncertain: Value[Any] | None = None,
+        key: str = "",
+    ) -> None:
+        super().__init__(root.budget)
+        self.root = root
+        self.configuration = configuration
+        self.prefix = f"{address}." if address else ""
+        self.call_arguments = call_arguments
+        self.related = related
+        self.ancestors = (*ancestors, configuration.folder)
+        self.published = by
+        self.uncertain = uncertain
+        self.key = key  # its name and those of the modules around it: "kafka.label"
+        self.scope = Scope(self)
+        self._values: dict[tuple[str, str], Value[Any]] = {}
+        self._expansions: dict[Block, Expansion | None] = {}
+        root.modules += 1
+        root.folders.add(configuration.folder)
+        root.is_broken = root.is_broken or bool(configuration.partial)
+        if not by:
+            root.files.update(dict.fromkeys(configuration.files))
+            root.notices.update(dict.fromkeys(configuration.notices))
+        root.partial = root.partial or configuration.partial
+
+    # What expressions ask for.
+
+    def name(self, root: str, name: str) -> Value[Any]:
+        """`root.name`, where `root` is no name of the expression's own."""
+        if root in ("var", "local"):
+            return self.variable(name) if root == "var" else self.local(name)
+        if root == "module":
+            block = self.configuration.calls.get(name)
+            return self._instances(f"module.{name}", block, module_calls.instances)
+        if root == "path":
+            return self._path(name)
+        if root in ("terraform", "tofu"):
+            chosen = self.root.workspace if name == "workspace" else None
+            return chosen or tf.unknown_from(f"{root}.{name} is set when Terraform runs")
+        if root in ("count", "each", "self"):
+            return super().name(root, name)
+        block = self.configuration.resources.get((root, name))
+        return self._instances(f"{root}.{name}", block, Module.declared)
+
+    def data(self, type_: str, name: str) -> Value[Any]:
+        """`data.type_.name`"""
+        block = self.configuration.data.get((type_, name))
+        return self._instances(f"data.{type_}.{name}", block, Module.declared)
+
+    def attribute(self, reference: Reference, name: str) -> Value[Any]:
+        """`name` of what the address of a reference stands for."""
+        target, wanted = (
+            self.root.registry.get(reference.address),
+            Reference(reference.address, name),
+        )
+        if isinstance(target, Module):
+            value = target.output(name)
+            if target.uncertain is not None and value.is_known:
+                return tf.unknown_from(target.uncertain.reason, target.uncertain)
+            return value
+        if isinstance(target, UnreadableModule) or target is None:
+            why = target.why if target else "it is not declared in these files"
+            return tf.unknown_from(f"{wanted} is unknown: {why}")
+        kind, type_ = target.block.type, target.block.labels[0]
+        if name not in bodies.META and name in bodies.names(target.block.body):
+            owner = target.scope.world
+            assert isinstance(owner, Module)
+            body, scope = target.block.body, target.scope
+            value = owner._once(reference.address, name, lambda: bodies.argument(name, body, scope))
+            if value.is_absent:
+                return Value((), value.origins)
+            if not (value.is_known and value.data is None):
+                return value
+        if kind == "resource" or name in _REFERRED_TO.get(type_, ()):
+            return Value(wanted)
+        return tf.unknown_from(tf.known_later(wanted))
+
+    def file(self, path: str) -> Text | None:
+        return self.root.file(path)
+
+    def files(self, folder: str) -> list[str] | None:
+        return self.root.files_in(folder)
+
+    def conceal(self, value: Value[Any]) -> None:
+        for held in inside(value):
+            if isinstance(held.data, (str, dict)):
+                names = held.data if isinstance(held.data, dict) else (held.data,)
+                self.root.loader.workspace.concealed.update(names)
+
+    def secrets_in(self, texts: Iterable[str]) -> list[str]:
+        secrets = self.root.loader.workspace.concealed
+        joined = "\n".join(texts) if secrets else ""
+        return [secret for secret in secrets if is_distinct(secret) and secret in joined]
+
+    # Its values.
+
+    def variable(self, name: str) -> Value[Any]:
+        """The value that a variable has here."""
+        return self._once("var", name, lambda: self._variable(name))
+
+    def local(self, name: str) -> Value[Any]:
+        """A value that the module works out itself."""
+        return self._once("local", name, lambda: self._local(name))
+
+    def output(self, name: str) -> Value[Any]:
+        """What the module gives to its caller."""
+        return self._once("output", name, lambda: self._output(name))
+
+    def _once(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
+        key = (of, name)
+        if key not in self._values:
+            self._values[key] = tf.unknown_from(f"{of}.{name} refers to itself")
+            value = self._values[key] = work()
+            if value.sensitive or (of in ("var", "local", "output") and is_sensitive(name)):
+                self.conceal(value)
+        return self._values[key]
+
+    def _missing(self, what: str) -> Value[Any]:
+        why = self.configuration.partial
+        return tf.unknown_from(f"{what} is not declared{f': {why}' if why else ''}")
+
+    def _variable(self, name: str) -> Value[Any]:
+        block = self.configuration.variables.get(name)
+        if block is None:
+            return self._missing(f"var.{name}")
+        value = self._passed(name)
+        if value is not None and value.is_known and value.data is None:
+            value = None if _says(block.body, "nullable", False) else value
+        default = block.body.attributes.get("default")
+        may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
+        if value is None and default is not None and not may_be_set_by_unit:
+            value = self._default(name, default)
+        elif value is not None and self.call_arguments is None:
+            value = before_default(value, self._default(name, default) if default else None)
+        if value is None:
+            why = f"{self.published} may change it" if self.published else ""
+            reason = why or f"var.{name} is set when Terraform runs"
+            return tf.unknown_from(reason).at(self._place(block))
+        try:
+            value = type_constraints.convert(
+                value, type_constraints.read(block.body.expression("type"))
+            )
+        except tf.NotKnown as stopped:
+            value = stopped.value
+        except tf.EvaluationError as failure:
+            value = tf.unknown_from(f"var.{name}: {failure}", value)
+        return _hidden(value, block)
+
+    def _default(self, name: str, default: Attribute) -> Value[Any]:
+        value = evaluate_or_unknown(default.value, self.scope)
+        if not self.published:
+            return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
+        reason, at = f"{self.published} sets {name}", self.shown_at
+        return changed(
+            value,
+            lambda held: (
+                Value(held.data, at, Provenance.PLATFORM, reason) if held.is_known else held.at(at)
+            ),
+        )
+
+    def _passed(self, name: str) -> Value[Any] | None:
+        """What the caller gives; for a root, the user and the files of variables."""
+        if self.call_arguments is not None:
+            argument = self.call_arguments.get(name)
+            if argument is None:
+                return None
+            value = evaluate_or_unknown(argument.attribute.value, argument.scope)
+            return used_at(value, argument.attribute.origin)
+        attribute = self.configuration.variable_values.get(name)
+        if attribute is None or name in self.root.supplied.overriding:
+            return self.root.supplied_value(name)
+        value = evaluate_or_unknown(attribute.value, self.scope).at((attribute.origin,))
+        return private(value) if name in self.configuration.private else value
+
+    def _local(self, name: str) -> Value[Any]:
+        attribute = self.configuration.locals.get(name)
+        if attribute is None:
+            return self._missing(f"local.{name}")
+        value = evaluate_or_unknown(attribute.value, self.scope)
+        return value.at((*value.origins, *self._place(attribute)))
+
+    def _output(self, name: str) -> Value[Any]:
+        block = self.configuration.outputs.get(name)
+        expression = block.body.expression("value") if block else None
+        if block is None or expression is None:
+            return self._missing(f"output {name} of {self.prefix.rstrip('.')}")
+        value = evaluate_or_unknown(expression, self.scope)
+        if self.published:
+            return published_modules.conceal(value, self.published, self.shown_at)
+        return _hidden(value, block)
+
+    @property
+    def shown_at(self) -> tuple[Origin, ...]:
+        """Where a published module is called by a module whose text may be shown."""
+        return tuple(filter(published_modules.is_shown, self.related))[:1]
+
+    def _place(self, piece: Block | Attribute) -> tuple[Origin, ...]:
+        return self.shown_at if self.published else (piece.origin,)
+
+    def _path(self, name: str) -> Value[Any]:
+        known = {"module": self.root.path_from_here(self.configuration.folder), "root": "."}
+        if name == "cwd" and self.root.folder:
+            known["cwd"] = self.root.folder
+        if name in known:
+            return Value(known[name])
+        return tf.unknown_from(f"path.{name} depends on where Terraform runs")
+
+    # Resources, data sources and modules.
+
+    def expansion(self, block: Block) -> Expansion | None:
+        """The instances of a block; None while they are being worked out."""
+        if block not in self._expansions:
+            self._expansions[block] = None
+            self._expansions[block] = expand(block.body, self.scope)
+        return self._expansions[block]
+
+    def address(self, block: Block) -> str:
+        """That of a block of the module, without the instance."""
+        head = "" if block.type == "resource" else f"{block.type}."
+        return f"{self.prefix}{head}{'.'.join(block.labels)}"
+
+    def declared(self, block: Block) -> dict[str, DeclaredBlock]:
+        """The instances of a resource or data source by their addresses; each is registered."""
+        expansion = self.expansion(block)
+        instances: dict[str, DeclaredBlock] = {}
+        for instance in expansion.instances if expansion else ():
+            address = f"{self.address(block)}{instance.suffix}"
+            scope = self.scope.with_(**instance.names) if instance.names else self.scope
+            declared = self.root.registry.setdefault(address, DeclaredBlock(block, scope))
+            assert isinstance(declared, DeclaredBlock)
+            instances[address] = declared
+        return instances
+
+    def _instances(
+        self, shown: str, block: Block | None, register: Callable[[Module, Block], object]
+    ) -> Value[Any]:
+        """What the name of a resource or module stands for: one, or a list or map of them."""
+        if block is None:
+            return self._missing(shown)
+        expansion = self.expansion(block)
+        if expansion is None:
+            return tf.unknown_from(f"{shown} refers to itself")
+        register(self, block)
+        address = self.address(block)
+        held = [Value(Reference(address + one.suffix)) for one in expansion.instances]
+        if expansion.uncertain is not None or not expansion.kind:
+            return held[0]
+        if expansion.kind == "count":
+            return Value(tuple(held))
+        keys = (str(one.key) for one in expansion.instances)
+        return Value(dict(zip(keys, held, strict=True)))
+
+
+def _says(body: Body, name: str, what: bool) -> bool:
+    expression = body.expression(name)
+    return isinstance(expression, Literal) and expression.value is what
+
+
+def _hidden(value: Value[Any], block: Block) -> Value[Any]:
+    """The value, a secret where Terraform never shows what the block declares, or keeps it."""
+    if _says(block.body, "sensitive", True) or _says(block.body, "ephemeral", True):
+        return changed(value, Value.as_secret)
+    return value

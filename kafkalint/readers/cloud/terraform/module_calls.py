@@ -1,0 +1,133 @@
+"""Calls of modules: where a module comes from, and one of ours for each instance of its call."""
+
+from __future__ import annotations
+
+import posixpath
+from typing import TYPE_CHECKING
+
+from kafkalint.core.budget import BudgetExceeded
+from kafkalint.core.notices import Notice
+from kafkalint.readers.cloud.terraform import published_modules
+from kafkalint.readers.cloud.terraform.files import speaks_of_kafka
+from kafkalint.readers.cloud.terraform.root_module import MAX_MODULES, UnreadableModule
+from kafkalint.syntax.hcl.tree import Block, Literal
+
+if TYPE_CHECKING:
+    from kafkalint.readers.cloud.terraform.module import Module
+    from kafkalint.readers.cloud.terraform.module_files import Configuration
+
+MAX_DEPTH = 25
+_WATCHES = "AWS/Kafka"
+META = frozenset({"source", "version", "providers", "count", "for_each", "depends_on"})
+
+
+def instances(module: Module, block: Block) -> list[Module]:
+    """The modules that a call makes, each registered under its address.
+
+    None for a module that cannot be looked into. Raises BudgetExceeded for too many.
+    """
+    from kafkalint.readers.cloud.terraform.module import Argument, Module
+
+    registry, expansion = module.root.registry, module.expansion(block)
+    modules: list[Module] = []
+    for instance in expansion.instances if expansion else ():
+        here = module.address(block) + instance.suffix
+        if here not in registry:
+            origin = _origin(module, block)
+            if isinstance(origin, UnreadableModule):
+                registry[here] = origin
+                continue
+            if module.root.modules >= MAX_MODULES:
+                raise BudgetExceeded(f"calls more than {MAX_MODULES} modules")
+            scope = module.scope.with_(**instance.names)
+            arguments = {
+                attribute.name: Argument(attribute, scope)
+                for attribute in block.body.attributes.values()
+                if attribute.name not in META
+            }
+            configuration, by = origin
+            registry[here] = Module(
+                module.root,
+                configuration,
+                here,
+                arguments,
+                (block.origin, *module.related),
+                module.ancestors,
+                by,
+                (expansion and expansion.uncertain) or module.uncertain,
+                _key(module, block),
+            )
+        held = registry[here]
+        if isinstance(held, Module):
+            modules.append(held)
+    return modules
+
+
+def _key(module: Module, block: Block) -> str:
+    """What `terraform init` calls a module."""
+    return f"{module.key}.{block.labels[0]}" if module.key else block.labels[0]
+
+
+def declared(module: Module, block: Block) -> frozenset[str]:
+    """The types of resources in the module that a call names, as far as it is to be seen."""
+    named = source(block)
+    if is_local(named):
+        configuration = module.root.loader.load(folder(module.configuration.folder, named))
+    else:
+        known = published_modules.find(named)
+        if known is None:
+            return frozenset()
+        configuration = known[0]
+    return frozenset(type_ for type_, _ in configuration.resources)
+
+
+def source(block: Block) -> str:
+    """What a call names as its module; "" where that is no plain text."""
+    expression = block.body.expression("source")
+    return str(expression.value) if isinstance(expression, Literal) else ""
+
+
+def folder(base: str, named: str) -> str:
+    """The folder of a local module, called from the folder `base`."""
+    path = posixpath.normpath(posixpath.join(base or ".", named))
+    return "" if path == "." else path
+
+
+def is_local(named: str) -> bool:
+    """Whether the source of a module is a folder beside."""
+    return named.startswith(("./", "../")) or named in (".", "..")
+
+
+def _origin(module: Module, block: Block) -> tuple[Configuration, str] | UnreadableModule:
+    """What is behind a call: the files of a folder, or what we know of a published module."""
+    named = source(block)
+    if is_local(named):
+        where = folder(module.configuration.folder, named)
+        if where in module.ancestors or len(module.ancestors) > MAX_DEPTH:
+            return UnreadableModule("the module calls itself")
+        configuration = module.root.loader.load(where)
+        if configuration.files:
+            return configuration, module.published
+        refusal = module.root.loader.workspace.refusal(where)
+        return _opaque(
+            module, block, f"{where} is {refusal}" if refusal else f"no module in {where or '.'}"
+        )
+    fetched = module.root.fetched(_key(module, block))
+    if fetched is not None:
+        return fetched, published_modules.address(named)
+    why = f"{named or 'its source'} is not installed: run `terraform init` to fetch it"
+    return published_modules.find(named) or _opaque(module, block, why)
+
+
+def _opaque(module: Module, block: Block, why: str) -> UnreadableModule:
+    """A module that is not there; it is reported where it may be a cluster."""
+    words = " ".join([source(block), *block.body.attributes])
+    may_be_cluster = "broker" in words or speaks_of_kafka(words.encode("utf-8", "replace"))
+    inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
+    if not module.published and (may_be_cluster or _WATCHES in inputs):  # or what makes an alarm
+        module.root.partial = module.root.partial or why
+        if may_be_cluster:
+            message = f"module {block.labels[0]} is not evaluated: {why}"
+            notice = Notice("unresolved", block.origin.path, block.span.line, message)
+            module.root.notices[notice] = None
+    return UnreadableModule(why)

@@ -1,0 +1,183 @@
+"""The files of one module put together: what it declares, and what is wrong with its files."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Sequence
+from typing import TypeVar
+
+from kafkalint.core.errors import InputError, SyntaxProblem
+from kafkalint.core.notices import Notice
+from kafkalint.readers.cloud.terraform.files import is_configuration, is_override, is_variables
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax import hcl, json, scalar
+from kafkalint.syntax.hcl.tree import (
+    Attribute,
+    Block,
+    Body,
+    Element,
+    Expression,
+    List,
+    Literal,
+    Object,
+)
+from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+
+_JSON = "Terraform in JSON is not read: check the output of `terraform show -json PLANFILE`"
+
+K = TypeVar("K")
+Named = dict[str, Block]
+Typed = dict[tuple[str, str], Block]
+
+
+class Configuration:
+    """What the files of one folder declare, by name; nothing of it is evaluated."""
+
+    def __init__(self, folder: str) -> None:
+        self.folder = folder
+        self.files: list[str] = []
+        self.variables: Named = {}
+        self.outputs: Named = {}
+        self.calls: Named = {}
+        self.locals: dict[str, Attribute] = {}
+        self.resources: Typed = {}
+        self.data: Typed = {}
+        self.providers: list[Block] = []
+        self.variable_values: dict[str, Attribute] = {}  # from the folder's own files of variables
+        self.private: set[str] = set()  # set by a file that Git ignores
+        self.notices: list[Notice] = []
+        self.partial = ""
+
+    def declare(self, body: Body, is_override: bool) -> None:
+        """Take in what one file says."""
+        for block in body.blocks:
+            labels = block.labels
+            if block.type == "locals":
+                for name, attribute in block.body.attributes.items():
+                    _put(self.locals, name, attribute, is_override)
+            elif block.type in ("resource", "data") and len(labels) == 2:
+                typed = self.resources if block.type == "resource" else self.data
+                _declare(typed, (labels[0], labels[1]), block, is_override)
+            elif block.type == "provider" and len(labels) == 1:
+                self.providers.append(block)
+            elif len(labels) == 1 and block.type in ("variable", "output", "module"):
+                named = {
+                    "variable": self.variables,
+                    "output": self.outputs,
+                    "module": self.calls,
+                }[block.type]
+                _declare(named, labels[0], block, is_override)
+
+
+def load(folder: str, paths: Sequence[str], workspace: Workspace) -> Configuration:
+    """The module in `folder` that has some files; unreadable ones are reported and left out."""
+    configuration = Configuration(folder)
+    for path in sorted(configuration_files(paths), key=is_override):
+        body = _read(path, workspace, configuration)
+        if body is not None:
+            configuration.declare(body, is_override(path))
+    for path in variable_files(paths):
+        body = _read(path, workspace, configuration)
+        if body is not None:
+            configuration.variable_values |= body.attributes
+            is_private = workspace.is_ignored(path)
+            change = (
+                configuration.private.update
+                if is_private
+                else configuration.private.difference_update
+            )
+            change(body.attributes)
+    return configuration
+
+
+def configuration_files(paths: Iterable[str]) -> list[str]:
+    """Those of `paths` that make up the module of their folder.
+
+    OpenTofu reads a.tofu in place of an a.tf beside it.
+    """
+    held = {posixpath.basename(path): path for path in paths if is_configuration(path)}
+    tofu = {name.replace(".tofu", ".tf") for name in held if ".tofu" in name}
+    return [held[name] for name in sorted(held.keys() - tofu)]
+
+
+def variable_files(paths: Iterable[str]) -> list[str]:
+    """The files of variables that are read without being asked for, the last one wins."""
+    held = {posixpath.basename(path): path for path in paths if is_variables(path)}
+    return [held[name] for name in sorted(held, key=lambda name: (".auto." in name, name))]
+
+
+def read_variables(text: Text) -> Body:
+    """A file of variables. Raises SyntaxProblem and LimitExceeded.
+
+    In one in JSON every text is as it is written: "${a}" refers to nothing.
+    """
+    if not text.path.endswith(".json"):
+        return hcl.read(text)
+    root, lines = json.read(text), Lines(text)
+    if not isinstance(root, Mapping):
+        raise SyntaxProblem("an object is expected here", path=text.path, line=1)
+    return Body(
+        Attribute(lines, each.start, each.end, entry.key.text, each.value)
+        for entry, each in zip(root, _elements(root, lines), strict=True)
+    )
+
+
+def _expression(node: Node, lines: Lines) -> Expression:
+    line, column, end_line, end_column = node.span
+    place = lines, lines.starts[line - 1] + column - 1, lines.starts[end_line - 1] + end_column - 1
+    if isinstance(node, Scalar):
+        return Literal(*place, scalar.data(node))
+    if isinstance(node, Mapping):
+        return Object(*place, _elements(node, lines))
+    return List(*place, [_expression(item, lines) for item in getattr(node, "items", ())])
+
+
+def _elements(node: Mapping, lines: Lines) -> list[Element]:
+    pairs = ((_expression(each.key, lines), _expression(each.value, lines)) for each in node)
+    return [Element(lines, key.start, value.end, key, value) for key, value in pairs]
+
+
+def _read(path: str, workspace: Workspace, configuration: Configuration) -> Body | None:
+    try:
+        text = workspace.read(path)
+        if text is None:
+            return None
+        configuration.files.append(path)
+        if is_variables(path):
+            return read_variables(text)
+        if path.endswith(".json"):
+            raise SyntaxProblem(_JSON, path=path)
+        return hcl.read(text)
+    except InputError as problem:
+        configuration.notices.append(Notice("unreadable", path, problem.line, problem.message))
+        configuration.partial = f"{posixpath.basename(path)} in the same folder cannot be read"
+        return None
+
+
+def _put(table: dict[str, Attribute], name: str, attribute: Attribute, overrides: bool) -> None:
+    if overrides or name not in table:
+        table[name] = attribute
+
+
+def _declare(table: dict[K, Block], key: K, block: Block, overrides: bool) -> None:
+    before = table.get(key)
+    if before is None:
+        table[key] = block
+    elif overrides:
+        table[key] = _overridden(before, block)
+
+
+def _overridden(block: Block, by: Block) -> Block:
+    """The attributes of both, the later ones winning; its blocks replace all of their type."""
+    replaced = {inner.type for inner in by.body.blocks}
+    replaced |= {inner.labels[0] for inner in by.body.of_type("dynamic") if inner.labels}
+    kept: Sequence[Block] = [
+        inner
+        for inner in block.body.blocks
+        if inner.type not in replaced
+        and not (inner.type == "dynamic" and inner.labels and inner.labels[0] in replaced)
+    ]
+    attributes = {**block.body.attributes, **by.body.attributes}
+    body = Body(attributes.values(), [*kept, *by.body.blocks])
+    return Block(block.lines, block.start, block.end, block.type, block.labels, body)

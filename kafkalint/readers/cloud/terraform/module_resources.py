@@ -1,0 +1,139 @@
+"""From a root module to the resources that it makes."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Iterator
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin, Span, Value
+from kafkalint.readers.cloud.resource import LOGINS, Resource, Stack, identities
+from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
+from kafkalint.readers.cloud.terraform.module import Module
+from kafkalint.readers.cloud.terraform.root_module import RootModule
+from kafkalint.syntax.hcl.tree import Block
+
+CLUSTERS = frozenset(
+    {
+        "aiven_kafka",
+        "aws_msk_cluster",
+        "aws_msk_serverless_cluster",
+        "confluent_kafka_cluster",
+        "google_managed_kafka_cluster",
+    }
+)
+"""What a cluster of Kafka's is made by, and by nothing else."""
+_POLICY = "aws_iam_policy_document"
+
+
+def build_stack(root: RootModule) -> Stack:
+    """All resources of a root module and of the modules that it calls. Raises BudgetExceeded."""
+    configuration = root.configuration
+    top = Module(root, configuration)
+    resources = tuple(_resources(top))
+    outputs = tuple(
+        Resource("output", f"output.{name}", block.origin, bodies.arguments(block.body, top.scope))
+        for name, block in configuration.outputs.items()
+    )
+    files = tuple(sorted({*root.files, *root.read}))
+    named = {posixpath.basename(path): path for path in reversed(configuration.files)}
+    main = named.get("main.tf") or next(iter(configuration.files), "")
+    name = (root.unit.folder if root.unit else root.folder) or "."
+    return Stack(name, Origin(main, Span(1, 1, 1, 1)), resources, files, root.partial, outputs)
+
+
+def _resources(top: Module) -> Iterator[Resource]:
+    """Those of a module, and then those of the modules that it calls, and so on."""
+    waiting = [top]
+    while waiting:
+        module = waiting.pop(0)
+        policies = [b for (type_, _), b in module.configuration.data.items() if type_ == _POLICY]
+        for block in _in_order([*module.configuration.resources.values(), *policies]):
+            for address, held in module.declared(block).items():
+                yield _resource(module, block, address, held.scope)
+            if block.labels[0] in CLUSTERS:
+                _tell_of_none(module, block)
+        yield from _providers(module)
+        for _, block in sorted(module.configuration.calls.items()):
+            waiting += module_calls.instances(module, block)
+            if module_calls.declared(module, block) & CLUSTERS:
+                _tell_of_none(module, block)
+
+
+def _tell_of_none(module: Module, block: Block) -> None:
+    """Report a cluster that would exist with other values, except a published module's own."""
+    expansion = module.expansion(block)
+    if module.published or expansion is None or expansion.instances:
+        return
+    kind, folder, place = expansion.kind, module.root.folder, block.origin
+    decided = {*evaluate_or_unknown(block.body.attributes[kind].value, module.scope).origins}
+    causes = " and ".join(
+        f"var.{name}"
+        for name in module.configuration.variables
+        if not decided.isdisjoint(module.variable(name).origins)
+    )
+    name = module.address(block).removeprefix(module.prefix)
+    where = f" for {folder}" if posixpath.dirname(place.path) != folder else ""
+    message = (
+        f"{name} creates no cluster{where}: its {kind} evaluates to none"
+        f"{' with the value of ' if causes else ''}{causes}; pass other values with --var-file"
+    )
+    module.root.left_out[Notice("skipped", place.path, place.line, message)] = None
+
+
+def _providers(module: Module) -> Iterator[Resource]:
+    """The login settings of the providers that know Kafka."""
+    for number, block in enumerate(module.configuration.providers):
+        type_ = f"provider.{block.labels[0]}"
+        if type_ in LOGINS:
+            arguments = bodies.arguments(block.body, module.scope)
+            address = f"{module.prefix}{type_}[{number}]"
+            yield Resource(type_, address, block.origin, arguments, related=module.related)
+
+
+def _in_order(blocks: Iterable[Block]) -> list[Block]:
+    return sorted(blocks, key=lambda block: (block.lines.text.path, block.start, block.labels))
+
+
+def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resource:
+    expansion = module.expansion(block)
+    uncertain = (expansion.uncertain if expansion else None) or module.uncertain
+    arguments = bodies.arguments(block.body, scope)
+    anchor, related = block.origin, module.related
+    if module.published:
+        arguments = {
+            name: published_modules.conceal(value, module.published, module.shown_at)
+            for name, value in arguments.items()
+        }
+        anchor = module.shown_at[0]
+        related = tuple(o for o in module.related if published_modules.is_shown(o) and o != anchor)
+    return Resource(
+        type=block.labels[0],
+        address=address,
+        anchor=anchor,
+        arguments=arguments,
+        related=related,
+        identities=identities(arguments),
+        guards=_guards(module, block, scope),
+        ignored_changes=_ignored_changes(block),
+        uncertain=uncertain.reason if uncertain is not None else "",
+    )
+
+
+def _ignored_changes(block: Block) -> str:
+    bodies = [inner.body for inner in block.body.of_type("lifecycle")]
+    ignored = [body.expression("ignore_changes") for body in bodies]
+    return " ".join(each.source for each in ignored if each is not None)
+
+
+def _guards(module: Module, block: Block, scope: Scope) -> dict[str, Value[bool]]:
+    """`prevent_destroy`, where a lifecycle block or a unit of Terragrunt may say it."""
+    for inner in block.body.of_type("lifecycle"):
+        attribute = inner.body.attributes.get("prevent_destroy")
+        if attribute is not None:
+            value = evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
+            return {"prevent_destroy": value}
+    return {"prevent_destroy": unknown_from(module.root.partial)} if module.root.in_units else {}

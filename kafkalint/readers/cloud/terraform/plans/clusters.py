@@ -1,0 +1,182 @@
+"""From plans and states to clusters."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.readers.cloud import platforms
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.json_documents import parts
+from kafkalint.readers.cloud.resource import Resource, Stack, identities
+from kafkalint.readers.cloud.terraform.plans import plans_and_states
+from kafkalint.readers.cloud.terraform.plans.planned_arguments import (
+    Path,
+    arguments,
+    hidden,
+    marked,
+)
+from kafkalint.readers.cloud.terraform.plans.plans_and_states import Described, Document
+from kafkalint.readers.cloud.terraform.plans.references import References
+from kafkalint.readers.cloud.terraform.plans.source_lines import (
+    SourceLines,
+    is_written,
+    lines,
+    place,
+)
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.syntax.hcl.tree import Block, Literal
+from kafkalint.syntax.text import Text
+
+
+class TerraformOutput(NamedTuple):
+    """What one file gave: "plan" or "state", its resources, and the configuration it covers."""
+
+    kind: str
+    stack: Stack
+    covers: set[str]
+    named: bool = True
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters that the files describe, and what could not be read of them.
+
+    A plan says what will be, and a state in the same folder what was: the plan is judged. It
+    knows more than the configuration that it was made of, and stands for that as well.
+    """
+    reading = Reading()
+    outputs: list[TerraformOutput] = []
+    for file in files:
+        read = read_file(file.text, workspace, reading.notices)
+        if read is not None:
+            outputs.append(read._replace(named=file.named))
+    planned = {(_folder(read), read.named) for read in outputs if read.kind == "plan"}
+    for read in outputs:
+        same = (_folder(read), True) in planned or (_folder(read), read.named) in planned
+        if read.kind == "state" and same:
+            message = "the plan in the same folder is checked instead"
+            reading.notices.append(Notice("skipped", read.stack.files[0], 0, message))
+            continue
+        described = platforms.clusters(read.stack)
+        reading.clusters.extend(described.clusters)
+        reading.alerts.extend(described.alerts)
+        reading.notices.extend(described.notices)
+        if described.clusters:
+            reading.consumed.update(read.covers)
+    return reading
+
+
+def _folder(read: TerraformOutput) -> str:
+    return posixpath.dirname(read.stack.files[0])
+
+
+def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> TerraformOutput | None:
+    """What one file says; what is wrong with it is added to `notices`."""
+    try:
+        document = plans_and_states.read(text)
+        if document is None or not document.resources:
+            return None
+        stack, covers = _build_stack(document, text, workspace)
+    except InputError as problem:
+        notices.append(Notice("unreadable", text.path, problem.line, problem.message))
+        return None
+    return TerraformOutput(document.kind, stack, covers)
+
+
+def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[Stack, set[str]]:
+    """The stack, and the paths of the configuration beside it that describes the same."""
+    path = text.path
+    sources = SourceLines(workspace, posixpath.dirname(path))
+    references = References(document.configuration, document.resources)
+    texts = parts(text, [each.values for each in document.resources])
+    resources = tuple(
+        _resource(each, document.partial, part, sources.block(each), references)
+        for each, part in zip(document.resources, texts, strict=True)
+    )
+    anchor = text.origin(1, 1, 1, 2)
+    name = posixpath.basename(posixpath.dirname(path)) or posixpath.basename(path).split(".")[0]
+    files = (path, *sorted(sources.files))
+    return Stack(name, anchor, resources, files, document.partial), sources.files
+
+
+def _resource(
+    each: Described, partial: str, part: Text, block: Block | None, references: References
+) -> Resource:
+    def origins_of(path: Path) -> tuple[Origin, ...]:
+        return (place(block, path, each.address),) if block is not None else ()
+
+    def later(value: Value[Any], path: Path) -> Value[Any]:
+        return references.later(each, path).at(origins_of(path) or value.origins)
+
+    held = arguments(part, each.address, origins_of)
+    for shape in each.hidden:
+        held = marked(held, shape, hidden)
+    held = marked(held, each.unknown, later)
+    if each.type == "aws_msk_cluster":
+        _take_back(each, held.data, references, block)
+    if block is not None:
+        held = held.with_data(dict(_placed(held.data, block, each.address)))
+    own = part.origin(1, 1, 1, 2)._replace(logical=each.address)
+    return Resource(
+        type=each.type,
+        address=each.address,
+        anchor=origins_of(())[0] if block is not None else own,
+        arguments=held.data,
+        partial=partial,
+        related=(own,) if block is not None else (),
+        identities=identities(held.data),
+        guards=dict(_guards(block)),
+    )
+
+
+def _take_back(
+    each: Described, held: dict[str, Value[Any]], references: References, block: Block | None
+) -> None:
+    """Remove values that AWS supplied: the ARN of its own key is one like any.
+
+    Without the configuration a state does not say whose key it is.
+    """
+    mode, blocks = held.get("storage_mode"), held.get("encryption_info")
+    is_default = mode is not None and mode.data == "LOCAL"
+    if is_default and not references.expression(each, ("storage_mode",)):
+        del held["storage_mode"]  # brokers that must not be given one have it, too
+    path = ("encryption_info", "encryption_at_rest_kms_key_arn")
+    for inside in blocks.data if blocks is not None and isinstance(blocks.data, tuple) else ():
+        key = inside.data.get(path[1]) if isinstance(inside.data, dict) else None
+        if key is None or not isinstance(key.data, str):
+            continue
+        written = references.expression(each, path)
+        if written is None and block is not None:
+            written = is_written(block, path)
+        if written is False:
+            del inside.data[path[1]]
+        elif written is None and not references.declares("aws_kms_key", "arn", key.data):
+            reason = "an AWS managed key has the same form of ARN"
+            inside.data[path[1]] = unknown(reason, *key.origins)
+
+
+def _placed(
+    held: dict[str, Value[Any]], block: Block, address: str
+) -> Iterator[tuple[str, Value[Any]]]:
+    """Texts of several lines at the lines of the heredocs that they were written as."""
+    for name, value in held.items():
+        if isinstance(value.data, Written):
+            at = lines(block, (name,), len(value.data.splitlines()), address)
+            yield name, value.with_data(Written(value.data, at)) if at else value
+        else:
+            yield name, value
+
+
+def _guards(block: Block | None) -> Iterator[tuple[str, Value[bool]]]:
+    """`prevent_destroy` is in no plan and no state: only the configuration says it."""
+    if block is None:
+        yield "prevent_destroy", unknown("plans and states do not show it")
+        return
+    for inner in block.body.of_type("lifecycle"):
+        attribute = inner.body.attributes.get("prevent_destroy")
+        if attribute is not None and isinstance(attribute.value, Literal):
+            yield "prevent_destroy", known(attribute.value.value is True, attribute.origin)

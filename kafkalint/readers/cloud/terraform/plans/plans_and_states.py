@@ -1,0 +1,169 @@
+"""What plans and states say of resources, before anything is made of it.
+
+Plans and shown states: https://developer.hashicorp.com/terraform/internals/json-format
+State files (`terraform.tfstate`) are of format 4, which is that of Terraform 0.12 and later.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import UnreadableError
+from kafkalint.core.package_data import json_table
+from kafkalint.readers.cloud.json_documents import inside, listed, load
+from kafkalint.syntax.text import Text
+
+_OLD_STATE = (
+    "state format {} of Terraform before 0.12: run `terraform state pull` with a current "
+    "version to get format 4"
+)
+_NEW_STATE = "unknown state format {}; the newest known is 4"
+_STREAM = (
+    "the events of `terraform plan -json` lack the arguments of resources: check the output "
+    "of `terraform show -json PLANFILE`"
+)
+
+
+class Described(NamedTuple):
+    """One instance of a resource; `key` is its index, `values` are its attributes.
+
+    `unknown` has the shape of the values, with true for what is known only after apply. So have
+    `hidden`, for what must not be shown.
+    """
+
+    address: str
+    mode: str
+    type: str
+    name: str
+    key: str | int | None
+    values: dict[str, Any]
+    unknown: Any = False
+    hidden: tuple[Any, ...] = ()
+
+    @property
+    def local(self) -> str:
+        """Its address in its module, without the index."""
+        return f"{'data.' if self.mode == 'data' else ''}{self.type}.{self.name}"
+
+    @property
+    def module(self) -> str:
+        """The address of its module."""
+        return self.address.rpartition(self.local)[0].rstrip(".")
+
+
+class Document(NamedTuple):
+    """What a plan or state says; `configuration` is that of the root module, where it is there."""
+
+    kind: str  # "plan", "state"
+    resources: list[Described]
+    configuration: Any = None
+    partial: str = ""
+
+
+def read(text: Text) -> Document | None:
+    """A plan or state; None for other JSON. Raises SyntaxProblem and UnreadableError."""
+    if '{"@level"' in text.content[:20]:  # and each line is a document
+        raise UnreadableError(_STREAM, path=text.path, line=1)
+    top = load(text)
+    if "format_version" in top:
+        return _shown(top)
+    version = top.get("version")
+    if not isinstance(version, int) or not {"resources", "modules"} & top.keys():
+        return None
+    if version != 4:
+        message = _OLD_STATE if version < 4 else _NEW_STATE
+        raise UnreadableError(message.format(version), path=text.path, line=1)
+    instances = (each for item in listed(top.get("resources")) for each in _instances(item))
+    return Document("state", [*instances])
+
+
+def _is_wanted(data: Any) -> bool:
+    """Whether a resource can matter to a Kafka cluster."""
+    if not isinstance(data, dict) or data.get("deposed_key"):
+        return False
+    kind, known = str(data.get("type")), json_table("cloud", "terraform.json")
+    if data.get("mode") == "data":
+        return kind in known["data"]
+    return kind.startswith(tuple(known["prefixes"])) or kind in known["types"]
+
+
+def _shown(top: dict[str, Any]) -> Document:
+    changes = {
+        data.get("address"): data["change"]
+        for data in listed(top.get("resource_changes"))
+        if _is_wanted(data) and isinstance(data.get("change"), dict)
+    }
+    resources = []
+    for each in _of_module(inside(top.get("planned_values", top.get("values")), "root_module")):
+        change = changes.get(each.address, {})
+        hidden = (*each.hidden, change.get("after_sensitive"))
+        resources.append(each._replace(unknown=change.get("after_unknown"), hidden=hidden))
+    planned = {each.address for each in resources}
+    resources += [
+        each
+        for each in _of_module(inside(top, "prior_state", "values", "root_module"))
+        if each.mode == "data" and each.address not in planned
+    ]
+    return Document(
+        "state" if "values" in top else "plan",
+        resources,
+        inside(top, "configuration", "root_module"),
+        "Terraform could not finish the plan" if top.get("errored") is True else "",
+    )
+
+
+def _of_module(module: Any) -> Iterator[Described]:
+    """The resources of a module and of those within it."""
+    waiting = [module]
+    for here in waiting:  # grows while it runs
+        waiting += listed(inside(here, "child_modules"))
+        for data in listed(inside(here, "resources")):
+            if _is_wanted(data) and isinstance(data.get("values"), dict):
+                address, mode, kind, name = (
+                    str(data.get(each, "")) for each in ("address", "mode", "type", "name")
+                )
+                hidden = (data.get("sensitive_values"),)
+                yield Described(
+                    address, mode, kind, name, data.get("index"), data["values"], hidden=hidden
+                )
+
+
+def _instances(resource: Any) -> Iterator[Described]:
+    """Every instance of a resource of a state file."""
+    if not _is_wanted(resource):
+        return
+    mode, kind, name = (str(resource.get(each, "")) for each in ("mode", "type", "name"))
+    prefix = f"{resource['module']}." if resource.get("module") else ""
+    for data in listed(resource.get("instances")):
+        values = inside(data, "attributes")
+        if isinstance(values, dict) and "deposed" not in data:
+            index = data.get("index_key")
+            key = f"[{json.dumps(index, ensure_ascii=False)}]" if index is not None else ""
+            instance = Described("", mode, kind, name, index, values, hidden=(_shape(data),))
+            yield instance._replace(address=f"{prefix}{instance.local}{key}")
+
+
+def _shape(instance: dict[str, Any]) -> dict[Any, Any]:
+    """What is sensitive in an instance, in the shape of its values; lists go by index.
+
+    A step that is no name and no number, as into a set, takes all from there on: hiding too
+    much shows nothing.
+    """
+    shape: dict[Any, Any] = {}
+    paths = instance.get("sensitive_attributes")
+    for path in paths if isinstance(paths, list) else ():
+        steps = []
+        for step in path if isinstance(path, list) else [path]:
+            value = step.get("value") if isinstance(step, dict) else None
+            value = value.get("value") if isinstance(value, dict) else value
+            if not isinstance(value, (str, int)):
+                break
+            steps.append(value)
+        here: Any = shape
+        for step in steps[:-1]:
+            here = here if here is True else here.setdefault(step, {})
+        if steps and here is not True:
+            here[steps[-1]] = True
+    return shape

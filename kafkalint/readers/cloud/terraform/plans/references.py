@@ -1,0 +1,141 @@
+"""What an attribute refers to that is known only after apply, by the plan's configuration.
+
+The configuration lists what each expression refers to, and not what it makes of it. So a single
+resource is taken for the value, and several for a list; where anything else has a part in it
+(a variable that the caller computes, a condition, a local value) it stays unknown.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from kafkalint.core.package_data import json_table
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, unknown
+from kafkalint.readers.cloud.json_documents import inside
+from kafkalint.readers.cloud.resource import Reference
+from kafkalint.readers.cloud.terraform.plans.planned_arguments import Path
+from kafkalint.readers.cloud.terraform.plans.plans_and_states import Described
+
+AFTER_APPLY = "known after apply"
+_RESOURCE = regex(r"((?:data\.)?[a-z][\w-]*\.[\w-]+)(?:\[\"?([^\]]*?)\"?\])?(?:\.(\w+))?")
+_NO_RESOURCE = frozenset({"local", "each", "count", "path", "terraform", "self"})
+_STEP = regex(r"\[[^\]]{0,300}\]")
+_MAX_DEPTH = 12
+
+
+class References:
+    """All expressions of a plan's configuration, and the instances that there will be."""
+
+    def __init__(self, configuration: Any, planned: Iterable[Described]) -> None:
+        self.configuration = configuration
+        self.instances: dict[tuple[str, str], list[Described]] = {}
+        for resource in planned:
+            self.instances.setdefault((resource.module, resource.local), []).append(resource)
+
+    def later(self, of: Described, path: Path) -> Value[Any]:
+        """What stands for the attribute at `path` of a resource that is known after apply.
+
+        Absent where it is not configured: what it will be is the provider's default. Unknown
+        where that cannot be determined.
+        """
+        expression = self.expression(of, path)
+        if expression is False:
+            return absent()
+        return self._resolve(expression, of.module, of.key) or unknown(AFTER_APPLY)
+
+    def expression(self, of: Described, path: Path) -> Any:
+        """What the configuration says of an attribute; False for nothing, None for unknown."""
+        resources = inside(self._module(of.module), "resources")
+        here = None
+        for resource in resources if isinstance(resources, list) else ():
+            if inside(resource, "address") == of.local:
+                here = inside(resource, "expressions")
+        for step in path:
+            if isinstance(step, int):
+                if isinstance(here, list):
+                    here = here[step] if step < len(here) else None
+                continue
+            if isinstance(here, list):
+                here = here[0] if len(here) == 1 else None
+            if isinstance(here, dict) and step not in here and "references" not in here:
+                # A plan's configuration leaves out dynamic blocks.
+                written = json_table("cloud", "terraform.json")["written_blocks"]
+                return None if step in written else False
+            here = inside(here, step)
+        return here
+
+    def declares(self, kind: str, attribute: str, data: str) -> bool:
+        """Whether a resource of a type is here whose attribute is `data`."""
+        everything = (each for instances in self.instances.values() for each in instances)
+        return any(each.type == kind and each.values.get(attribute) == data for each in everything)
+
+    def _resolve(
+        self, expression: Any, module: str, index: str | int | None = None, depth: int = 0
+    ) -> Value[Any] | None:
+        names = inside(expression, "references")
+        if not isinstance(names, list) or depth > _MAX_DEPTH:
+            return None
+        references = _longest([name for name in names if isinstance(name, str)])
+        values: list[Value[Any]] = []
+        for name in references:
+            if name in ("count.index", "each.key") and len(references) > 1:
+                continue
+            resolved = self._one(name, module, index, depth + 1)
+            if resolved is None:
+                return None
+            values.append(resolved)
+        if len(values) < 2:
+            return values[0] if values else None
+        lists = (each.data if isinstance(each.data, tuple) else (each,) for each in values)
+        return Value(tuple(item for items in lists for item in items))
+
+    def _one(
+        self, name: str, module: str, index: str | int | None, depth: int
+    ) -> Value[Any] | None:
+        head, _, rest = name.partition(".")
+        if head == "var":
+            outer, called = module[: module.rfind("module.")].rstrip("."), calls_of(module)[-1:]
+            path = ("module_calls", *called, "expressions", rest)
+            return self._resolve(inside(self._module(outer), *path), outer, None, depth)
+        if head == "module":
+            called_as, _, output = rest.partition(".")
+            inner = f"{module}.module.{called_as}".lstrip(".")
+            path = ("outputs", output, "expression")
+            return self._resolve(inside(self._module(inner), *path), inner, None, depth)
+        match = _RESOURCE.fullmatch(name) if head not in _NO_RESOURCE else None
+        if match is None:
+            return None
+        local, key, attribute = match.groups()
+        there = self.instances.get((module, local), [])
+        if key is not None:
+            there = [instance for instance in there if str(instance.key) == key]
+        elif attribute is None and index is not None and len(there) > 1:
+            there = [instance for instance in there if instance.key == index] or there
+        values = tuple(Value(Reference(each.address, attribute or "id")) for each in there)
+        is_list = attribute is None and key is None and (len(there) > 1 or index is None)
+        if is_list and there and there[0].key is not None:
+            return Value(values)
+        return values[0] if len(values) == 1 else None
+
+    def _module(self, address: str) -> Any:
+        """The configuration of the module at an address."""
+        here = self.configuration
+        for name in calls_of(address):
+            here = inside(here, "module_calls", name, "module")
+        return here
+
+
+def calls_of(address: str) -> list[str]:
+    """The names of the calls that lead to a module: "module.a[0].module.b" is a, b."""
+    return _STEP.sub("", address).split(".")[1::2]
+
+
+def _longest(names: list[str]) -> list[str]:
+    """The references without those that only begin others: Terraform lists both."""
+    return [
+        name
+        for name in dict.fromkeys(names)
+        if not any(other.startswith((f"{name}.", f"{name}[")) for other in names)
+    ]

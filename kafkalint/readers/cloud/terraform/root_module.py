@@ -1,0 +1,162 @@
+"""One root module with all modules that it calls: what they share while they are evaluated."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Provenance, Value
+from kafkalint.readers.cloud.terraform import module_files
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Budget, Scope
+from kafkalint.readers.cloud.terraform.module_files import Configuration
+from kafkalint.readers.cloud.terraform.published_modules import FETCHED
+from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax.hcl.tree import Block
+from kafkalint.syntax.text import Text
+
+if TYPE_CHECKING:
+    from kafkalint.readers.cloud.terraform.module import Module
+    from kafkalint.readers.cloud.terraform.terragrunt import Unit
+
+MAX_MODULES = 500
+CHOSEN_WORKSPACE = ".terraform/environment"
+
+
+class DeclaredBlock(NamedTuple):
+    """What an address stands for: a resource or data source, and the scope of its arguments."""
+
+    block: Block
+    scope: Scope
+
+
+class UnreadableModule(NamedTuple):
+    """A module that cannot be looked into, and why."""
+
+    why: str
+
+
+class ModuleLoader:
+    """Modules by folder, each read once."""
+
+    def __init__(self, workspace: Workspace) -> None:
+        self.workspace = workspace
+        self.loaded: dict[str, Configuration] = {}
+
+    def load(self, folder: str) -> Configuration:
+        """The module in `folder`."""
+        if folder not in self.loaded:
+            paths = self.workspace.list(folder)
+            self.loaded[folder] = module_files.load(folder, paths, self.workspace)
+        return self.loaded[folder]
+
+
+class RootModule:
+    """Everything that the modules of one root share.
+
+    `supplied` are the values that the user gave for its variables; Terragrunt may give others to a
+    module `in_units`, and what belongs to it may be in other units. `unit` deploys it.
+    """
+
+    def __init__(
+        self,
+        folder: str,
+        loader: ModuleLoader,
+        variables: SuppliedVariables,
+        in_units: bool = False,
+        unit: Unit | None = None,
+    ) -> None:
+        self.folder = folder
+        self.loader = loader
+        self.supplied = variables
+        self.in_units = in_units
+        self.unit = unit
+        self.takes_defaults = unit.is_whole if unit else not in_units
+        self.budget = Budget()
+        self.registry: dict[str, DeclaredBlock | Module | UnreadableModule] = {}
+        self.files: dict[str, None] = {}
+        self.folders: set[str] = set()
+        self.is_broken = False  # a file of some module could not be read
+        self.read: dict[str, None] = {}
+        self.notices: dict[Notice, None] = {}
+        self.left_out: dict[Notice, None] = {}  # clusters that the values here make none of
+        self.partial = "other units of Terragrunt may have more" if in_units else ""
+        self.modules = 0
+
+    @cached_property
+    def configuration(self) -> Configuration:
+        """What the root module declares."""
+        workspace = self.loader.workspace
+        if self.unit is None:
+            return self.loader.load(self.folder)
+        return module_files.load(self.folder, self.unit.working_files(workspace), workspace)
+
+    def supplied_value(self, name: str) -> Value[Any] | None:
+        """The value that a variable has from outside the module; its file is part of all this."""
+        value = self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
+        places = value.origins if value else ()
+        offered = self.supplied.offered
+        self.read.update({place.path: None for place in places if place.path in offered})
+        return value
+
+    def fetched(self, key: str) -> Configuration | None:
+        """A module that `terraform init` has fetched; None where it has not been run."""
+        folder = self._fetched.get(key)
+        configuration = self.loader.load(folder) if folder else None
+        return configuration if configuration is not None and configuration.files else None
+
+    @cached_property
+    def workspace(self) -> Value[Any] | None:
+        """The workspace that `terraform workspace select` has chosen; None where it has not."""
+        try:
+            text = self.loader.workspace.read(posixpath.join(self.folder, CHOSEN_WORKSPACE))
+        except InputError:
+            return None
+        name = text.content.strip() if text is not None else ""
+        return Value(name, provenance=Provenance.SUPPLIED) if name else None
+
+    @cached_property
+    def _fetched(self) -> dict[str, str]:
+        """The folders of fetched modules, by the names that they are called by."""
+        home = posixpath.join(self.folder, FETCHED)
+        try:
+            text = self.loader.workspace.read(posixpath.join(home, "modules.json"))
+            listed = json.loads(text.content)["Modules"] if text else []
+            named = [(str(one["Key"]), str(one["Dir"])) for one in listed]
+        except (InputError, ValueError, RecursionError, TypeError, KeyError):
+            return {}
+        folders = {key: posixpath.normpath(posixpath.join(self.folder, to)) for key, to in named}
+        return {key: at for key, at in folders.items() if at.startswith(f"{home}/")}
+
+    def path_from_here(self, folder: str) -> str:
+        """`path.module` of a module: its folder as seen from the root's."""
+        return posixpath.relpath(folder or ".", self.folder or ".")
+
+    def resolve(self, path: str) -> str | None:
+        """A path as a configuration names it; None for one in a user's home folder."""
+        if path.startswith("~") or "\0" in path:
+            return None
+        return posixpath.normpath(posixpath.join(self.folder or ".", path))
+
+    def file(self, path: str) -> Text | None:
+        """A file that a function names."""
+        resolved = self.resolve(path)
+        try:
+            text = self.loader.workspace.read(resolved) if resolved is not None else None
+        except InputError:
+            return None
+        if text is not None:
+            self.read[text.path] = None
+        return text
+
+    def files_in(self, folder: str) -> list[str] | None:
+        """The names of the files in `folder`, None where it may not be read."""
+        resolved = self.resolve(folder)
+        if resolved is None or self.loader.workspace.refusal(resolved):
+            return None
+        files = self.loader.workspace.list(resolved)
+        return [posixpath.basename(x) for x in files if not self.loader.workspace.is_hidden(x)]

@@ -1,0 +1,154 @@
+"""Values that the user gives to the variables of root modules."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.values import Provenance, Value
+from kafkalint.knowledge.secrets.detection import (
+    describes_deployment,
+    is_secret,
+    is_sensitive,
+    stand_in,
+    without_secret,
+)
+from kafkalint.readers.cloud import supplied_values
+from kafkalint.readers.cloud.supplied_values import Values
+from kafkalint.readers.cloud.terraform.evaluation import values as tf
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.files import is_variables
+from kafkalint.readers.cloud.terraform.module_files import read_variables, variable_files
+from kafkalint.readers.interface import Workspace
+from kafkalint.syntax import hcl
+from kafkalint.syntax.text import Text
+from kafkalint.workspace import environment_files
+
+if TYPE_CHECKING:
+    from kafkalint.readers.cloud.terraform.terragrunt import Unit
+
+PREFIX = "TF_VAR_"
+_ENDINGS = (".tfvars", ".tfvars.json")
+
+
+class SuppliedVariables(NamedTuple):
+    """What comes before a module's own files of variables, and what they come before.
+
+    `offered` is what files set that Terraform does not load without being told to.
+    """
+
+    overriding: Values
+    fallback: Values
+    offered: Mapping[str, Values] = {}
+
+
+def variables(workspace: Workspace) -> SuppliedVariables:
+    """The variables of --var-file: .tfvars, NAME=value, and TF_VAR_NAME=value, the weakest."""
+    first: Values = {}
+    last: Values = {}
+    for name, text in workspace.variables().items():
+        value = _usable(name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False)
+        if text == stand_in(name) and not is_sensitive(name):
+            value = tf.unknown_from(f"the value of {name} may be a secret")
+        if name.startswith(PREFIX):
+            last[name.removeprefix(PREFIX)] = value
+        else:
+            first[name] = value
+    for path in workspace.var_files():
+        for name, value in _of_file(path, workspace, is_named=True).items():
+            first[name] = _usable(name, value, workspace.is_withheld(path))
+    return SuppliedVariables(first, last)
+
+
+def with_production(
+    folder: str, workspace: Workspace, chosen: SuppliedVariables
+) -> SuppliedVariables:
+    """Where no .tfvars is chosen, also those of the files that Terraform gets for production.
+
+    Files for no environment may be given too, or each for a part of it.
+    """
+    if workspace.var_files():
+        return chosen
+    files = {
+        path: _of_file(path, workspace)
+        for path in environment_files.alternatives(folder, workspace.list)
+        if path.endswith(_ENDINGS) and not is_variables(path)
+    }
+    selected = supplied_values.chosen(folder, files)
+    overriding = selected.production | chosen.overriding
+    return SuppliedVariables(overriding, selected.others | chosen.fallback, selected.files)
+
+
+def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
+    """Also those of a unit of Terragrunt.
+
+    It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest. A file for
+    production beside it may be given on the command line, or not.
+    """
+    values: Values = {}
+    for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
+        values |= _of_file(path, workspace)
+    if unit.is_overridden:
+        values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
+    offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
+    inputs = supplied_values.agreed([unit.inputs, offered])
+    return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
+
+
+def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
+    try:
+        text = workspace.var_file(path) if is_named else workspace.read(path)
+        attributes = read_variables(text).attributes if text else {}
+    except InputError as problem:
+        workspace.leave_out(path, problem)
+        return {}
+    scope = Scope()
+    values = {
+        name: evaluate_or_unknown(attribute.value, scope).at((attribute.origin,))
+        for name, attribute in attributes.items()
+    }
+    if not workspace.is_ignored(path):
+        return values
+    return {name: private(each) for name, each in values.items()}
+
+
+def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
+    """A value without the secrets in it, by the name of its variable and the keys of its maps.
+
+    Of one that is withheld, only what describes a deployment is known: an expression can find out
+    any text that it is given, if only by comparing it with others.
+    """
+    data = value.data
+    if isinstance(data, dict):
+        items = {each: _usable(name, item, is_withheld, each) for each, item in data.items()}
+        return value.with_data(items)
+    if isinstance(data, tuple):
+        return value.with_data(type(data)(_usable(name, item, is_withheld, key) for item in data))
+    if not isinstance(data, str):
+        is_number = type(data) in (int, float)
+        return value.with_data(stand_in(name)) if is_number and is_sensitive(key or name) else value
+    if stand_in(name) == without_secret(name, data) or (key and is_secret(key, data)):
+        return value.with_data(stand_in(name))
+    if is_withheld and not describes_deployment(data):
+        return tf.unknown_from(f"the value of {name} is kept from pull requests")
+    return value
+
+
+def private(value: Value[Any]) -> Value[Any]:
+    """The value, given by a file that stays on this machine, as Git ignores it."""
+    if not value.is_known:
+        return value
+    return Value(value.data, value.origins, Provenance.SUPPLIED, "", value.sensitive)
+
+
+def _data(text: str) -> Any:
+    """A list or a map where the text is one, as with -var; else the text."""
+    if text.lstrip()[:1] not in ("[", "{"):
+        return text
+    try:
+        value = evaluate_or_unknown(hcl.read_expression(Text("", text)), Scope())
+    except InputError:
+        return text
+    return value.data if value.is_known else text

@@ -1,0 +1,309 @@
+"""Which modules Terragrunt calls, and with what: its units, their locals and what they include.
+
+One unit may make what another one's cluster needs, so what is missing in a module may be made
+elsewhere. The outputs of other units, the environment and what commands print are unknown.
+https://terragrunt.gruntwork.io/docs/reference/hcl/, and what Terragrunt 1.0.6 plans.
+"""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from os.path import relpath
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from kafkalint.core.budget import BudgetExceeded
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent
+from kafkalint.knowledge.secrets.detection import is_sensitive
+from kafkalint.readers.cloud.resource import inside
+from kafkalint.readers.cloud.supplied_values import Values
+from kafkalint.readers.cloud.terraform import module_calls
+from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
+from kafkalint.readers.cloud.terraform.evaluation.expression_scope import (
+    Budget,
+    Scope,
+    Surroundings,
+)
+from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
+from kafkalint.readers.cloud.terraform.files import UNIT, is_hidden, speaks_of_kafka
+from kafkalint.readers.interface import SourceFile, Workspace, readable
+from kafkalint.syntax import hcl
+from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
+from kafkalint.syntax.text import Text
+
+_UNREAD = "this Terragrunt unit is not fully evaluated: check the output of `terragrunt show -json`"
+_MODULE = regex(
+    r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
+)
+_OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
+"""How `extra_arguments` and `generate` give values that come before the inputs."""
+_VAR_FILES = ("required_var_files", "optional_var_files")
+"""In the order in which Terraform gets them."""
+_COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
+_OF_KAFKA = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
+_DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
+_GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
+_COMMANDS = ("plan", "apply")
+_IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
+_NO_PATH = regex(r"..:|\0|\$\{")
+"""An address, or a text with a part that is unknown."""
+_DEEPEST = 8
+"""Configurations that read one another."""
+
+
+class Unit(NamedTuple):
+    """A deployment of the module in the folder `module`; `files` are the unit and what it reads.
+
+    Where it `is_whole`, it gives no other values than `inputs` and those of its `var_files`: the
+    module's defaults hold. Where it `is_overridden`, no file's values are sure to count.
+    """
+
+    files: Sequence[str]
+    module: str
+    inputs: Values
+    var_files: Sequence[str]
+    is_whole: bool
+    is_overridden: bool
+
+    @property
+    def folder(self) -> str:
+        """Where Terragrunt runs."""
+        return posixpath.dirname(self.files[0])
+
+    def working_files(self, workspace: Workspace) -> list[str]:
+        """What Terragrunt copies: the files of the module, then the unit's; no hidden ones."""
+        paths = [*workspace.list(self.module), *workspace.list(self.folder)]
+        return [*{posixpath.basename(path): path for path in paths if not is_hidden(path)}.values()]
+
+
+def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
+    """All that can be read. One whose module is not in the project stands for its own folder."""
+    for file in files:
+        try:
+            if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
+                raise InputError(_IN_JSON)
+            if _folder(file):
+                yield _unit(_File(file.text, workspace, Budget()))
+        except InputError as problem:
+            workspace.leave_out(file.path, problem)
+        except (BudgetExceeded, RecursionError) as problem:
+            workspace.leave_out(file.path, InputError(str(problem)))
+
+
+def _unit(own: _File) -> Unit:
+    parts = [*own.included.values(), own]
+    known = [part for part in parts if part]
+    if any(part.generates_resources() for part in known):
+        raise InputError(_GENERATED)
+    sources = [
+        part.path_of(part.value(source))
+        for part in known
+        for block in part.body.of_type("terraform")
+        if (source := block.body.expression("source"))
+    ]
+    arguments = {each.labels: (part, each.body) for part in known for each in part.arguments()}
+    var_files = [path for part, body in arguments.values() for path in part.var_files(body)]
+    is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
+    layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
+    inputs: Values = {}
+    while layers and not is_overridden and isinstance(layers[-1], dict):
+        weaker = layers.pop()
+        both = (name for name in weaker.keys() & inputs.keys() if own.is_merged_deeply)
+        joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
+        inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
+    module = own.folder if not sources or sources[-1] is None else sources[-1]
+    files = [*dict.fromkeys(part.path for part in reversed(known))]
+    paths = [] if is_overridden else [path for path in var_files if path]
+    return Unit(files, module, inputs, paths, not (layers or is_overridden), is_overridden)
+
+
+class _File(Surroundings):
+    """A configuration as it is evaluated: by itself, or where the unit `by` includes it."""
+
+    def __init__(
+        self,
+        text: Text,
+        workspace: Workspace,
+        budget: Budget,
+        by: _File | None = None,
+        depth: int = 0,
+    ) -> None:
+        super().__init__(budget)
+        budget.spend(len(text.content) // 10)
+        self.path, self.body = text.path, hcl.read(text)
+        self.folder: str = by.folder if by else posixpath.dirname(text.path)
+        self._workspace, self._by, self._depth = workspace, by, depth
+        self._locals: Values = {}
+        self.is_merged_deeply = False
+        self.included: dict[str, _File | None] = {}  # None for one that is not understood
+        for number, block in enumerate(self.body.of_type("include")):
+            self.included[(*block.labels, str(number))[0]] = self._include(block.body)
+
+    def _include(self, block: Body) -> _File | None:
+        strategy = self.value(block.expression("merge_strategy")).or_else("shallow")
+        self.is_merged_deeply |= strategy == "deep"
+        text = self._read(self.value(block.expression("path")))
+        if text is None or self._by or strategy not in ("shallow", "deep"):
+            return None
+        return _File(text, self._workspace, self.budget, self, self._depth)
+
+    def _read(self, path: Value[Any]) -> Text | None:
+        named = self.path_of(path)
+        return readable(self._workspace, named) if named else None
+
+    def name(self, root: str, name: str) -> Value[Any]:
+        elsewhere = unknown_from(f"{root}.{name} is set when Terragrunt runs")
+        if root == "include" and (included := self.included.get(name)):
+            return included.exposed()
+        if root == "local" and name not in self._locals:
+            self._locals[name] = elsewhere  # it may refer to itself
+            for block in self.body.of_type("locals"):
+                if attribute := block.body.attributes.get(name):
+                    value = self.value(attribute.value)
+                    self._locals[name] = value.at((*value.origins, attribute.origin))
+                    if is_sensitive(name) and isinstance(value.data, str):
+                        self._workspace.concealed.add(value.data)
+        return self._locals[name] if root == "local" else elsewhere
+
+    def exposed(self) -> Value[Any]:
+        """What other configurations see of it."""
+        names = [name for block in self.body.of_type("locals") for name in block.body.attributes]
+        own = Value({name: self.name("local", name) for name in names})
+        inputs = self.value(self.body.expression("inputs"))
+        is_known = inputs.is_known and not self.included
+        return Value({"locals": own, "inputs": inputs if is_known else unknown_from(_UNREAD)})
+
+    def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
+        first = arguments[0] if arguments else Value(UNIT)
+        if name == "get_terraform_commands_that_need_vars":
+            return Value(tuple(map(Value, _COMMANDS)))  # among others
+        if name == "read_terragrunt_config":
+            text = self._read(first) if self._depth < _DEEPEST else None
+            other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
+            return other.exposed() if other else None
+        included = self if self._by else next(filter(None, self.included.values()), self)
+        here, parent = _absolute(self.folder), _absolute(posixpath.dirname(included.path))
+        repository = self._workspace.repository(self.path)
+        path = {
+            "get_repo_root": repository,
+            "get_path_to_repo_root": relpath(repository, here),
+            "get_terragrunt_dir": here,
+            "get_parent_terragrunt_dir": parent,
+            "path_relative_to_include": relpath(here, parent),
+            "path_relative_from_include": relpath(parent, here),
+        }.get(name)
+        if name == "find_in_parent_folders" and isinstance(first.data, str):
+            path = next(map(_absolute, self._above(first.data, repository)), None)
+        return None if path is None else Value(path.replace(os.sep, "/"))
+
+    def _above(self, name: str, repository: str) -> Iterator[str]:
+        folder, workspace = self.folder, self._workspace
+        while Path(repository) in Path(_absolute(folder)).parents:
+            folder = module_calls.folder(folder, "..")
+            path = posixpath.join(folder, name)
+            if path in workspace.list(folder):
+                yield from () if workspace.is_hidden(path) else [path]
+            elif "." not in name and not all(map(workspace.is_hidden, self._held(path))):
+                yield path
+
+    def _held(self, folder: str) -> list[str]:
+        """The files in a folder and right below it."""
+        folders = [folder, *self._workspace.folders(folder)]
+        return [path for each in folders for path in self._workspace.list(each)]
+
+    def value(self, expression: Expression | None) -> Value[Any]:
+        """What an expression of this file comes to; absent for none."""
+        return evaluate_or_unknown(expression, Scope(self)) if expression else absent()
+
+    def path_of(self, value: Value[Any]) -> str | None:
+        """The file or folder that it names; None where that is unknown, or an address."""
+        text = value.data
+        if not isinstance(text, str) or _NO_PATH.search(text):
+            return None
+        if Path(text).is_absolute() and not Path(self.folder).is_absolute():
+            text = relpath(text, self.folder or ".").replace(os.sep, "/")
+        return module_calls.folder(self.folder, text)
+
+    def inputs(self) -> list[Any]:
+        """The maps that are merged to its inputs, the strongest last; unknown ones are none."""
+        written = self.body.expression("inputs")
+        if isinstance(written, Call) and written.name == "merge" and not written.expands:
+            return [self.value(each).data for each in written.arguments]
+        return [self.value(written).data] if written else []
+
+    def arguments(self) -> list[Block]:
+        """Its `extra_arguments`, each of which replaces an included one of the same name."""
+        around = self.body.of_type("terraform")
+        return [each for block in around for each in block.body.of_type("extra_arguments")]
+
+    def var_files(self, arguments: Body) -> Iterator[str | None]:
+        """The files of variables that such a block gives to Terraform; None for an unknown one.
+
+        Terraform runs in a copy of the module, from where a relative path may lead anywhere.
+        """
+        commands = self.value(arguments.expression("commands")).or_else(())
+        is_for_deploying = isinstance(commands, tuple) and all(
+            any(each.data == command for each in commands) for command in _COMMANDS
+        )
+        for listed in filter(None, map(arguments.expression, _VAR_FILES)):
+            paths = self.value(listed).data
+            for path in paths if is_for_deploying and isinstance(paths, tuple) else [absent()]:
+                is_outside = str(path.data).startswith("..")
+                yield None if is_outside else self.path_of(path)
+
+    def overrides_inputs(self) -> bool:
+        """Whether it gives Terraform values in other ways, too, or chooses its files."""
+        copies = (each.body.attributes for each in self.body.of_type("terraform"))
+        texts = [*self._texts(self.arguments()), *self._generated()]
+        return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
+
+    def generates_resources(self) -> bool:
+        """Whether it writes a file that adds to Kafka's resources, or replaces what they use."""
+        texts = self._generated()
+        pattern = _DECLARES if any("override." in text for text in texts) else _OF_KAFKA
+        return any(map(pattern.search, texts))
+
+    def _generated(self) -> list[str]:
+        """The names and contents of the files that it writes."""
+        return self._texts(self.body.of_type("generate"), self.body.expression("generate"))
+
+    def _texts(self, blocks: Iterable[Block], other: Expression | None = None) -> list[str]:
+        """What they say, as it is written and as it comes out; without files of variables."""
+        attributes = (each for block in blocks for each in block.body.attributes.values())
+        written = [each.value for each in attributes if each.name not in _VAR_FILES]
+        written += filter(None, [other])
+        values = (held.data for each in written for held in inside(self.value(each)))
+        return [*(each.source for each in written), *(x for x in values if isinstance(x, str))]
+
+
+def _absolute(path: str) -> str:
+    """Without following links, as Terragrunt makes paths."""
+    return os.path.normpath(Path(path).absolute())
+
+
+def modules(file: SourceFile) -> set[str]:
+    """Names of the folders whose modules a file may call, its own folder's among them.
+
+    Units that share a file with others often put the module's name together of their folder's.
+    """
+    return {*_MODULE.findall(file.text.content), *_folder(file)}
+
+
+def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
+    """One for each of these files, which are not understood, that calls a module of Kafka's."""
+    for file in files:
+        calls = [match[0] for match in _MODULE.finditer(file.text.content)]
+        if speaks_of_kafka(" ".join([*calls, *_folder(file)]).encode()):
+            yield Notice("unresolved", file.path, 1, _UNREAD)
+
+
+def _folder(file: SourceFile) -> list[str]:
+    """The name of the folder of a unit; none for a file that units include."""
+    folder, name = posixpath.split(file.path)
+    return [posixpath.basename(folder)] if name == UNIT else []

@@ -1,0 +1,119 @@
+"""Conversion of arguments to numbers, booleans, texts and lists."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from kafkalint.core.values import Value, known, quotable, unknown
+from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.resource import Reference, Resource, inside
+from kafkalint.syntax.numbers import whole_number
+
+_TRUE, _FALSE = frozenset({"true", "1", "yes"}), frozenset({"false", "0", "no"})
+
+
+def integer(value: Value[Any]) -> Value[int]:
+    """A whole number, also from text ("3")."""
+    data = value.data
+    if not value.is_known or (isinstance(data, int) and not isinstance(data, bool)):
+        return value
+    if isinstance(data, float) and data.is_integer():
+        return value.map(int)
+    if isinstance(data, str) and whole_number(data.strip()) is not None:
+        return value.map(int)
+    return _unusable(value, "not a whole number")
+
+
+def decimal(value: Value[Any]) -> Value[float]:
+    """A number, also from text ("0.5")."""
+    data = value.data
+    if not value.is_known:
+        return value
+    if isinstance(data, (int, float, str)) and not isinstance(data, bool):
+        try:
+            return value.map(float)
+        except (ValueError, OverflowError):
+            pass
+    return _unusable(value, "not a number")
+
+
+def boolean(value: Value[Any]) -> Value[bool]:
+    """A boolean, also from text ("true")."""
+    if not value.is_known or isinstance(value.data, bool):
+        return value
+    text = str(value.data).strip().lower()
+    if isinstance(value.data, str) and text in _TRUE | _FALSE:
+        return value.map(lambda _: text in _TRUE)
+    return _unusable(value, "neither true nor false")
+
+
+def text(value: Value[Any]) -> Value[str]:
+    """Text; numbers and booleans as in property files."""
+    data = value.data
+    if not value.is_known or isinstance(data, str):
+        return value
+    if isinstance(data, bool):
+        return value.map(lambda known: "true" if known else "false")
+    if isinstance(data, (int, float)):
+        is_whole = isinstance(data, float) and data.is_integer()
+        return value.map(lambda known: str(int(known) if is_whole else known))
+    return _unusable(value, "not text")
+
+
+def name(value: Value[Any]) -> Value[str]:
+    """Text, or the address of the resource that makes it."""
+    if value.is_known and isinstance(value.data, Reference):
+        return value.with_data(value.data.address)
+    return text(value)
+
+
+def switch(value: Value[Any]) -> Value[bool]:
+    """A boolean that is false where it is not set."""
+    return known(False, *value.origins) if value.is_absent else boolean(value)
+
+
+def items(value: Value[Any]) -> tuple[Value[Any], ...] | None:
+    """The members of a list, or a single value as a list; None if it is unknown."""
+    if value.is_absent:
+        return ()
+    if not value.is_known:
+        return None
+    return value.data if isinstance(value.data, tuple) else (value,)
+
+
+def refers_to(value: Value[Any], resource: Resource) -> bool:
+    """Whether a value refers to `resource`, by reference, ARN, ID or name."""
+    if not value.is_known:
+        return False
+    if isinstance(value.data, Reference):
+        return value.data.address == resource.address
+    return isinstance(value.data, str) and value.data in resource.identities
+
+
+def belongs_to(value: Value[Any], cluster: Resource, alone: bool) -> bool:
+    """Whether a value names `cluster`; an ID or a variable means the only one of a stack."""
+    is_other = value.is_known and isinstance(value.data, Reference)
+    return refers_to(value, cluster) or (alone and not is_other)
+
+
+def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
+    """All files that define something of `resources`, in order."""
+    files: dict[str, None] = {}
+    for resource in resources:
+        origins = [*resource.places]
+        for argument in resource.arguments.values():
+            for value in inside(argument):
+                origins += value.origins
+                if isinstance(value.data, Written):
+                    origins += value.data.lines
+        files.update(dict.fromkeys(origin.path for origin in origins))
+    return tuple(path for path in files if path)
+
+
+def _unusable(value: Value[Any], what: str) -> Value[Any]:
+    if isinstance(value.data, Reference):
+        reason = f"{value.data.address} is known only after it is created"
+    else:
+        reason = f"{quotable(repr(str(value.data)), 'this value')} is {what}"
+    return unknown(value.reason or reason, *value.origins)

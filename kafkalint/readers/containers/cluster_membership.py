@@ -1,0 +1,263 @@
+"""Which nodes of a deployment are one cluster, by what they themselves say of each other."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+
+from kafkalint.core.graphs import linked
+from kafkalint.knowledge import versions
+from kafkalint.readers.containers.addresses import (
+    ID_KEYS,
+    QUORUM_KEYS,
+    Address,
+    NetworkNames,
+    is_itself,
+    servers,
+    setting,
+    text_of,
+    voters,
+)
+from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.syntax.placeholders import placeholder
+
+
+class Group:
+    """Members that serve one set of topics, and the ZooKeeper servers that they use."""
+
+    def __init__(
+        self, members: list[ContainerMember], ensemble: Sequence[ContainerMember] = ()
+    ) -> None:
+        self.members = members
+        self.ensemble = list(ensemble)
+
+    @property
+    def everyone(self) -> list[ContainerMember]:
+        return [*self.members, *self.ensemble]
+
+
+def groups(members: list[ContainerMember], names: NetworkNames) -> list[Group]:
+    """The clusters' members: brokers and controllers with their ensembles, then lone ensembles."""
+    zookeepers = [m for m in members if m.node is not None and m.node.software == "zookeeper"]
+    brokers = [m for m in members if m.node is not None and m.node.software == "kafka"]
+    ensembles = _ensembles(zookeepers, names)
+    groups = [
+        part for together in _kafka(brokers, ensembles, names) for part in _alternatives(together)
+    ]
+    for group in groups:
+        group.ensemble = _ensemble_of(group, ensembles, names, len(groups))
+    used = {member.name for group in groups for member in group.ensemble}
+    lone = [[m for m in ensemble if m.name not in used] for ensemble in ensembles]
+    return [*groups, *(Group([], ensemble) for ensemble in lone if ensemble)]
+
+
+def _ensembles(
+    zookeepers: list[ContainerMember], names: NetworkNames
+) -> list[list[ContainerMember]]:
+    def links(member: ContainerMember) -> Iterator[Hashable]:
+        assert member.node is not None
+        yield member.name
+        if member.workload:
+            yield ("workload", member.workload)
+        listed = [
+            (key, value.data.strip())
+            for key, value in member.node.settings.items()
+            if key.startswith("server.") and value.is_known
+        ]
+        if len(listed) > 1:
+            yield ("ensemble", *sorted(listed))
+        for _, text in listed:
+            for other in names.find(Address(text.partition(":")[0].lower(), ""), member):
+                if other.node is not None and other.node.software == "zookeeper":
+                    yield other.name
+
+    return linked(zookeepers, links)
+
+
+def _kafka(
+    brokers: list[ContainerMember], ensembles: list[list[ContainerMember]], names: NetworkNames
+) -> list[Group]:
+    ensemble_of = {m.name: index for index, servers in enumerate(ensembles) for m in servers}
+    ties = {member.name: [*_ties(member, ensemble_of, names)] for member in brokers}
+    tied = {name for name, own in ties.items() if own}
+    for identity, members in _torn_apart(brokers, names).items():
+        for member in members:
+            ties[member.name].append(("id", identity))
+    sets = linked(brokers, lambda member: [member.name, *ties[member.name]])
+    firm = [members for members in sets if any(m.name in tied for m in members)]
+    loose = [m for members in sets for m in members if m.name not in tied]
+    open_ended = [member for member in loose if _may_say_more(member)]
+    alone = [member for member in loose if not _may_say_more(member)]
+    if open_ended and len(firm) == 1:
+        firm[0].extend(open_ended)
+    elif open_ended:
+        firm.append(open_ended)
+    return [Group(members) for members in (*firm, *([member] for member in alone))]
+
+
+def _torn_apart(
+    brokers: list[ContainerMember], names: NetworkNames
+) -> dict[str, list[ContainerMember]]:
+    """Nodes that share a cluster ID, each with an ID of its own and itself as its only voter."""
+    alone: dict[str, list[ContainerMember]] = {}
+    for member in brokers:
+        identity, voters = member.metadata.get("cluster.id"), quorum_addresses(member)
+        is_alone = len(voters) == 1 and names.find(voters[0], member) == [member]
+        if is_alone and identity is not None and identity.is_known and not identity.is_default:
+            alone.setdefault(identity.data, []).append(member)
+    return {
+        identity: members
+        for identity, members in alone.items()
+        if len({quorum_addresses(each)[0].id for each in members}) == len(members) > 1
+    }
+
+
+def _may_say_more(member: ContainerMember) -> bool:
+    """Its cluster may be set where we cannot look."""
+    node = member.node
+    assert node is not None
+    keys = (*QUORUM_KEYS, "zookeeper.connect")
+    return bool(node.partial) or any(
+        key in node.settings and node.settings[key].is_unknown for key in keys
+    )
+
+
+def _ties(
+    member: ContainerMember, ensemble_of: dict[str, int], names: NetworkNames
+) -> Iterator[Hashable]:
+    """What every member of the same cluster has in common with this one."""
+    yielded = False
+    if member.workload:
+        yield ("workload", member.workload)
+    quorum = quorum_addresses(member)
+    for address in quorum:
+        for other in names.find(address, member):
+            if other.node is not None and other.node.software == "kafka":
+                yielded = True
+                yield other.name
+        if len(quorum) > 1 or not is_itself(address, member):
+            yielded = True
+            yield ("voter", address.host, address.port)
+    connect = text_of(member, "zookeeper.connect")
+    if connect:
+        listed, chroot = servers(connect)
+        for address in listed:
+            servers_here = [m for m in names.find(address, member) if m.name in ensemble_of]
+            for other in servers_here:
+                yielded = True
+                yield ("ensemble", ensemble_of[other.name], chroot)
+            if not servers_here and not is_itself(address, member):
+                yielded = True
+                yield ("zookeeper", address.host, address.port, chroot)
+    identity = member.metadata.get("cluster.id")
+    if not yielded and identity is not None and identity.is_known and not identity.is_default:
+        yield ("id", identity.data)
+
+
+def quorum_addresses(member: ContainerMember) -> list[Address]:
+    """The voters, or the bootstrap servers, that a node names."""
+    return [a for key in QUORUM_KEYS if (text := text_of(member, key)) for a in voters(text)]
+
+
+def _alternatives(group: Group) -> list[Group]:
+    """Containers with the same id in different profiles never run together."""
+    seen: dict[str, ContainerMember] = {}
+    clash = False
+    for member in group.members:
+        identity = next((text for key in ID_KEYS if (text := text_of(member, key))), "")
+        other = seen.setdefault(identity, member) if identity else member
+        one, two = set(member.container.profiles), set(other.container.profiles)
+        clash = clash or (other is not member and bool(one and two) and not one & two)
+    if not clash:
+        return [group]
+    profiles = dict.fromkeys(p for member in group.members for p in member.container.profiles)
+    return [
+        Group([m for m in group.members if profile in m.container.profiles]) for profile in profiles
+    ]
+
+
+def _ensemble_of(
+    group: Group, ensembles: list[list[ContainerMember]], names: NetworkNames, groups: int
+) -> list[ContainerMember]:
+    """The ZooKeeper servers that the brokers connect to."""
+    used: dict[str, ContainerMember] = {}
+    unclear = False
+    for member in group.members:
+        value = setting(member, "zookeeper.connect")
+        if ignores_zookeeper(member):
+            continue
+        if value is None:
+            unclear = unclear or _is_open_about_mode(member)
+            continue
+        listed = servers(str(value.data))[0] if value.is_known else []
+        unclear = unclear or not listed or any(not address.is_literal for address in listed)
+        for address in listed:
+            for other in names.find(address, member):
+                used[other.name] = other
+    if not used and unclear and len(ensembles) == 1 and groups == 1:
+        return ensembles[0]
+    return [m for ensemble in ensembles if any(m.name in used for m in ensemble) for m in ensemble]
+
+
+def ignores_zookeeper(member: ContainerMember) -> bool:
+    """Whether zookeeper.connect means nothing to it: Kafka 4 has no code left to connect."""
+    node = member.node
+    is_new = node is not None and versions.at_least(node.version, "4.0").or_else(False)
+    return bool(is_new and text_of(member, "process.roles"))
+
+
+def _is_open_about_mode(member: ContainerMember) -> bool:
+    """An unknown image may connect to ZooKeeper by variables of its own."""
+    node = member.node
+    return bool(
+        node and node.partial and not {"process.roles", *QUORUM_KEYS} & node.settings.keys()
+    )
+
+
+def unknown_nodes_reason(group: Group, names: NetworkNames) -> str:
+    """Why there may be more nodes than are described here."""
+    ids = {text for m in group.members for key in ID_KEYS if (text := text_of(m, key))}
+    for member in group.members:
+        if member.incomplete:
+            return member.incomplete
+        reason = _unseen_voter(ids, len(group.members), member, names)
+        reason = reason or _unseen_zookeeper(member, names)
+        if reason:
+            return reason
+    return ""
+
+
+def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: NetworkNames) -> str:
+    """A voter that is none of the nodes here, which are `count` and have these `ids`."""
+    for key in QUORUM_KEYS:
+        value = setting(member, key)
+        if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):
+            continue  # the voters are all controllers, whatever the bootstrap servers are
+        if value is not None and value.is_unknown and not text_of(member, "zookeeper.connect"):
+            return f"{key} is unknown: {value.reason}"
+        listed = voters(text_of(member, key))
+        for address in listed:
+            if address.id in ids or is_itself(address, member):
+                continue
+            if not address.is_literal and len(listed) <= count:
+                continue
+            if not names.find(address, member):
+                return f"{key} names {address.host}, which is not in these files"
+    return ""
+
+
+def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
+    value = setting(member, "zookeeper.connect")
+    if value is None:
+        return ""
+    if value.is_unknown:
+        return f"zookeeper.connect is unknown: {value.reason}"
+    for address in servers(str(value.data))[0]:
+        if not is_itself(address, member) and not names.find(address, member):
+            return unseen_ensemble(address.host)
+    return ""
+
+
+def unseen_ensemble(host: str) -> str:
+    """Why there may be more brokers where a server of their ensemble is described elsewhere."""
+    where = placeholder(host) or host
+    return f"ZooKeeper at {where} is not in these files, and other brokers may use it"

@@ -1,0 +1,211 @@
+"""The clusters of a deployment, from the groups that its members form."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from kafkalint.core.hosts import DOCKER_HOST, is_loopback
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value
+from kafkalint.model import Cluster, Node, RelatedService, Topic
+from kafkalint.readers.containers import (
+    client_secrets,
+    cluster_membership,
+    other_zookeepers,
+    related_services,
+)
+from kafkalint.readers.containers.addresses import NetworkNames, mentioned
+from kafkalint.readers.containers.cluster_membership import Group, unknown_nodes_reason
+from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.readers.containers.other_zookeepers import Program
+
+NOT_HERE = "no broker is described here"
+_CONSOLES = ("ui", "connect")
+ON_THE_MACHINE = "Kafka runs on the machine itself, beside these containers"
+
+
+class Deployment(NamedTuple):
+    """Containers that are started together.
+
+    `programs` are all of them, whatever they run. `partial` says why there may be more than
+    `files` describe; `overlay` is the file that changes a base which stands by itself too.
+    """
+
+    platform: str
+    files: tuple[str, ...]
+    programs: Iterable[Program]
+    partial: str = ""
+    overlay: str = ""
+
+
+def clusters(
+    deployment: Deployment, members: list[ContainerMember], notices: list[Notice]
+) -> list[Cluster]:
+    """The clusters that `members` form, each with what runs beside it."""
+    members = _running(members, notices)
+    names = NetworkNames(members)
+    for member in members:
+        names.add_links(member)
+    groups = other_zookeepers.without_unrelated(
+        cluster_membership.groups(members, names), members, deployment.programs, names, notices
+    )
+    if not groups:
+        platform, clients, reason = deployment.platform, members, NOT_HERE
+        if not any(_is_stranded(each, members, names, platform) for each in members):
+            clients, reason = [each for each in members if _visits_machine(each)], ON_THE_MACHINE
+            clients = clients if platform == "compose" else []
+        if not clients and any(map(_is_open_console, members)):
+            clients, reason = [each for each in members if _is_open_console(each)], NOT_HERE
+        services = [related_services.read(each, members) for each in clients]
+        return [of_clients(services, platform, deployment.files, reason)] if services else []
+    beside = related_services.attach(groups, members, names)
+    shared: set[str] = set()
+    return [
+        _cluster(deployment, group, beside[index], names, shared, groups)
+        for index, group in enumerate(groups)
+    ]
+
+
+def _is_stranded(
+    client: ContainerMember, members: list[ContainerMember], names: NetworkNames, platform: str
+) -> bool:
+    """Whether it may exit at once, or not find a server: in its own container, or another one here.
+
+    In a pod, another container may be that server.
+    """
+    targets = related_services.addresses(client)
+    is_alone = platform == "compose" and any(
+        is_loopback(each.host) or names.find(each, client) not in ([], [client]) for each in targets
+    )
+    is_alone = is_alone or any(
+        is_loopback(each.host) and each.host in client.container.service_ports for each in targets
+    )
+    is_alone = is_alone or any(client_secrets.client_settings(client.container))
+    service = related_services.read(client, members)
+    return is_alone or related_services.is_auditable_alone(service)
+
+
+def _is_open_console(client: ContainerMember) -> bool:
+    """Whether other machines may reach a program that controls the cluster."""
+    ports = client.container.ports if client.described.role in _CONSOLES else ()
+    return any(not is_loopback(port.host_ip.or_else("") or "") for port in ports)
+
+
+def _visits_machine(client: ContainerMember) -> bool:
+    return any(address.host in DOCKER_HOST for address in related_services.addresses(client))
+
+
+def of_clients(
+    services: Sequence[RelatedService],
+    platform: str,
+    files: tuple[str, ...],
+    reason: str = NOT_HERE,
+) -> Cluster:
+    """A cluster that runs somewhere else, with the clients that are described here."""
+    names, anchor = ", ".join(service.name for service in services), services[0].anchor
+    return Cluster(
+        names,
+        anchor,
+        id=f"{anchor.path}#{names.replace(' ', '')}",
+        platform=platform,
+        related_services=tuple(services),
+        unknown_nodes_reason=reason,
+        files=files,
+    )
+
+
+def _running(members: list[ContainerMember], notices: list[Notice]) -> list[ContainerMember]:
+    """The members without those that have no copies; notices for servers among these."""
+    running = []
+    for member in members:
+        if member.container.replicas.or_else(1) != 0:
+            running.append(member)
+        elif member.node is not None:
+            place = member.node.anchor
+            message = f"{member.name} has 0 replicas: not checked"
+            notices.append(Notice("skipped", place.path, place.line, message))
+    return running
+
+
+def _cluster(
+    deployment: Deployment,
+    group: Group,
+    beside: list[ContainerMember],
+    network: NetworkNames,
+    shared: set[str],
+    groups: Sequence[Group],
+) -> Cluster:
+    nodes = []
+    for member in group.everyone:
+        assert member.node is not None
+        nodes.append(replace(member.node) if member.name in shared else member.node)
+        shared.add(member.name)
+    names = [node.name for node in nodes]
+    # An address list that spans clusters is recorded once, with the first cluster.
+    compared = groups if len(groups) > 1 and group is groups[0] else ()
+    declared = list(_declared(group, beside, network))
+    return Cluster(
+        ", ".join(names),
+        nodes[0].anchor,
+        id=f"{_file(deployment, nodes[0])}#{','.join(names)}",
+        platform=deployment.platform,
+        nodes=tuple(nodes),
+        declared_topics=tuple(_once(declared)),
+        related_services=tuple(
+            related_services.read(
+                member,
+                beside,
+                related_services.mixed_brokers(member, compared, network) if compared else (),
+            )
+            for member in beside
+        ),
+        unknown_nodes_reason=deployment.partial or unknown_nodes_reason(group, network),
+        files=deployment.files,
+        metadata=_metadata(group),
+    )
+
+
+def _file(deployment: Deployment, node: Node) -> str:
+    """The file that names the cluster, with the overlay that changes it."""
+    path = node.anchor.path
+    if deployment.overlay in ("", path):
+        return path
+    return f"{path}+{posixpath.basename(deployment.overlay)}"
+
+
+def _declared(
+    group: Group, beside: list[ContainerMember], network: NetworkNames
+) -> Iterator[Topic]:
+    """The topics of the nodes' own variables, and of jobs that are pointed to one of the nodes."""
+    names = {member.name for member in group.everyone}
+    for member in (*group.members, *beside):
+        yield from member.topics
+        for created in member.created:
+            meant = {
+                other.name
+                for address in mentioned(created.servers)
+                for other in network.find(address, member)
+            }
+            if not meant or meant & names:
+                yield created.topic
+
+
+def _once(topics: list[Topic]) -> Iterator[Topic]:
+    seen: set[str] = set()
+    for topic in topics:
+        if topic.name not in seen:
+            seen.add(topic.name)
+            yield replace(topic)
+
+
+def _metadata(group: Group) -> dict[str, Value[str]]:
+    """The first cluster id as "cluster.id", and each node's own as "cluster.id@node"."""
+    metadata: dict[str, Value[str]] = {}
+    for member in group.everyone:
+        for key, value in member.metadata.items():
+            metadata.setdefault(key, value)
+            metadata[f"{key}@{member.name}"] = value
+    return metadata

@@ -1,0 +1,275 @@
+"""What a container runs, read from its `entrypoint` and `command`, or from a script of theirs.
+
+Brokers, topic-creating jobs and shells share one image: only this text tells them apart.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, all_origins, unknown
+from kafkalint.knowledge.images import Family
+
+_OWN = (
+    r"/etc/(?:confluent|kafka)/docker/(?:run|launch)|start-kafka(?:\.sh)?\b"
+    r"|/opt/bitnami/scripts/\w+/(?:run|entrypoint)\.sh|docker-entrypoint\.sh"
+)
+_OWN_START = regex(_OWN)
+_SERVER = regex(r"kafka-server-start|kafka\.Kafka\b")
+_ZOOKEEPER = regex(r"zookeeper-server-start|zkServer\.sh|QuorumPeerMain")
+_PROGRAMS = (
+    (r"connect-(?:distributed|standalone)", "connect"),
+    (r"mirror-maker|replicator(?!-)", "client"),
+    (r"schema-registry-start", "schema-registry"),
+    (r"ksql(?:db)?-server-start|ksql-server", "ksqldb"),
+    (r"kafka-rest-start", "rest-proxy"),
+)
+_TOOL = regex(
+    r"(?<![\w=@,:.-])kafka-(?:topics|configs|acls|console|consumer|producer|broker-api|verifiable"
+    r"|reassign|leader|cluster|storage|get-offsets|dump-log|features|metadata|delegation|avro|json"
+    r"|protobuf|run-class|ready)[\w-]{0,40}(?:\.sh\b|(?=[\"']?\s+\S))|\bcub\b|\bkcat\b|kafkacat|zookeeper-shell|zkCli|\brpk\b"
+)
+"""Kafka's own tools, which all take arguments: a host or a lone argument may have such a name."""
+_ONE_OFF = regex(
+    r"\bsleep\b|\btail\s+-f|wait[-_]for|\bcurl\b|\bwget\b|\bnc\b|\bkeytool\b|\bopenssl\b"
+    r"|\bchown\b|\bmkdir\b|confluent-hub"
+)
+_ONE_OFF_SCRIPT = regex(
+    r"(?i)(?:create|topic|init(?!d)|provision|wait|acl|consum|produc|seed|test|load|check|setup"
+    r"|bootstrap|gener|import|export|migrat|register|client)[\w.-]{0,80}(?:\.(?:sh|py|bash))?"
+    r"(?:\s|$|[\"';&])"
+)
+_OPENED = regex(r"^(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh(?:\s+|$)(?:-\w+\s+)*|\$\{(\w+)\}|\\\n")
+_SEPARATOR = regex(r"[;&|\n(){}`]+")
+_BEFORE_PROGRAM = regex(
+    r"[\s\"'$!]+|(?:do|then|else|if|elif|while|until|time)\s+|\w+=(?:\"[^\"$`]*\"|[^\s\"'$`]*)(?=\s|$)"
+)
+_ENDS = regex(
+    r"(?:\d*|[>#\[].*|(?:/opt/[\w.-]+/bin/|/(?:usr/)?(?:local/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
+    r"|kafka-(?:topics|configs|acls|console-\w+|consumer-groups|broker-api-versions|storage)(?:\.sh)?"
+    r"|echo|printf|sleep|exit|true|false|test|set|for|done|fi|wait|grep|cat|tail|head|date|mkdir"
+    r"|chown|chmod|keytool|openssl|export|local|read|break|continue|return))[\"']*\Z",
+    re.DOTALL,
+)
+"""Programs that do their work and end, and nothing else: none of them can start a server."""
+_SHELL = regex(r"^(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh$|^cat$")
+_NOTHING = regex(r"^(?:echo|true|/bin/true|exit 0|:)(?:\s[^;&|]*)?$")
+_SCRIPT = regex(r"(?<![\w./-])((?:/[\w.-]+){2,}|(?:\.{0,2}/)?[\w./-]+\.(?:sh|bash))(?![\w/])")
+_INTERPRETER = regex(r"^/(?:usr/)?(?:local/)?s?bin/|^/dev/|^/tmp/[^/]*\.(?:txt|log)$|\.properties$")
+_PROPERTIES = regex(
+    r"(?:kafka|zookeeper)-server-start(?:\.sh)?[\"']?\s+(?:-daemon\s+)?[\"']?([^\s\"';&|]+)"
+)
+_OVERRIDE = regex(
+    r"--override[\s=]+(?:\"([^\"]*)\"|'([^']*)'|([^\s;&|\"']+(?:\"[^\"]*\"|'[^']*')?))"
+)
+_EXPORT = regex(
+    r"(?:^|[\s;&|'\"(])(?:export\s+(?=[A-Za-z_])|(?=(?:KAFKA|ZOOKEEPER|ZOO)_))(\w+)="
+    r"(\"[^\"]*\"|'[^']*'|`[^`]*`|\$\(\([^)]*\)\)|\$\([^)]*\)|[^\s;&|]*)"
+)
+_VARIABLES = regex(
+    r"\$\{!KAFKA_\w*[@*]|\$\(\s*(?:/usr/bin/)?(?:env|printenv)\b|`(?:env|printenv)\b"
+    r"|(?:^|[\s;&(<])(?:env|printenv)(?:\s+-0)?\s*(?:\||\))|\bcompgen\s+-e|\bos\.environ\b"
+)
+_FILE = r"\s*[\"']?[\w./${}-]*\.properties"
+_EDIT = regex(rf"sed\s(?:[^;&|\n\\]|\\.|\\\n){{0,500}}?\.properties|(?:>>?|tee(?:\s+-a)?){_FILE}")
+_ALTER = regex(r"kafka-(?:acls|configs)[^;&|\n]{0,500}?--(?:add|alter|remove)\b")
+_APPEND = regex(
+    rf"echo\s+(?:-\w+\s+)?(?:\"([^\"]*)\"|'([^']*)'|([^\s>;&|]*))\s*(?:\\\s*)?>>{_FILE}"
+)
+
+_QUOTED = regex(r"\s*([\"'])(.*?)\1", re.DOTALL)
+_STATEMENT = regex(
+    r"(?:\"(?:[^\"\\]|\\.)*\"|'[^']*'|\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`|\\.|[^;&|\n\"'`\\])+",
+    re.DOTALL,
+)
+_FOLLOWED = regex(rf"(?:exec\s+)?[\w./]*(?:{_OWN}|kafka-server-start)|\w+=(?:\"[^\"]*\"|\S*)\s*\Z")
+_NAMED_LATER = regex(r"(?:export|declare)\s+[^=]*[$`]")
+
+MAX_LINE, MAX_TEXT = 10_000, 200_000
+"""Characters that are looked through: many patterns take time for what could go on."""
+MAX_SCRIPTS = 20
+"""Files read to learn what one container runs."""
+
+
+class Start(NamedTuple):
+    """`runs`: "image" (its own start, which turns variables into settings), "kafka" or
+    "zookeeper" (started by hand), a related service's role, "tool" (Kafka's own, a job), "errand"
+    (a shell that starts nothing), "nothing" (an overlay that switches a service off), or
+    "unknown" (`script`, which is not here, decides). `text` is the command line, with the
+    scripts that it names."""
+
+    runs: str
+    text: Value[str]
+    script: str = ""
+
+
+def read(
+    entrypoint: Value[str],
+    command: Value[str],
+    family: Family | None,
+    script_at: Callable[[str], str | None],
+) -> Start:
+    """What runs; `script_at` gives the text of a script by its path in the container."""
+    parts = [value for value in (entrypoint, command) if value.is_known and value.data.strip()]
+    if not parts:
+        return Start("image", absent(*command.origins))
+    line = " ".join(value.data for value in parts).strip()
+    origins = all_origins(parts)
+    if _is_endless(line):
+        return Start("unknown", unknown("the command is too long", *origins), "the command")
+    if _NOTHING.match(line):
+        return Start("nothing", Value(line, origins))
+    scripts = _scripts(line, script_at)
+    text = "\n".join([line, *(script for script in scripts.values() if script is not None)])
+    value: Value[str] = Value(text, origins)
+    if (family is not None and family.starts_itself(text)) or _starts_an_image(text, scripts):
+        return Start("image", value)
+    if (family is None or not family.is_known) and any(map(_reads_variables, scripts.values())):
+        return Start("image", value)
+    missing = next((path for path, script in scripts.items() if script is None), "")
+    runs = _program(text) or _one_off(line, text)
+    return Start(runs, value) if runs else Start("unknown", value, missing or line.split()[0])
+
+
+def _is_endless(text: str) -> bool:
+    return len(text) > MAX_TEXT or any(len(line) > MAX_LINE for line in text.split("\n"))
+
+
+def _scripts(line: str, read: Callable[[str], str | None]) -> dict[str, str | None]:
+    """The scripts that the command names, None for one that is not here, and those they run."""
+
+    def script_at(path: str) -> str | None:
+        text = read(path)
+        return None if text is None or _is_endless(text) else text
+
+    named = [path for path in _SCRIPT.findall(line) if not _INTERPRETER.match(path)]
+    scripts = {path: script_at(path) for path in named}
+    pending = [script for script in scripts.values() if script is not None]
+    while pending and len(scripts) < MAX_SCRIPTS:
+        for path in _SCRIPT.findall(pending.pop()):
+            script = None if path in scripts or _INTERPRETER.match(path) else script_at(path)
+            if script is not None:
+                scripts[path] = script
+                pending.append(script)
+    return scripts
+
+
+def _starts_an_image(text: str, scripts: Mapping[str, str | None]) -> bool:
+    """It ends in an image's own start; a script that is here is what it says, not its name."""
+    for path, script in scripts.items():
+        if script is not None:
+            text = text.replace(path, "")
+    return _OWN_START.search(text) is not None
+
+
+def _reads_variables(script: str | None) -> bool:
+    """It starts a broker with what it makes of every KAFKA_* variable, as images do."""
+    return (
+        script is not None
+        and "KAFKA_" in script
+        and _SERVER.search(script) is not None
+        and _VARIABLES.search(script) is not None
+    )
+
+
+def _program(text: str) -> str:
+    if _SERVER.search(text):
+        return "kafka"
+    if _ZOOKEEPER.search(text):
+        return "zookeeper"
+    for pattern, role in _PROGRAMS:
+        if re.search(pattern, text):
+            return role
+    return ""
+
+
+def _one_off(line: str, text: str) -> str:
+    if _TOOL.search(text):
+        return "tool"
+    if _SHELL.match(line) or _ONE_OFF.search(text) or _ONE_OFF_SCRIPT.search(line):
+        return "one_off"
+    return ""
+
+
+def only_ends(start: Start) -> bool:
+    """Whether every program of the command line is known to end, so that it starts no server."""
+    return all(map(_is_harmless, _SEPARATOR.split(_unwrapped(start))))
+
+
+def _unwrapped(start: Start) -> str:
+    """The script that a shell is given, without what is only there to write it."""
+    return _OPENED.sub(lambda match: f"${match[1]}" if match[1] else " ", start.text.or_else(""))
+
+
+def _program_of(command: str) -> str:
+    """The command from its program on."""
+    at = 0
+    while match := _BEFORE_PROGRAM.match(command, at):
+        at = match.end()
+    return command[at:]
+
+
+def _is_harmless(command: str) -> bool:
+    words = _program_of(command).split(maxsplit=1)
+    return _ENDS.match(words[0] if words else "") is not None
+
+
+def unfollowed(start: Start) -> Iterator[str]:
+    """The statements that may change a server's configuration in ways that nothing here follows.
+
+    Programs that only end, exports with a plain name and the server's own start do not.
+    """
+    line = _APPEND.sub("", _unwrapped(start))
+    quoted = _QUOTED.match(line)
+    for match in _STATEMENT.finditer(quoted[2] + line[quoted.end() :] if quoted else line):
+        program = _program_of(f"{match[0]} ")
+        is_open = _NAMED_LATER.match(program) or _EDIT.search(program)
+        if is_open or not (_FOLLOWED.match(program) or _is_harmless(program)):
+            yield match[0].strip()
+
+
+def properties_file(text: str) -> str:
+    """The configuration that a server's start script is given, "" where it is given none."""
+    match = _PROPERTIES.search(text)
+    return match[1] if match and not match[1].startswith("--") else ""
+
+
+def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:
+    """The `--override key=value` of a server's command line, as it is written."""
+    for match in _OVERRIDE.finditer(start.text.or_else("")):
+        written = next(group for group in match.groups() if group is not None)
+        key, equals, text = written.partition("=")
+        if equals:
+            yield key.strip(), Value(text.strip().strip("\"'"), start.text.origins)
+
+
+def exports(start: Start) -> dict[str, Value[str]]:
+    """The variables that the command itself sets before the start, or for it alone."""
+    return {
+        name: Value(text.strip("\"'"), start.text.origins)
+        for name, text in _EXPORT.findall(start.text.or_else(""))
+    }
+
+
+def appended(start: Start) -> dict[str, Value[str]]:
+    """The lines that it appends to a property file with `echo`."""
+    lines = {}
+    for match in _APPEND.finditer(start.text.or_else("")):
+        key, equals, text = next(g for g in match.groups() if g is not None).partition("=")
+        if equals:
+            lines[key.strip()] = Value(text.strip(), start.text.origins)
+    return lines
+
+
+def alters_broker(command: str) -> bool:
+    """It changes a property file, or a running broker's settings or ACLs."""
+    return (_EDIT.search(command) or _ALTER.search(command)) is not None
+
+
+def edits_configuration(start: Start) -> bool:
+    """It changes a property file in ways that cannot be followed."""
+    rest = _APPEND.sub("", start.text.or_else(""))
+    return _EDIT.search(rest) is not None

@@ -1,0 +1,63 @@
+"""Docker Compose projects, Swarm stacks, and containers that Ansible starts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from kafkalint.core.record import replace
+from kafkalint.model import Cluster
+from kafkalint.readers.containers import clusters as container_clusters
+from kafkalint.readers.containers.clusters import Deployment
+from kafkalint.readers.containers.compose import described_services
+from kafkalint.readers.containers.compose.projects import grouping, loading
+from kafkalint.readers.containers.compose.projects.documents import Documents
+from kafkalint.readers.containers.compose.projects.files import may_be_compose
+from kafkalint.readers.containers.compose.projects.project import Project
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+
+NAME = "compose"
+claims = may_be_compose
+
+
+def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters of every project among `files`."""
+    reading = Reading()
+    documents = Documents(workspace)
+    for stack in grouping.stacks(files, documents):
+        known_notices = len(documents.notices)
+        project = loading.load(documents, stack.layers, stack.own_folders)
+        project.overlay = stack.overlay
+        judged = _clusters(project)
+        is_ours = judged or project.is_cut_short
+        if not is_ours and not any(
+            notice.kind == "skipped" for notice in documents.notices[known_notices:]
+        ):
+            del documents.notices[
+                known_notices:
+            ]  # nothing of ours: whatever was wrong there is not either
+        reading.clusters.extend(
+            cluster
+            for cluster in judged
+            if stack.touched is None or any(n.name in stack.touched for n in cluster.nodes)
+        )
+        reading.consumed.update(project.used)
+    reading.notices.extend(dict.fromkeys(documents.notices))
+    return reading
+
+
+def _clusters(project: Project) -> list[Cluster]:
+    members = described_services.read(project)
+    is_by_host = not project.documents.playbooks.isdisjoint(project.files)
+    deployment = Deployment(
+        platform="vm" if is_by_host else "swarm" if project.stack else "compose",
+        files=tuple(project.files),
+        programs=described_services.programs(project),
+        partial=project.partial,
+        overlay=project.overlay,
+    )
+    clusters = container_clusters.clusters(deployment, members, project.documents.notices)
+    workflows = project.documents.workflows  # whose services start before anything is checked out
+    return [
+        replace(each, is_job_service=True) if workflows and workflows >= each.used_files else each
+        for each in clusters
+    ]

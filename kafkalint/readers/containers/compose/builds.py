@@ -1,0 +1,150 @@
+"""Images that a project builds itself: the Dockerfile of a service."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from typing import NamedTuple
+
+from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value
+from kafkalint.knowledge.images import recognise
+from kafkalint.model import Image
+from kafkalint.readers.containers import command_lines
+from kafkalint.readers.containers.compose.projects.merge import pairs
+from kafkalint.readers.containers.compose.service_options import Reader
+from kafkalint.readers.containers.files import join
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Scalar
+
+
+class Build(NamedTuple):
+    """What the Dockerfile of a service says; `image` is what its final stage starts from.
+
+    `is_guess` where nothing but its folder's name connects the Dockerfile with the service.
+    """
+
+    image: Image
+    environment: dict[str, Value[str]]
+    volumes: tuple[str, ...]
+    copies: tuple[tuple[str, str], ...]
+    entrypoint: Value[str]
+    command: Value[str]
+    runs: tuple[Value[str], ...]
+    is_guess: bool = False
+
+
+def read(reader: Reader, image: Image | None) -> Build | None:
+    """The service's build, None where there is none or its Dockerfile is not here.
+
+    Without `build:` it is that of a folder beside the file with the image's own name: who
+    publishes `acme/kafka-broker` keeps its Dockerfile in `kafka-broker`.
+    """
+    node = reader.node.get("build")
+    if node is None:
+        return _of_same_name(reader, image.repository if image else "")
+    plain = reader.project.plain
+    if isinstance(node, Scalar):
+        return _from_file(reader, reader.project.path(plain(node), node), "", {}, "")
+    if not isinstance(node, Mapping):
+        return None
+    context = node.get("context")
+    folder = reader.project.path(plain(context) or ".", context or node)
+    arguments = {
+        item.key.text: plain(item.value)
+        for item in pairs(node.get("args"))
+        if isinstance(item.value, Scalar) and not item.value.is_null
+    }
+    target = plain(node.get("target"))
+    inline = node.get("dockerfile_inline")
+    if isinstance(inline, Scalar):
+        return _parsed(reader, inline.read_on(), folder, arguments, target)
+    return _from_file(reader, folder, plain(node.get("dockerfile")), arguments, target)
+
+
+def starts_server(reader: Reader) -> bool:
+    """Whether the service's Dockerfile starts a broker or ZooKeeper, whatever it is called."""
+    if "build" not in reader.node:
+        return False
+    notices = reader.project.documents.notices
+    before = len(notices)
+    build = read(reader, None)
+    if build is not None:
+        family = recognise(build.image.repository)
+        if family is not None and family.role in ("broker", "zookeeper"):
+            return True
+        start = command_lines.read(build.entrypoint, build.command, family, lambda path: None)
+        if start.runs in ("kafka", "zookeeper"):
+            return True
+    if not reader.project.is_cut_short:
+        del notices[before:]  # nothing of ours: whatever is wrong there is not either
+    return False
+
+
+def _of_same_name(reader: Reader, repository: str) -> Build | None:
+    name = repository.rpartition("/")[2]
+    if not name or placeholder(name):
+        return None
+    folder = reader.project.path(name, reader.node)
+    text = reader.project.documents.perhaps(join(folder, "Dockerfile"))
+    build = _parsed(reader, text, folder, {}, "") if text else None
+    return build._replace(is_guess=True) if build else None
+
+
+def _from_file(
+    reader: Reader, folder: str, name: str, arguments: dict[str, str], target: str
+) -> Build | None:
+    path = join(folder, name or "Dockerfile")
+    if placeholder(path) or "://" in folder:
+        return None
+    text = reader.project.documents.text(path)
+    if text is None:
+        return None
+    reader.project.used.add(text.path)
+    return _parsed(reader, text, folder, arguments, target)
+
+
+def _parsed(
+    reader: Reader, text: Text, folder: str, arguments: dict[str, str], target: str
+) -> Build | None:
+    from kafkalint.syntax import dockerfile
+
+    if not reader.project.affords_reading(text):
+        return None
+    try:
+        stage = dockerfile.read(text, target, arguments)
+    except InputError as problem:
+        notice = Notice("unreadable", text.path, problem.line, problem.message)
+        reader.project.documents.notices.append(notice)
+        if isinstance(problem, LimitExceeded) and "kafka" in text.content.lower():
+            reader.project.is_cut_short = True  # Docker has no such limit, and may start a broker
+        return None
+    environment = {
+        entry.key: Value(entry.value, (entry.origin._replace(logical=f"ENV {entry.key}"),))
+        for entry in stage.environment
+    }
+    return Build(
+        replace(parse_image(Value(stage.base.value, (stage.base.value_origin,))), is_base=True),
+        environment,
+        tuple(stage.volumes),
+        tuple((join(folder, copy.source), copy.target) for copy in stage.copies),
+        _start(reader, stage.entrypoint),
+        _start(reader, stage.command),
+        tuple(Value(each.value, (each.origin,)) for each in stage.commands),
+    )
+
+
+def _start(reader: Reader, written: Property | None) -> Value[str]:
+    """An ENTRYPOINT or CMD as one line of text, in either of its forms."""
+    if written is None:
+        return reader.nothing
+    text = written.value
+    if text.startswith("["):
+        with contextlib.suppress(ValueError, RecursionError):
+            text = " ".join(str(word) for word in json.loads(text))
+    return Value(text, (written.origin,))

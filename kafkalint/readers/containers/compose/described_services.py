@@ -1,0 +1,266 @@
+"""The services of a project that have to do with Kafka, described as containers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, unknown
+from kafkalint.knowledge.images import recognise
+from kafkalint.readers.containers import command_lines, members, redpanda, roles
+from kafkalint.readers.containers.compose import (
+    builds,
+    built_programs,
+    client_files,
+    service_environment,
+    services,
+    swarm_stacks,
+    volumes,
+)
+from kafkalint.readers.containers.compose.projects.interpolation import VariableValue
+from kafkalint.readers.containers.compose.projects.merge import dependencies, pairs, scalars
+from kafkalint.readers.containers.compose.projects.project import Project
+from kafkalint.readers.containers.compose.scalars import boolean
+from kafkalint.readers.containers.compose.service_options import Reader
+from kafkalint.readers.containers.compose.volumes import ProjectFiles
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.readers.containers.files import ContainerFiles
+from kafkalint.readers.containers.members import MAX_SERVERS, SERVERS, ContainerMember
+from kafkalint.readers.containers.other_zookeepers import Program
+from kafkalint.syntax.tree_node import Entry, Mapping, Sequence
+
+OVERLAY = "this is an override file, and its base file was not read"
+_GUESSED = "the image is only assumed to come from the Dockerfile of the same name"
+
+
+def read(project: Project) -> list[ContainerMember]:
+    """Every service that has to do with Kafka, in order; notices for what is not judged."""
+    described: list[tuple[Reader, DescribedContainer]] = []
+    servers: list[Mapping] = []
+    beside: list[DescribedContainer] = []
+    for service in project.services.values():
+        if _is_template(project, service):
+            continue
+        if not isinstance(service.value, Mapping):
+            if isinstance(service.value, Sequence):
+                project.documents.notices.append(_misplaced(service))
+            continue
+        reader = Reader(project, service)
+        container = _described(reader)
+        if (container is None or container.role == "client") and _may_be_broker(reader):
+            project.documents.notices.append(_unknown(reader))
+        if container is None:
+            continue
+        if container.role == "redpanda":
+            project.documents.notices.append(_redpanda(reader))
+            beside.append(container)
+            continue
+        if container.role in SERVERS:
+            if len(servers) == MAX_SERVERS:
+                project.partial = f"only the first {MAX_SERVERS} nodes are checked"
+                project.cut_short(project.partial, service.key)
+                break
+            servers.append(reader.node)
+        described.append((reader, container))
+    project.stack = bool(servers) and swarm_stacks.is_stack(project, servers)
+    return [
+        _member(reader, container._replace(redirects=tuple(redpanda.redirects(container, beside))))
+        for reader, container in described
+    ]
+
+
+def programs(project: Project) -> Iterator[Program]:
+    """All services of the project, with what each waits for and is configured by."""
+    for name, entry in project.services.items():
+        if isinstance(entry.value, Mapping):
+            written = [entry.value.get("command")]
+            written += [each.value for each in pairs(entry.value.get("environment"))]
+            texts = tuple(project.plain(item) for node in written for item in scalars(node))
+            yield Program(name, tuple(dependencies(entry.value)), texts)
+
+
+def _is_template(project: Project, service: Entry) -> bool:
+    """Others extend it and it never runs itself: no copies, or a profile of its own."""
+    name, node = service.key.text, service.value
+    if name not in project.extended or not isinstance(node, Mapping):
+        return False
+    deploy = node.mapping("deploy")
+    copies = project.plain(node.get("scale") or (deploy.get("replicas") if deploy else None))
+    if copies == "0":
+        return True
+    profiles = {item.text for item in scalars(node.get("profiles"))}
+    return bool(profiles) and not any(
+        profiles & {item.text for item in scalars(other.value.get("profiles"))}
+        for other in project.services.values()
+        if other is not service and isinstance(other.value, Mapping)
+    )
+
+
+def _misplaced(service: Entry) -> Notice:
+    """An option that is indented too little."""
+    message = f"a list cannot be a service, so Docker refuses the file: {service.key.text}"
+    return Notice("unreadable", service.key.path, service.key.span.line, message)
+
+
+def _redpanda(reader: Reader) -> Notice:
+    message = f"{reader.name} is Redpanda, not Apache Kafka: not checked"
+    return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
+
+
+def _may_be_broker(reader: Reader) -> bool:
+    """Whether it has a broker's name, and nothing else tells what its image runs."""
+    repository = services.repository(reader)
+    return bool(repository) and roles.is_called_kafka(reader.name) and not recognise(repository)
+
+
+def _unknown(reader: Reader) -> Notice:
+    message = f"{reader.name} may be a broker, but nothing is known of its image: not checked"
+    return Notice("skipped", reader.anchor.path, reader.anchor.line, message)
+
+
+def _described(reader: Reader) -> DescribedContainer | None:
+    """The service as it is written, None where it has nothing to do with Kafka."""
+    project, service = reader.project, reader.service
+    is_over_server = False
+    in_files = client_files.read(reader) or built_programs.read(reader)
+    if not (in_files or _may_concern_kafka(reader)):
+        is_over_server = builds.starts_server(reader)
+        if not is_over_server:
+            return None
+    image = services.image(reader)
+    variables, missing = service_environment.read(project, service)
+    build = None
+    if is_over_server or roles.may_be_built(reader.name, image, variables):
+        build = builds.read(reader, image)
+    family = roles.family_of(build.image if build else image)
+    if build is not None:
+        variables = {**build.environment, **variables}
+        if build.is_guess:
+            family, missing = family or roles.family_of(image), missing or _GUESSED
+        else:
+            image = build.image
+    mounts = volumes.read(project, service)
+    files = ContainerFiles(ProjectFiles(project), mounts, build.copies if build else ())
+    start = command_lines.read(*_command_line(reader, build), family, files.script)
+    finished = project.awaited(reader.name, "service_completed_successfully")
+    awaited = start.runs == "unknown" and finished.is_known
+    role = roles.assign(reader.name, image, variables, start, family, _is_bare(reader), awaited)
+    if not role.name and not in_files:
+        return None
+    texts = (*variables, *(scalar.text for _, scalar in reader.command_line()))
+    if role.name not in SERVERS and not any(map(built_programs.OVERRIDES.search, texts)):
+        variables = {**in_files, **variables}
+    elif role.name not in SERVERS:
+        variables = {**built_programs.read(reader, texts), **variables}
+    connectors = tuple(client_files.connectors(reader)) if role.name == "connect" else ()
+    variables = {**client_files.of_connectors(reader, connectors), **variables}
+    return DescribedContainer(
+        reader.name,
+        reader.anchor,
+        role.name or "client",
+        image,
+        role.family,
+        start,
+        variables,
+        mounts,
+        files,
+        hostname=reader.text("hostname"),
+        expand=_expander(reader, variables),
+        command_line=tuple(reader.command_line()),
+        written_image=reader.raw("image").or_else("") or "",
+        image_volumes=build.volumes if build else (),
+        built_with=build.runs if build else (),
+        checked_with=(services.healthcheck(reader),),
+        connectors=connectors,
+        missing=missing or _missing(project, reader),
+        is_built="build" in reader.node,
+        may_be_partial=_replaces_images(project),
+        read_only=reader.typed(boolean, "true or false", "read_only"),
+    )
+
+
+def _may_concern_kafka(reader: Reader) -> bool:
+    """Whether a look at the service's own lines leaves room for Kafka."""
+    node = reader.node
+    return "env_file" in node or roles.may_concern_kafka(
+        reader.name,
+        services.repository(reader),
+        pairs(node.get("environment")).entries,
+        (scalar.text for _, scalar in reader.command_line()),
+        is_built="build" in node,
+    )
+
+
+def _expander(
+    reader: Reader, environment: dict[str, Value[str]]
+) -> Callable[[Value[str]], Value[str]]:
+    """Puts the container's variables into a text of its command line."""
+
+    def expand(value: Value[str]) -> Value[str]:
+        variables = {
+            name: VariableValue(each.data, each.origins)
+            for name, each in environment.items()
+            if each.is_known
+        }
+        expanded = reader.project.interpolate(value.data, variables, reader.anchor)
+        return Value(expanded.text, (*value.origins, *expanded.origins))
+
+    return expand
+
+
+def _command_line(reader: Reader, build: builds.Build | None) -> tuple[Value[str], Value[str]]:
+    """Entrypoint and command; those of a Dockerfile stand where the service has no own."""
+    entrypoint, command = reader.words("entrypoint"), reader.words("command")
+    if build is None or not entrypoint.is_absent:
+        return entrypoint, command
+    return build.entrypoint, build.command if command.is_absent else command
+
+
+def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
+    project = reader.project
+    partial = _missing(project, reader)
+    container = services.container(reader, described.image, described.mounts, partial)
+    if project.is_conditional(reader.service.key):
+        reason = "depends on a loop or condition of the template"
+        container = replace(container, replicas=unknown(reason, reader.anchor))
+    return members.member(
+        described,
+        container,
+        tuple(project.files),
+        swarm_stacks.host(project, container, reader.anchor),
+        links=tuple(_links(reader)),
+        incomplete=OVERLAY if described.missing == OVERLAY or _waits_in_vain(reader) else "",
+    )
+
+
+def _waits_in_vain(reader: Reader) -> bool:
+    """Compose refuses a file alone whose service depends on one that it does not have."""
+    services = reader.project.services
+    return any(name not in services for name in dependencies(reader.node))
+
+
+def _missing(project: Project, reader: Reader) -> str:
+    """What of the service's description is not here, "" where all of it is."""
+    lost = project.missing.get(reader.name)
+    if lost:
+        return lost
+    return OVERLAY if _is_bare(reader) else ""
+
+
+def _is_bare(reader: Reader) -> bool:
+    return "image" not in reader.node and "build" not in reader.node
+
+
+def _replaces_images(project: Project) -> bool:
+    """Whether several services have an image and nothing else."""
+    services = [entry.value for entry in project.services.values()]
+    options = [each.entries.keys() if isinstance(each, Mapping) else () for each in services]
+    return len(services) > 1 and all(each == {"image"} for each in options)
+
+
+def _links(reader: Reader) -> Iterator[tuple[str, str]]:
+    for item in scalars(reader.node.get("links")):
+        target, colon, alias = reader.project.plain(item).partition(":")
+        if colon:
+            yield target, alias

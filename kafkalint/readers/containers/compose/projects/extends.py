@@ -1,0 +1,106 @@
+"""`extends:`: a service laid over another one, of this file or of another."""
+
+from __future__ import annotations
+
+import posixpath
+from functools import reduce
+
+from kafkalint.core.notices import Notice
+from kafkalint.readers.containers.compose.projects.merge import merge, unless_reset
+from kafkalint.readers.containers.compose.projects.project import MAX_LAYERS, Project, Scope
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Sequence
+
+
+def extended(project: Project, root: Mapping, earlier: Mapping) -> Mapping:
+    """What the services of a file extend, as a file that lies between the `earlier` ones and it.
+
+    Compose follows `extends` in each file before it merges the files.
+    """
+    written = root.mapping("services") or Mapping(root.path, root.span)
+    services = Mapping(written.path, written.span)
+    for entry in written:
+        if below := _Extension(project, entry, earlier).resolve(written):
+            services.entries[entry.key.text] = Entry(entry.key, below, entry.via)
+    layer = Mapping(root.path, root.span)
+    if services.entries:
+        layer.entries["services"] = Entry(root.entries["services"].key, services)
+    return layer
+
+
+class _Extension:
+    """A service and the services that it extends, in this file and in others."""
+
+    def __init__(self, project: Project, entry: Entry, earlier: Mapping) -> None:
+        self.project = project
+        self.entry = entry
+        self.earlier = earlier
+
+    def resolve(self, services: Mapping) -> Mapping | None:
+        """All that it extends, as one service; `services` are those of its file."""
+        entry = self.entry
+        if not isinstance(entry.value, Mapping) or "extends" not in entry.value:
+            return None
+        layers: list[Mapping] = [entry.value]
+        seen = {(services.path, entry.key.text)}
+        while (extends := unless_reset(layers[-1], "extends")) is not None:
+            step = self._step(extends, services, seen)
+            if step is None:
+                break
+            services, layer = step
+            layers.append(layer)
+        if len(layers) == 1 or not self.project.affords(sum(map(_size, layers)), entry.value):
+            return None
+        return reduce(merge, reversed(layers[1:]), Mapping(services.path, services.span))
+
+    def _step(
+        self, extends: Entry, services: Mapping, seen: set[tuple[str, str]]
+    ) -> tuple[Mapping, Mapping] | None:
+        """The services to go on with, and the extended one; None where the chain ends."""
+        project, node = self.project, extends.value
+        name = project.plain(node.get("service") if isinstance(node, Mapping) else node)
+        file = node.get("file") if isinstance(node, Mapping) else None
+        where = services.path
+        if file is not None:
+            where = project.path(project.plain(file), file)
+            root = project.documents.load(where)
+            if root is None:
+                self._say(node, f"{project.plain(file)}, named in extends, does not exist")
+                return None
+            self._open(where, root, file)
+            services = root.mapping("services") or services
+        if (where, name) in seen or len(seen) > MAX_LAYERS:
+            self._say(node, f"service {name} extends itself")
+            return None
+        seen.add((where, name))
+        if file is None:
+            project.extended.add(name)
+        service = services.mapping(name)
+        if service is None and file is None:
+            service = self.earlier.mapping("services", name)
+        if service is None:
+            self._say(node, f"service {name}, named in extends, does not exist")
+            return None
+        return services, service
+
+    def _open(self, path: str, root: Mapping, named: Node) -> None:
+        project = self.project
+        if path not in project.scopes:
+            variables = project.scopes[named.path].variables
+            project.take(path, root, Scope(posixpath.dirname(path), variables))
+
+    def _say(self, node: Node, message: str) -> None:
+        service = self.entry.key.text
+        self.project.missing[service] = message
+        self.project.documents.notices.append(
+            Notice("unresolved", node.path, node.span.line, f"{service}: {message}")
+        )
+
+
+def _size(service: Mapping) -> int:
+    """How many entries and items are laid over others where the service is merged."""
+    held = (entry.value for entry in service)
+    return len(service.entries) + sum(
+        len(node.entries) if isinstance(node, Mapping) else len(node.items)
+        for node in held
+        if isinstance(node, (Mapping, Sequence))
+    )

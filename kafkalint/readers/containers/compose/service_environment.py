@@ -1,0 +1,167 @@
+"""The environment of a service: its env files, and `environment` over them."""
+
+from __future__ import annotations
+
+import posixpath
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.readers.containers.compose.projects import env_files
+from kafkalint.readers.containers.compose.projects.interpolation import Variables, VariableValue
+from kafkalint.readers.containers.compose.projects.merge import PERHAPS_RESET, pairs
+from kafkalint.readers.containers.compose.projects.project import Project, place
+from kafkalint.readers.containers.compose.scalars import boolean, stringified
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+
+_REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
+
+
+def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
+    """Every variable of the container, in order, and why there may be more ("" where not).
+
+    Unresolved variables stay in a text as `${X}`; a name without a value takes what the
+    shell of `docker compose` holds, which is unknown.
+    """
+    node = service.value
+    if not isinstance(node, Mapping):
+        return {}, ""
+    entry, own = node.entries.get("environment"), dict[str, Value[str]]()
+    written = pairs(entry.value if entry else None)
+    is_afforded = project.affords(len(written.entries), written)
+    if entry is not None and is_afforded:
+        via = (*entry.via, *service.via)
+        logical = f"services.{service.key.text}.environment."
+        for item in project.first(written, "variables", entry.value):
+            name, value = _variable(project, item, logical, via)
+            own.pop(name, None)
+            own[name] = value
+    variables, missing = _env_files(project, service.key.text, node.get("env_file"), own)
+    for name, value in own.items():
+        variables[name] = _over_env_file(name, value, variables.pop(name, None))
+    if not is_afforded and entry is not None:
+        missing = missing or "its environment takes too many steps to evaluate"
+    return variables, missing
+
+
+def _variable(
+    project: Project, item: Entry, logical: str, via: tuple[Origin, ...]
+) -> tuple[str, Value[str]]:
+    """An item of a list is interpolated before it is split: its name may come from a variable."""
+    name, value = item.key.text, item.value
+    if "$" in name and isinstance(value, Scalar) and value.span == item.key.span:
+        origins = (place(item, logical + name), *item.via, *via)
+        whole = project.text(f"{name}={value.text}" if value.style else name, value, origins)
+        made, equals, text = (whole.data or "").partition("=")
+        if equals and made and "$" not in made:
+            return made, whole.with_data(text)
+        if made := _REFERENCE.sub("", made):  # as it is called where the shell has none of these
+            return made, unknown(f"{name} depends on the shell that runs Compose", *origins)
+    return name, _value(project, item, logical + name, via)
+
+
+def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Value[str]:
+    """Unknown where it asks for the line of an `env_file` that it replaces: Compose has none."""
+    if below is None or not below.is_known or posixpath.basename(below.origins[0].path) == ".env":
+        return value
+    if below.origins[0][:2] not in (origin[:2] for origin in value.origins):
+        return value
+    reason = f"{name} comes from the shell or --env-file, not from the service's env_file"
+    return unknown(reason, *value.origins)
+
+
+def _value(project: Project, item: Entry, logical: str, via: tuple[Origin, ...]) -> Value[str]:
+    value = item.value
+    origins = (place(item, logical), *item.via, *via)
+    if value.tag == PERHAPS_RESET:
+        return unknown("!reset may not remove a variable that is in a list or merged", *origins)
+    if type(value) is Scalar and (value.text or value.style) and not value.is_null:
+        return project.text(stringified(value), value, origins)
+    return _inherited(project, item, origins)
+
+
+def _inherited(project: Project, item: Entry, origins: tuple[Origin, ...]) -> Value[str]:
+    name = item.key.text
+    scope = project.scopes.get(item.key.path)
+    value = scope.variables.get(name) if scope else None
+    if value is not None:
+        return Value(value.text, (*origins, *value.origins))
+    return unknown(f"{name} comes from the shell that runs `docker compose`", *origins)
+
+
+def _env_files(
+    project: Project, service: str, node: Node | None, own: dict[str, Value[str]]
+) -> tuple[dict[str, Value[str]], str]:
+    """One that is listed twice counts in its first place."""
+    variables: dict[str, Value[str]] = {}
+    missing = ""
+    listed: dict[tuple[str, str], tuple[Node, Scalar]] = {}
+    for item in node.items if isinstance(node, Sequence) else [node] if node is not None else []:
+        path = item.get("path") if isinstance(item, Mapping) else item
+        if isinstance(path, Scalar) and not path.is_null:
+            listed[project.scopes[path.path].folder, project.plain(path)] = item, path
+    for item, path in listed.values():
+        missing = _one_file(project, service, item, path, variables, own) or missing
+    return variables, missing
+
+
+def _as_variables(values: dict[str, Value[str]]) -> Variables:
+    return {
+        name: VariableValue(value.or_else(f"${{{name}}}"), value.origins[:1])
+        for name, value in values.items()
+    }
+
+
+def _one_file(
+    project: Project,
+    service: str,
+    item: Node,
+    path: Scalar,
+    variables: dict[str, Value[str]],
+    own: dict[str, Value[str]],
+) -> str:
+    """Adds what one env file gives to `variables`; says why it cannot, "" where it does.
+
+    Its lines see the project's variables, then the service's `own`, then those of env files
+    (compose-go 2, `Project.WithServicesEnvironmentResolved`).
+    """
+    written = project.plain(path)
+    name = project.path(written, path)
+    text = project.documents.text(name)
+    if text is None:
+        optional = (
+            isinstance(item, Mapping) and boolean(project.plain(item.get("required"))) is False
+        )
+        where = "has no value here" if placeholder(written) else "does not exist"
+        return "" if optional else f"its env file {written} {where}"
+    is_raw = project.plain(item.get("format")) == "raw"
+    file_variables = project.env_files.get((text.path, is_raw))
+    if file_variables is None or "$" in text.content:
+        project.used.add(text.path)
+        around = project.scopes[path.path].variables
+        certain = {key: value for key, value in around.items() if not value.is_doubtful}
+        around = {**around, **_as_variables(own), **certain}
+        try:
+            file_variables = env_files.read(project, text, around, _as_variables(variables), is_raw)
+        except InputError as problem:
+            notice = Notice("unreadable", text.path, problem.line, problem.message)
+            project.documents.notices.append(notice)
+            return f"its env file {written} cannot be read"
+        project.env_files[text.path, is_raw] = file_variables
+    if not project.affords(
+        sum(2 + len(value.origins) for value in file_variables.values() if value), path
+    ):
+        return f"its env file {written} takes too many steps to evaluate"
+    used_by = path.origin
+    for key, value in project.first(file_variables.items(), "variables", path):
+        logical = f"services.{service}.env_file.{key}"
+        if value is None:
+            reason = f"{key} comes from the shell that runs `docker compose`"
+            variables[key] = unknown(reason, used_by)
+            continue
+        first, *rest = value.origins
+        place = Origin(first.path, first.span, logical)
+        variables[key] = Value(value.text, (place, *rest, used_by))
+    return ""

@@ -1,0 +1,235 @@
+"""Reasons for which an image exits before its program starts, where nothing can be in their way.
+
+Source: `configure` and `ensure` of confluentinc/kafka-images, ClusterStatus and cub.py of
+confluentinc/common-docker, `configure` of schema-registry-images, kafka-rest-images and
+control-center-images, docker-entrypoint.sh of debezium/container-images, start-kafka.sh of
+wurstmeister/kafka-docker.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterable, Iterator, Mapping
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value
+from kafkalint.knowledge import jaas, versions
+from kafkalint.knowledge.images import jvm, secured
+from kafkalint.knowledge.startup import StartupError
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.syntax.placeholders import placeholder
+
+_SCRIPTS = regex(
+    r"/etc/(?:confluent|kafka)/docker(?:/|\Z)|/opt/bitnami/scripts(?:/|\Z)|initdb\.d(?:/|\Z)"
+    r"|\.sh\Z|/usr/bin(?:/|\Z)|/(?:run|launch|configure|ensure)\Z"
+)
+_OWN_START = regex(r"(?:^|[\s;&|(])/etc/confluent/docker/run\b")
+_PREPARES = regex(
+    r"\b(?:export|sed|source|unset)\b|\b(?:CONNECT|KAFKA|SCHEMA|KSQL|CLUSTER|CONTROL)_\w+="
+    r"|\.sh\b|\s\.\s|/etc/confluent/docker/(?!run\b)"
+)
+"""What a command may do first to the variables or the scripts of its image."""
+_CERTIFICATES = tuple(
+    f"{home}/{config}/certs"
+    for home in ("/opt/bitnami/kafka", "/bitnami/kafka")
+    for config in ("config", "conf")
+)
+
+_FILE_OF_JAVA = regex(
+    r"(?:-javaagent:|java\.security\.auth\.login\.config=|jmxremote\.(?:password|access)\.file=)"
+    r"(/[\w./-]+)"
+)
+_OF_IMAGES = ("/usr/share", "/opt/bitnami", "/opt/kafka", "/opt/java")
+_FOR_TLS = ("KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS")
+_FOR_CLIENTS = ("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS")
+_JARS = regex(r"\.jar\b|/(?:java|libs|plugins|jars)\b")
+_REPORTER = regex(r"\b(?:io\.confluent|com\.linkedin)\.[\w.]+\.(\w+)")
+_DATA = ("/bitnami", "/bitnami/kafka")
+"""Volumes for data, in which a folder with certificates may lie as well."""
+
+
+def starts_unmodified(described: DescribedContainer) -> bool:
+    """Return whether only the image and the known configuration determine how it starts.
+
+    An image built on it, a command of the container's own, a missing env file or a
+    mounted script may each change or set what the image looks at.
+    """
+    family = described.family
+    if described.missing or described.may_be_partial or family is None:
+        return False
+    if described.is_built or not (family.is_known and family.repository):
+        return False
+    line = (described.start.text.or_else("") or "").strip()
+    if line and line not in family.starts and not _passes_on(line):
+        return False
+    return not any(_SCRIPTS.search(mount.target.or_else("") or "") for mount in described.mounts)
+
+
+def _passes_on(line: str) -> bool:
+    """Whether a script of the user's runs the image's own in the end, as it is."""
+    return _OWN_START.search(line) is not None and not _PREPARES.search(line)
+
+
+def of_mounts(described: DescribedContainer) -> Iterator[StartupError]:
+    """Files that the start script replaces, or writes, and cannot because they are mounted so."""
+    family, tag = described.family, _tag(described)
+    if family is None:
+        return
+    for mount in described.mounts:
+        target = mount.target.or_else("") or ""
+        if not mount.is_declared:
+            yield StartupError("volume-undeclared", str(mount.source.data), (mount.origin,))
+        elif _is_one_of(family.replaces, target, tag):
+            yield StartupError("file-not-replaceable", target, (mount.origin,))
+        elif mount.read_only and _is_one_of(family.writes, target, tag):
+            yield StartupError("mount-read-only", target, (mount.origin,))
+    folder = posixpath.dirname(next(iter(family.writes), ""))
+    if not described.read_only.or_else(False) or not folder or "(" in folder:
+        return
+    writable = (f"{each.target.data}/" for each in described.mounts if not each.read_only)
+    if not f"{folder}/".startswith((*writable,)):
+        yield StartupError("filesystem-read-only", folder, described.read_only.origins)
+
+
+def _tag(described: DescribedContainer) -> str:
+    """The image's tag, "latest" without one; "" where it is not known."""
+    image = described.image
+    return (image.tag.data or "latest") if image and not image.tag.is_unknown else ""
+
+
+def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
+    """Whether one of them matches; "PATTERN<3.3" is for the image's tags before 3.3."""
+    limited = (pattern.partition("<") for pattern in patterns)
+    return any(
+        re.fullmatch(pattern, path) and (not end or (tag and _is_older(tag, end)))
+        for pattern, _, end in limited
+    )
+
+
+def of_missing_files(
+    described: DescribedContainer, needed: Iterable[Value[str]]
+) -> Iterator[StartupError]:
+    """Files without which the image exits, where no mount may have them."""
+    targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
+    for file in needed:
+        paths = [f"{folder}/{file.data}" for folder in _CERTIFICATES]
+        elsewhere = _named_elsewhere(described, file.data)
+        holding = [each for each in targets if not elsewhere or each not in _DATA]
+        if not any(
+            path == each or path.startswith(f"{each}/") for path in paths for each in holding
+        ):
+            origins, details = (elsewhere or file).origins, {"directory": _CERTIFICATES[0]}
+            yield StartupError("store-not-mounted", file.data, origins, details)
+
+
+def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
+    """Variables that name no file in the image's folder of secrets, although others do."""
+    family, variables = described.family, described.environment
+    advertised, wanted = (
+        str(variables[name].or_else("")) if name in variables else ""
+        for name in ("KAFKA_ADVERTISED_LISTENERS", "KAFKA_SSL_CLIENT_AUTH")
+    )
+    if family is None or family.behaviour not in ("cp_kafka", "apache"):
+        return
+    names = (*_FOR_TLS, *(_FOR_CLIENTS if wanted in ("required", "requested") else ()))
+    paths = {
+        name: secured.SECRETS + str(variables[name].data).strip()
+        for name in (f"KAFKA_SSL_{each}" for each in names if "SSL://" in advertised)
+        if name in variables and variables[name].data and not placeholder(variables[name].data)
+    }
+    if any(map(described.files.has, paths.values())):
+        for name in filter(lambda name: described.files.lacks(paths[name]), paths):
+            yield StartupError("secret-file-missing", name, variables[name].origins)
+
+
+def of_options(described: DescribedContainer) -> Iterator[StartupError]:
+    """Files that Java's options name, and that neither a mount nor the image may have."""
+    targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
+    folders = tuple(f"{each}/" for each in (*targets, *_OF_IMAGES))
+    for name, value in described.environment.items():
+        file = _FILE_OF_JAVA.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
+        if file and not f"{file[1]}/".startswith(folders):
+            yield StartupError("file-not-mounted", file[1], value.origins, {"variable": name})
+
+
+def of_missing_classes(
+    described: DescribedContainer, settings: Mapping[str, Value[str]]
+) -> Iterator[StartupError]:
+    """Metrics reporters of others than Apache Kafka, of which only Confluent Server has any."""
+    family, reporters = described.family, settings.get("metric.reporters")
+    has_classes = family is not None and family.name in ("cp-server", "cp-enterprise-kafka")
+    targets = " ".join(str(mount.target.or_else("")) for mount in described.mounts)
+    if has_classes or "CLASSPATH" in described.environment or _JARS.search(targets):
+        return
+    if reporters and (reporter := _REPORTER.search(str(reporters.or_else("")))):
+        yield StartupError("class-missing", reporter[1], reporters.origins)
+
+
+def of_zookeeper_login(
+    described: DescribedContainer, settings: Mapping[str, Value[str]], login: Value[str]
+) -> Iterator[StartupError]:
+    """Confluent's check of ZooKeeper, which waits for a login as soon as there is a JAAS file."""
+    family, options = described.family, described.environment.get("KAFKA_OPTS")
+    sasl_enabled = described.environment.get("ZOOKEEPER_SASL_ENABLED")
+    secured = settings.get("zookeeper.ssl.client.enable")
+    if family is None or family.behaviour != "cp_kafka" or "zookeeper.connect" not in settings:
+        return
+    if options is None or "login.config" not in (text := str(options.or_else(""))):
+        return
+    is_off = (
+        sasl_enabled is not None and str(sasl_enabled.or_else("false")).strip().lower() == "false"
+    )
+    is_skipped = "process.roles" in settings or (secured and secured.or_else("true") == "true")
+    is_named = "sasl.clientconfig" in text or "Client" in jaas.sections(login.or_else("Client{}"))
+    if not (is_off or is_skipped or is_named):
+        yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *login.origins))
+
+
+def _named_elsewhere(described: DescribedContainer, file: str) -> Value[str] | None:
+    """The setting that says that this store lies in another folder, which the image ignores."""
+    owner, store, *_ = file.upper().split(".")
+    key = f"{'ZOOKEEPER_' if owner == 'ZOOKEEPER' else ''}SSL_{store}_LOCATION"
+    value = described.environment.get(f"KAFKA_CFG_{key}")
+    path = str(value.or_else("") or "") if value else ""
+    return value if path.startswith("/") and not path.startswith(_CERTIFICATES) else None
+
+
+def of_related_service(described: DescribedContainer) -> tuple[StartupError, ...]:
+    """Why a program beside the brokers exits: a variable that its image needs, or refuses."""
+    return tuple(_refusals(described)) if starts_unmodified(described) else ()
+
+
+def _refusals(described: DescribedContainer) -> Iterator[StartupError]:
+    family, variables, tag = described.family, described.environment, _tag(described)
+    for need in family.needs if family else ():
+        names, _, condition = need.partition(" if ")
+        cause = _cause(condition, variables) if condition else (described.anchor,)
+        if cause is None:
+            continue
+        choices = (name.partition("<") for name in names.split("|"))
+        heard = [name for name, _, end in choices if not end or _is_older(tag, end)]
+        values = [variables[name] for name in heard if name in variables]
+        if not any(value.is_unknown or value.data for value in values):
+            former = (name.partition("<")[0] for name in names.split("|"))
+            written = [variables[name] for name in former if name in variables]
+            origins = (written[0].origins if written else ()) or cause
+            yield StartupError("variable-missing", names.partition("|")[0], origins)
+    refused = variables.get(family.refuses) if family else None
+    if family and refused is not None and (refused.is_unknown or refused.data):
+        yield StartupError("variable-forbidden", family.refuses, refused.origins)
+    yield from jvm.quoted(variables)
+
+
+def _cause(condition: str, variables: Mapping[str, Value[str]]) -> tuple[Origin, ...] | None:
+    """Where a variable makes another one necessary: "A=x", or "A!=x" for any other text."""
+    name, is_other, text = re.split("(!?)=", condition)
+    value = variables.get(name)
+    written = str(value.data or "").strip() if value is not None and value.is_known else ""
+    holds = written and (written != text if is_other else written == text)
+    return value.origins if value is not None and holds else None
+
+
+def _is_older(tag: str, release: str) -> bool:
+    number = versions.parts(tag)
+    return tag != "latest" if number is None else number < (versions.parts(release) or (0, 0))

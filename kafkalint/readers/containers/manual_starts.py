@@ -1,0 +1,57 @@
+"""Servers that a command starts itself, past the image's own start: a file and no variables."""
+
+from __future__ import annotations
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.values import Value
+from kafkalint.knowledge.images import Family, ImageConfiguration, distribution, jvm
+from kafkalint.readers.containers import command_lines
+from kafkalint.readers.containers.copied_files import copied
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.syntax import properties
+from kafkalint.syntax.properties import Property
+
+_SHIPPED = ("kraft/server.properties", "server.properties", "zookeeper.properties")
+
+
+def apply(
+    described: DescribedContainer, environment: dict[str, Value[str]], version: Value[str]
+) -> ImageConfiguration:
+    """The settings of the file that the command names, and nothing of the variables."""
+    family = described.family or Family("", described.role.replace("kafka", "broker"), "its image")
+    draft = ImageConfiguration(
+        family, environment, version, {}, described.hostname, described.anchor
+    )
+    draft.ignores_environment = True
+    path = command_lines.properties_file(described.start.text.data or "")
+    entries = described.files.properties(path) if path else None
+    if path and entries is None:
+        entries = _copied(described, path)
+    if entries is not None:
+        draft.copy(entries)
+    else:
+        draft.partial = _shipped(draft, path)
+    jvm.read(draft)
+    return draft.finish()
+
+
+def _copied(described: DescribedContainer, path: str) -> list[Property] | None:
+    """The entries of a file that the command makes of one that is here."""
+    text = copied(described.start.text.data or "", path, described.files.text)
+    try:
+        return properties.read(text) if text is not None else None
+    except InputError:
+        return None
+
+
+def _shipped(draft: ImageConfiguration, path: str) -> str:
+    """Start from a file of Kafka's own release; says why that cannot be."""
+    for name in _SHIPPED:
+        if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
+            try:
+                distribution.start_from(draft, name)
+            except KeyError:
+                break
+            return ""
+    what = f"its configuration {path}" if path else "the configuration file it starts with"
+    return f"{what} is not in these files"

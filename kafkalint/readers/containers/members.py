@@ -1,0 +1,86 @@
+"""The containers of a deployment as members of clusters: nodes, and what runs beside them."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.model import Container, Node, Topic, Variable
+from kafkalint.readers.containers import nodes, topic_jobs
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.readers.containers.topic_jobs import CreatedTopic
+
+SERVERS = ("kafka", "zookeeper")
+MAX_SERVERS = 200
+"""Brokers and ZooKeeper servers of one deployment; the rules take milliseconds for each."""
+_PORT = regex(r":(\d{2,5})(?!\d)")
+
+
+class ContainerMember(NamedTuple):
+    """A container that has to do with Kafka; `node` where it is a broker or ZooKeeper server.
+
+    `links` are (container, alias) pairs: names that only it knows others by. `incomplete` says
+    why other nodes of its cluster must be described elsewhere, "" where nothing says so; members
+    with the same `workload` are copies of one description.
+    """
+
+    name: str
+    described: DescribedContainer
+    container: Container
+    metadata: dict[str, Value[str]]
+    node: Node | None = None
+    topics: tuple[Topic, ...] = ()
+    created: tuple[CreatedTopic, ...] = ()
+    links: tuple[tuple[str, str], ...] = ()
+    incomplete: str = ""
+    workload: str = ""
+
+    def open_ports(self) -> set[str]:
+        """The ports that the process opens, as far as its settings say."""
+        settings = self.node.settings if self.node else {}
+        ports: set[str] = set()
+        for key in ("clientPort", "listeners", "advertised.listeners"):
+            value = settings.get(key)
+            if value is not None and value.is_known:
+                text = str(value.data)
+                ports.update(_PORT.findall(text) if "://" in text else (text.strip(),))
+        for key, value in settings.items():  # of ZooKeeper: server.1=zk:2888:3888;2181
+            if key.startswith("server.") and value.is_known and ";" in value.data:
+                ports.add(value.data.rpartition(";")[2].rpartition(":")[2].strip())
+        return ports
+
+
+def member(
+    described: DescribedContainer,
+    container: Container,
+    files: tuple[str, ...],
+    host: Value[str],
+    links: tuple[tuple[str, str], ...] = (),
+    incomplete: str = "",
+) -> ContainerMember:
+    """The member that a described container is; `container` says how it is run.
+
+    `files` are those that describe its deployment, `host` is the machine that it runs on.
+    """
+    created = tuple(topic_jobs.read(described))
+    if described.role not in SERVERS:
+        written = tuple(Variable(*item) for item in described.environment.items())
+        container = replace(container, variables=written)
+        return ContainerMember(
+            described.name, described, container, {}, created=created, links=links
+        )
+    node, applied = nodes.build(described, container, files, host)
+    assert node.container is not None
+    return ContainerMember(
+        described.name,
+        described,
+        node.container,
+        applied.metadata,
+        node,
+        topics=tuple(applied.topics),
+        created=created,
+        links=links,
+        incomplete=incomplete,
+    )

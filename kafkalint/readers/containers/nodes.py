@@ -1,0 +1,332 @@
+"""A broker's or ZooKeeper server's container as a node: what its process finally reads."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.knowledge import certificates, images, login_files, versions
+from kafkalint.knowledge.definitions.validation import fault
+from kafkalint.knowledge.images import Family, ImageConfiguration
+from kafkalint.knowledge.images.configuration import RANDOM_ID
+from kafkalint.knowledge.images.property_lines import conceal
+from kafkalint.knowledge.startup import StartupError
+from kafkalint.model import Container, Image, Node
+from kafkalint.readers.containers import (
+    command_lines,
+    image_refusals,
+    manual_starts,
+    unfollowed_programs,
+)
+from kafkalint.readers.containers import files as container_files
+from kafkalint.readers.containers.command_lines import Start
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.readers.containers.files import ContainerFiles
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Lines
+
+_CONFIG = {
+    "broker": r"/(?:server|kafka|broker|controller)\.properties\Z",
+    "zookeeper": r"/(?:zoo\.cfg|zookeeper\.properties)\Z",
+}
+_KEPT = ("volume", "bind")
+"""Kinds of mounts that outlive the container."""
+_FOR_DATA = regex(r"(?:data|kafka|zookeeper)[^/.]*\Z")
+_RANDOM_ID = regex(r"\bformat\b[^\n]*(?:\$\(|`)[^\n)`]*\brandom-uuid\b")
+_NUMBERS = regex(r"([0-4]\.\d{1,2})(?:\.\d+)*\Z")
+_IN_FOLDERS = {"broker": "server.properties", "zookeeper": "zoo.cfg"}
+_RIVALS = ("kraft/server.properties", "broker.properties", "controller.properties")
+"""Files in Kafka's own configuration folder; which one an image reads is unknown."""
+_NEEDED_AT_START = frozenset(
+    "process.roles node.id controller.listener.names controller.quorum.voters listeners "
+    "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
+)
+"""Without these Kafka may not start: an image that is only guessed may set them by itself."""
+_LOGIN_CONFIG = regex(r"-Djava\.security\.auth\.login\.config==?[\"']?([^\s\"']+)")
+_LOGIN = regex(r"\b(password|user_\w+)\s*=")
+_LOGIN_FILES = (
+    "/opt/bitnami/kafka/config/kafka_jaas.conf",
+    "/opt/bitnami/kafka/conf/kafka_jaas.conf",
+)
+"""bitnami/kafka, scripts/kafka/run.sh: where this file exists, Java is pointed to it."""
+
+
+def build(
+    described: DescribedContainer, container: Container, files: tuple[str, ...], host: Value[str]
+) -> tuple[Node, ImageConfiguration]:
+    """The node, and all else that its image makes of its description.
+
+    `container` says how it is run; the variables and volumes of the image are added to it.
+    """
+    described = _identified(described)
+    version = _version(described)
+    applied = _applied(described, version)
+    declared = described.family.volumes if described.family else ()
+    container = replace(
+        container,
+        variables=applied.variables,
+        emptied=tuple(map(described.expand, container_files.read(described.start))),
+        volumes_from_image=tuple(dict.fromkeys((*declared, *described.image_volumes))),
+    )
+    written = _without_guesses(described, applied.settings)
+    settings = _with_command_line(described, written)
+    if place := _random_id(described):
+        applied.metadata.setdefault("cluster.id", unknown(RANDOM_ID, *place))
+    login = _jaas(described, applied)
+    partial, open_keys = described.missing or applied.partial or _edited(described), None
+    if not partial and not _shows_dockerfile(described) and _is_guessed(described.family):
+        partial = f"{described.written_image or 'its image'} is unknown and may set it"
+        open_keys = _NEEDED_AT_START
+    node = Node(
+        described.name,
+        described.anchor,
+        software=described.role,
+        settings=settings,
+        replaced={key: old for key, old in written.items() if old.is_replaced_by(settings[key])},
+        partial=partial,
+        open_keys=open_keys,
+        version=version,
+        container=container,
+        host=host,
+        replicas=container.replicas,
+        jvm_options=tuple(applied.jvm_options),
+        certificates=certificates.expiries(settings, described.files.text),
+        jaas=login,
+        client_logins=login_files.read(described.files.named(""), described.files.text),
+        refusals=_refusals(described, applied, login),
+        not_found=_not_found(described, applied),
+        programs=tuple(unfollowed_programs.read(described)),
+        discards_defaults=applied.discards_defaults,
+        ignores_environment=applied.ignores_environment,
+        files=files,
+    )
+    return node, applied
+
+
+def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
+    """Where its command, or a script that this runs, formats the storage with an id of its own."""
+    line = described.start.text.or_else("") or ""
+    if not _RANDOM_ID.search(line):  # it holds the scripts that it runs
+        return ()
+    scripts = (described.files.text(path) for path in described.files.named(r"\.sh\Z"))
+    for text in filter(None, scripts):
+        if match := _RANDOM_ID.search(text.content):
+            return (Lines(text).origin(*match.span()),)
+    return described.start.text.origins
+
+
+def _refusals(
+    described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
+) -> tuple[StartupError, ...]:
+    refusals = [*image_refusals.of_mounts(described), *image_refusals.of_secrets(described)]
+    if not applied.partial:
+        refusals += applied.refusals
+        refusals += image_refusals.of_missing_files(described, applied.needed_files)
+        refusals += image_refusals.of_zookeeper_login(described, applied.settings, login)
+    return tuple(refusals) if image_refusals.starts_unmodified(described) else ()
+
+
+def _not_found(
+    described: DescribedContainer, applied: ImageConfiguration
+) -> tuple[StartupError, ...]:
+    missing = [*image_refusals.of_options(described)]
+    if not applied.partial:
+        missing += image_refusals.of_missing_classes(described, applied.settings)
+    return tuple(missing) if image_refusals.starts_unmodified(described) else ()
+
+
+def _identified(described: DescribedContainer) -> DescribedContainer:
+    """With the family that its variables and mounts give away where the image's name does not."""
+    family, image = described.family, described.image
+    name = image.repository.rpartition("/")[2] if image else ""
+    is_named = name not in ("", "kafka", "zookeeper") or bool(family and family.is_known)
+    if is_named or _shows_dockerfile(described):
+        return described
+    role = "broker" if described.role == "kafka" else "zookeeper"
+    targets = (mount.target.or_else("") or "" for mount in described.mounts)
+    identified = images.identify(role, described.environment, targets)
+    return described._replace(family=identified or family)
+
+
+def _shows_dockerfile(described: DescribedContainer) -> bool:
+    return described.is_built and described.image is not None
+
+
+def _is_guessed(family: Family | None) -> bool:
+    """Whether only variables or a part of its name tell what the image does."""
+    return family is None or not family.repository or not family.is_known
+
+
+def _without_guesses(
+    described: DescribedContainer, settings: dict[str, Value[str]]
+) -> dict[str, Value[str]]:
+    """The settings without what an image that is only guessed may do in its own way.
+
+    Such are values that Kafka refuses, and the data directory of the family that the variables
+    suggest, where a volume is mounted somewhere else.
+    """
+    family, key = described.family, "log.dirs" if described.role == "kafka" else "dataDir"
+    if described.role == "kafka" and _is_guessed(family):
+        reason = "{} has a value that Kafka rejects, but the image may replace it"
+        settings = {
+            name: unknown(reason.format(name), *value.origins)
+            if value.is_known and not value.is_default and fault(name, value.data, versions.NEWEST)
+            else value
+            for name, value in settings.items()
+        }
+    path = settings.get(key, absent())
+    if family is None or family.repository or not (path.is_known and path.is_default):
+        return settings
+    kept = [mount.target.or_else("") or "" for mount in described.mounts if mount.kind in _KEPT]
+    for_data = [each for each in kept if _FOR_DATA.search(each.rstrip("/"))]
+    if not for_data or any(f"{path.data}/".startswith(f"{each.rstrip('/')}/") for each in kept):
+        return settings
+    reason = f"the data directory of {described.written_image or 'its image'} is not known"
+    return {**settings, key: unknown(reason, described.anchor)}
+
+
+def _with_command_line(
+    described: DescribedContainer, settings: dict[str, Value[str]]
+) -> dict[str, Value[str]]:
+    """The settings, and over them what the command appends to the file or overrides."""
+    written = [
+        *command_lines.appended(described.start).items(),
+        *command_lines.overrides(described.start),
+    ]
+    return {**settings, **_resolved(described, written)} if written else settings
+
+
+def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfiguration:
+    family, start = described.family, described.start
+    environment = {**described.environment, **_exported(start)}
+    if start.runs in ("kafka", "zookeeper"):
+        return manual_starts.apply(described, environment, version)
+    family = family or _nameless(described)
+    tag = described.image.tag if described.image else absent()
+    mounted = _mounted(described.files, family)
+    applied = images.apply(
+        family,
+        environment,
+        version=version,
+        anchor=described.anchor,
+        mounted={path: entries or [] for path, entries in mounted.items()},
+        hostname=described.hostname,
+        tag=tag.or_else("") or "",
+    )
+    if unread := [path for path, entries in mounted.items() if entries is None]:
+        applied.partial = f"the file that is mounted at {unread[0]} cannot be read"
+        applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
+    if start.runs == "unknown" and not applied.partial:
+        applied.partial = (
+            f"the start script {start.script} is not in these files and may change settings"
+        )
+    return applied
+
+
+def _mounted(files: ContainerFiles, family: Family) -> dict[str, list[Property] | None]:
+    """The files that the image reads, or those named like them; None for one that is broken."""
+    paths: Iterable[str] = family.config_files
+    if not family.is_known:
+        paths = files.named(_CONFIG[family.role])
+        paths = paths or files.in_folders(_IN_FOLDERS[family.role], _RIVALS)
+    read = {path: files.properties(path) for path in paths}
+    return {path: each for path, each in read.items() if each is not None or files.text(path)}
+
+
+def _exported(start: Start) -> dict[str, Value[str]]:
+    """Variables that the command line itself sets before the image's start."""
+    exported = command_lines.exports(start)
+    return {name: _shell_text(value, name) for name, value in exported.items()}
+
+
+def _shell_text(value: Value[str], name: str) -> Value[str]:
+    if "$" in value.data or "`" in value.data:
+        return unknown(f"{name} is computed when the container starts", *value.origins)
+    return value
+
+
+def _resolved(
+    described: DescribedContainer, written: Iterable[tuple[str, Value[str]]]
+) -> dict[str, Value[str]]:
+    """Settings of a command line; the shell variables in them are the container's own."""
+    resolved = {key: described.expand(value) for key, value in written}
+    return {
+        key: conceal(key, _shell_text(value, key) if placeholder(value.data) is None else value)
+        for key, value in resolved.items()
+    }
+
+
+def _edited(described: DescribedContainer) -> str:
+    if command_lines.edits_configuration(described.start):
+        return "the container's command edits the configuration before Kafka starts"
+    return ""
+
+
+def _nameless(described: DescribedContainer) -> Family:
+    """The family of an unknown image, or of one whose name is a placeholder."""
+    written = described.written_image
+    role = "broker" if described.role == "kafka" else "zookeeper"
+    return Family("", role, f"the image {written}" if written else "its image")
+
+
+def _version(described: DescribedContainer) -> Value[str]:
+    family, image = described.family, described.image
+    if family is not None and not (family.is_known and _has_its_tags(image, family)):
+        family = None
+    if family is None:
+        written = described.environment.get("KAFKA_VERSION")  # what such images put in by it
+        numbers = _NUMBERS.match(written.data) if written and written.is_known else None
+        if written is not None and numbers and described.role == "kafka":
+            return Value(numbers[1], written.origins)
+    if image is None:
+        return unknown("the service has no image")
+    if image.tag.is_unknown:
+        return image.tag
+    origins = image.tag.origins
+    if family is None:
+        return unknown("the image is unknown", *origins)
+    version = images.kafka_version(family, image.tag.or_else("latest"))
+    if version is not None:
+        return Value(version, origins)
+    if image.tag.is_absent:
+        return unknown("the image has no tag", *origins)
+    return unknown(f"the tag {image.tag.data} does not identify a Kafka version", *origins)
+
+
+def _has_its_tags(image: Image | None, family: Family) -> bool:
+    """Whether the tag is one of the family's: a derived image may have its own version numbers."""
+    return bool(family.repository) or image is None or not image.repository
+
+
+def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[str]:
+    """The text of the JAAS file; absent where there is none, unknown where it cannot be read."""
+    for option in applied.jvm_options:
+        if option.is_known and (match := _LOGIN_CONFIG.search(option.data)):
+            return _login_text(described.files, match[1].removeprefix("file:"), option)
+    for option in applied.jvm_options:
+        if option.is_unknown or placeholder(option.data):
+            is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
+            part = "a part of Java's options" if is_private else placeholder(option.or_else(""))
+            reason = option.reason or f"{part} has no value in these files"
+            return unknown(reason, *option.origins)
+    if described.family is not None and described.family.name == "bitnami-kafka":
+        for path in _LOGIN_FILES:
+            if described.files.source(path):
+                anchor = Value(path, (described.anchor,))
+                return _login_text(described.files, path, anchor)
+    return absent(described.anchor)
+
+
+def _login_text(files: ContainerFiles, path: str, named: Value[str]) -> Value[str]:
+    unresolved = placeholder(path)
+    if unresolved:
+        return unknown(f"{unresolved} has no value in these files", *named.origins)
+    text = files.text(path)
+    if text is None:
+        return unknown(f"the JAAS file {path} is not in these files", *named.origins)
+    login = _LOGIN.search(text.content)
+    inside = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
+    return Value(text.content, (*named.origins, inside), sensitive=True)

@@ -1,0 +1,125 @@
+"""ZooKeeper servers that other programs than Kafka keep their state in: Pinot, HBase, an app."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from kafkalint.core.notices import Notice
+from kafkalint.readers.containers import related_services
+from kafkalint.readers.containers.addresses import QUORUM_KEYS, NetworkNames, servers, text_of
+from kafkalint.readers.containers.cluster_membership import Group, ignores_zookeeper
+from kafkalint.readers.containers.members import ContainerMember
+
+_OF_KAFKA = frozenset(
+    ("connect", "schema-registry", "ksqldb", "rest-proxy", "cruise-control", "init")
+)
+
+
+class Program(NamedTuple):
+    """Any container of a deployment: what it waits for, and the texts that it is configured by."""
+
+    name: str
+    waits_for: tuple[str, ...]
+    texts: tuple[str, ...]
+
+
+def without_unrelated(
+    groups: Sequence[Group],
+    members: Sequence[ContainerMember],
+    programs: Iterable[Program],
+    names: NetworkNames,
+    notices: list[Notice],
+) -> list[Group]:
+    """The groups that Kafka has to do with; notices for the others.
+
+    A ZooKeeper that other programs use is not Kafka's where no broker is here, or none that may
+    need one. An unused one is checked, as its brokers may be described elsewhere.
+    """
+    if not all(_is_kraft(member) for group in groups for member in group.members):
+        return list(groups)
+    if all(group.members for group in groups):
+        return list(groups)
+    programs = list(programs)
+    kept = []
+    left = _left_behind(groups, names)
+    for group in groups:
+        if group.members or _is_named_by_kafkas_programs(group, members, programs, names):
+            kept.append(group)
+        elif any(_users(group, members, programs)):
+            notices.append(_notice(group, "serves programs other than Kafka"))
+        elif any(server.name in left for server in group.ensemble):
+            notices.append(_notice(group, "is not used, because Kafka 4 cannot connect to it"))
+        else:
+            kept.append(group)
+    return kept
+
+
+def _is_kraft(member: ContainerMember) -> bool:
+    assert member.node is not None
+    settings = member.node.settings
+    if "zookeeper.connect" in settings:
+        return ignores_zookeeper(member)
+    return bool(text_of(member, "process.roles")) or any(key in settings for key in QUORUM_KEYS)
+
+
+def _left_behind(groups: Sequence[Group], names: NetworkNames) -> set[str]:
+    """The servers that zookeeper.connect names where Kafka ignores it."""
+    return {
+        server.name
+        for group in groups
+        for member in group.members
+        if ignores_zookeeper(member)
+        for address in servers(text_of(member, "zookeeper.connect"))[0]
+        for server in names.find(address, member)
+    }
+
+
+def _is_named_by_kafkas_programs(
+    group: Group,
+    members: Sequence[ContainerMember],
+    programs: Sequence[Program],
+    names: NetworkNames,
+) -> bool:
+    ensemble = {member.name for member in group.ensemble}
+    related = {m.name: m for m in members if m.node is None and m.described.role in _OF_KAFKA}
+    if any(not ensemble.isdisjoint(each.waits_for) for each in programs if each.name in related):
+        return True
+    return any(
+        other.name in ensemble
+        for member in related.values()
+        for address in related_services.addresses(member)
+        for other in names.find(address, member)
+    )
+
+
+def _users(
+    group: Group, members: Sequence[ContainerMember], programs: Sequence[Program]
+) -> Iterator[bool]:
+    """Whether each program that is none of Kafka's waits for it or names it."""
+    known = {member.name for member in members if member.described.role != "client"}
+    ensemble = {member.name for member in group.ensemble}
+    address = _address_of(group.ensemble)
+    for program in programs:
+        if program.name not in known:
+            yield not ensemble.isdisjoint(program.waits_for)
+            yield any(map(address.search, program.texts))
+
+
+def _address_of(ensemble: Sequence[ContainerMember]) -> re.Pattern[str]:
+    """One of the servers' hosts, from its first letter on, with what can be a port.
+
+    A hyphen is a part of a host's name but for the one of a shell's `${ZK:-zookeeper:2181}`; the
+    tag of an image is not a port.
+    """
+    hosts = {name for each in ensemble for name in (each.name, *each.container.names)}
+    anyone = "|".join(map(re.escape, sorted(hosts)))
+    return re.compile(rf"(?i)(?<![\w.])(?<![\w.]-)(?:{anyone}):(?:\d{{2,5}}(?!\.?\w)|\$)")
+
+
+def _notice(group: Group, reason: str) -> Notice:
+    first = group.ensemble[0].described
+    names = ", ".join(member.name for member in group.ensemble)
+    message = f"ZooKeeper in {names} {reason}: not checked"
+    return Notice("skipped", first.anchor.path, first.anchor.line, message)

@@ -1,0 +1,266 @@
+"""What runs beside the nodes: Connect, Schema Registry, UIs, exporters, jobs and clients."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Value, absent, known
+from kafkalint.knowledge import certificates
+from kafkalint.knowledge.definitions import foreign_keys
+from kafkalint.knowledge.definitions import settings as definitions
+from kafkalint.knowledge.definitions.variable_names import confluent
+from kafkalint.knowledge.startup import StartupError
+from kafkalint.model import RelatedService
+from kafkalint.model.client_routes import Routes
+from kafkalint.model.cluster import ChangeStream
+from kafkalint.model.node import LONGEST
+from kafkalint.readers.containers import image_refusals
+from kafkalint.readers.containers.addresses import Address, NetworkNames, mentioned, text_of
+from kafkalint.readers.containers.cluster_membership import Group
+from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.syntax import flat_settings
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.text import Lines, Text
+
+_PREFIXES = {
+    "connect": ("CONNECT_",),
+    "schema-registry": ("SCHEMA_REGISTRY_",),
+    "ksqldb": ("KSQL_",),
+    "rest-proxy": ("KAFKA_REST_",),
+    "ui": ("CONTROL_CENTER_", "KAFKA_"),
+    "cruise-control": ("CRUISE_CONTROL_", "KAFKA_CRUISE_CONTROL_"),
+    "client": ("REPLICATOR_", "CONNECT_"),
+}
+_OWN_NAMES = {
+    "BOOTSTRAP_SERVERS": "bootstrap.servers",
+    "GROUP_ID": "group.id",
+    "CONFIG_STORAGE_TOPIC": "config.storage.topic",
+    "OFFSET_STORAGE_TOPIC": "offset.storage.topic",
+    "STATUS_STORAGE_TOPIC": "status.storage.topic",
+}
+"""debezium/connect: docker-entrypoint.sh reads these without a prefix."""
+
+_WORKER = "connect-worker"
+_CLIENTS: dict[tuple[str, ...], str] = {("producers",): "producer", ("consumers",): "consumer"}
+_PROTOCOL = "security.protocol"
+_REGISTRYS_HOST = "SCHEMA_REGISTRY_HOST_NAME"
+_REGISTRYS_IDENTITY = (
+    _REGISTRYS_HOST,
+    "SCHEMA_REGISTRY_LISTENERS",
+    "SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID",
+)
+"""What one registry tells the others of its group about itself, and the group."""
+_CONFIGURES = r"\.(?:ya?ml|json|toml|conf|cfg|ini|properties|sh)\Z"
+_TRANSACTIONS = regex(
+    r"(?m)^[ \t]*(?:[\w.-]+\.)?transaction\.timeout\.ms[ \t]*[=:][ \t]*(?P<time>\d{1,15})[ \t]*$"
+)
+_FOLLOWS = {
+    "PostgresConnector": ("slot.name", "debezium"),
+    "MySqlConnector": ("database.server.id", ""),
+}
+"""Where a database keeps how far a connector of Debezium has read, and the default."""
+_TOPICS_OF_CONNECT = ("config.storage", "offset.storage", "status.storage")
+
+
+def attach(
+    groups: Sequence[Group], members: Sequence[ContainerMember], names: NetworkNames
+) -> list[list[ContainerMember]]:
+    """The related services of each group: those that name one of its members, else the only
+    group's."""
+    beside: list[list[ContainerMember]] = [[] for _ in groups]
+    home: dict[str, set[int]] = {}
+    for index, group in enumerate(groups):
+        for member in group.everyone:
+            home.setdefault(member.name, set()).add(index)
+    kafka = [index for index, group in enumerate(groups) if group.members]
+    for member in members:
+        if member.node is not None:
+            continue
+        named = {
+            index
+            for address in addresses(member)
+            for other in names.find(address, member)
+            for index in home.get(other.name, ())
+        }
+        if not named and len(kafka or groups) == 1:
+            named = set(kafka or range(1))
+        for index in named:
+            beside[index].append(member)
+    return beside
+
+
+def addresses(member: ContainerMember) -> list[Address]:
+    """What its variables and its command line name."""
+    texts = [value.data for value in member.described.environment.values() if value.is_known]
+    for value in (member.container.command, member.container.entrypoint):
+        if value.is_known:
+            texts.append(value.data)
+    return [address for text in texts if ":" in text for address in mentioned(text[:LONGEST])]
+
+
+def mixed_brokers(
+    member: ContainerMember, groups: Sequence[Group], names: NetworkNames
+) -> Iterator[Value[tuple[str, ...]]]:
+    """Yield the brokers of each address list whose members belong to different quorums."""
+    for value in member.described.environment.values():
+        text = value.or_else("") or ""
+        targets = {
+            broker.name: (broker, index)
+            for address in (mentioned(text) if "," in text else ())
+            for broker in names.find(address, member)
+            for index, group in enumerate(groups)
+            if broker in group.members and _has_own_quorum(broker, group)
+        }
+        if len({index for _, index in targets.values()}) > 1:
+            places = (broker.described.anchor for broker, _ in targets.values())
+            yield known(tuple(targets), *value.origins, *places)
+
+
+def _has_own_quorum(broker: ContainerMember, group: Group) -> bool:
+    """Whether all of it is known: a ZooKeeper server elsewhere may belong to that of others."""
+    host = text_of(broker, "zookeeper.connect").partition(":")[0]
+    return bool(group.ensemble or text_of(broker, "controller.quorum.voters") or is_loopback(host))
+
+
+def read(
+    member: ContainerMember,
+    others: Sequence[ContainerMember] = (),
+    mixed: Iterable[Value[tuple[str, ...]]] = (),
+) -> RelatedService:
+    """The related service with its own settings, by the keys of its program.
+
+    `others` are those beside the same cluster, itself among them. For `mixed`, see `Routes`.
+    """
+    settings = _settings(member)
+    return RelatedService(
+        member.name,
+        member.described.anchor,
+        role=member.described.role,
+        settings=settings,
+        container=member.container,
+        certificates=certificates.expiries(
+            member.described.environment, member.described.files.text, of_broker=False
+        ),
+        refusals=(
+            *image_refusals.of_related_service(member.described),
+            *_shared_names(member, others),
+        ),
+        partial=member.described.missing,
+        routes=Routes(member.described.redirects, tuple(mixed)),
+        change_streams=tuple(_change_streams(member.described.connectors)),
+    )
+
+
+def _shared_names(
+    member: ContainerMember, others: Sequence[ContainerMember]
+) -> Iterator[StartupError]:
+    """Registries of one group with the same address, which makes each of them stop."""
+    value = member.described.environment.get(_REGISTRYS_HOST, absent())
+    if value.or_else("") and not placeholder(value.data):
+        own = _identity(member)
+        same = [each for each in others if _identity(each) == own]
+        copies = max(member.container.replicas.or_else(1), len(same))
+        if copies > 1:
+            yield StartupError(
+                "host-name-shared", _REGISTRYS_HOST, value.origins, {"count": copies}
+            )
+
+
+def _identity(member: ContainerMember) -> list[str | None]:
+    environment = member.described.environment
+    return [environment.get(name, absent()).data for name in _REGISTRYS_IDENTITY]
+
+
+def _settings(member: ContainerMember) -> dict[str, Value[str]]:
+    settings: dict[str, Value[str]] = {}
+    prefixes = _PREFIXES.get(member.described.role, ())
+    for name, value in member.described.environment.items():
+        if member.described.role == "connect" and name in _OWN_NAMES:
+            settings[_OWN_NAMES[name]] = value
+        for prefix in prefixes:
+            if name.startswith(prefix):
+                settings[confluent(name[len(prefix) :])] = value
+                break
+    for path in member.described.files.named(_CONFIGURES):
+        text = member.described.files.text(path)
+        if text and (match := _TRANSACTIONS.search(text.content)):
+            place = Lines(text).origin(*match.span("time"))
+            settings["producer.transaction.timeout.ms"] = Value(match["time"], (place,))
+    family = member.described.family
+    if family and "CONNECT_CONFIG_STORAGE_TOPIC" in family.needs and _is_complete(member):
+        with_defaults_of_connect(settings, member.described.anchor)
+    if member.described.role == "connect" and image_refusals.starts_unmodified(member.described):
+        with_protocols_of_connectors(settings)
+    return settings
+
+
+def with_defaults_of_connect(settings: dict[str, Value[str]], anchor: Origin) -> None:
+    """Add the default replication factors of a Connect worker where they are not set."""
+    written = settings.get(f"{_TOPICS_OF_CONNECT[0]}.topic", absent())
+    places = written.origins or (anchor,)
+    default = Value("3", places, Provenance.KAFKA, "Kafka Connect defaults to 3 replicas")
+    for topic in _TOPICS_OF_CONNECT:
+        settings.setdefault(f"{topic}.replication.factor", default)
+
+
+def with_protocols_of_connectors(settings: dict[str, Value[str]]) -> None:
+    """Add what the producers and consumers of a Connect worker use, which inherit nothing of it."""
+    places = settings.get(_PROTOCOL, absent()).origins
+    default = Value("PLAINTEXT", places, Provenance.KAFKA, f"Kafka defaults to {_PROTOCOL}")
+    for client in _CLIENTS.values():
+        settings.setdefault(f"{client}.{_PROTOCOL}", default)
+
+
+def unsecured_connectors(service: RelatedService) -> Value[str] | None:
+    """The protocol with TLS or a login that only a Connect worker itself uses; None without one."""
+    own = service.settings.get(_PROTOCOL, absent())
+    theirs = (service.settings.get(f"{client}.{_PROTOCOL}") for client in _CLIENTS.values())
+    is_secured = str(own.or_else("")).strip().upper().startswith(("SSL", "SASL_"))
+    return own if is_secured and all(each and each.is_default for each in theirs) else None
+
+
+def _is_complete(member: ContainerMember) -> bool:
+    """Whether nothing but its variables can configure it."""
+    described = member.described
+    return not described.missing and not described.is_built and described.start.runs == "image"
+
+
+def _change_streams(connectors: Iterable[Text]) -> Iterator[ChangeStream]:
+    for document in (part for text in connectors for part in flat_settings.read(text, text.path)):
+        settings = {key.removeprefix("config."): value for key, value in document.items()}
+        texts = {key: str(value.data or "") for key, value in settings.items()}
+        key, default = _FOLLOWS.get(texts.get("connector.class", "").rpartition(".")[2], ("", ""))
+        name, prefix, host, port = (
+            texts.get(part, "")
+            for part in ("name", "topic.prefix", "database.hostname", "database.port")
+        )
+        if name and prefix and host and (position := texts.get(key, default)):
+            origins = settings.get(key, settings["database.hostname"]).origins
+            yield ChangeStream(name, prefix, host, port, key, Value(position, origins))
+
+
+def unprefixed_client_settings(service: RelatedService) -> dict[str, str]:
+    """Return the keys of a Connect worker that only a "producer" or "consumer" has, with which.
+
+    Source: Worker.baseProducerConfigs and baseConsumerConfigs, which read only prefixed keys.
+    """
+    return {
+        key: client
+        for key in (service.settings if service.role == "connect" else ())
+        if "." in key and (client := _CLIENTS.get(foreign_keys.clients(key)))
+        if not definitions.exists_in_any_version(key, _WORKER)
+    }
+
+
+def is_auditable_alone(service: RelatedService) -> bool:
+    """Return whether a service has data that checks can evaluate without its brokers."""
+    return bool(
+        service.refusals
+        or service.routes.redirects
+        or service.unparsed_jaas
+        or len(service.change_streams) > 1
+        or unprefixed_client_settings(service)
+        or unsecured_connectors(service)
+    )

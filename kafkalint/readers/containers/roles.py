@@ -1,0 +1,224 @@
+"""Which container is a broker, a ZooKeeper server, something beside them, or nothing of ours."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.knowledge.images import Family, recognise
+from kafkalint.model import Image
+from kafkalint.readers.containers.command_lines import Start, only_ends
+
+_PREFIXES = ("KAFKA_", "KAFKA_CFG_")
+_BROKER_ALONE = ("ADVERTISED_LISTENERS", "CONTROLLER_QUORUM_VOTERS")
+_BROKER_TOGETHER = ("LISTENERS", "BROKER_ID", "NODE_ID", "ADVERTISED_HOST_NAME", "ADVERTISED_PORT")
+_BROKER_OVERLAY = regex(
+    r"KAFKA_(?:CFG_)?(?:MIN_INSYNC_REPLICAS|DEFAULT_REPLICATION_FACTOR|NUM_PARTITIONS|SUPER_USERS"
+    r"|OFFSETS_TOPIC_|TRANSACTION_STATE_LOG_|AUTO_CREATE_TOPICS|LOG_(?:RETENTION|SEGMENT|DIRS?$)"
+    r"|INTER_BROKER_|LISTENER|UNCLEAN_|AUTHORIZER_|BROKER_RACK|BROKER_ID|NODE_ID|CONTROLLER_)"
+)
+_ZOOKEEPER_ALONE = (
+    "ZOO_MY_ID",
+    "ZOO_SERVER_ID",
+    "ZOOKEEPER_SERVER_ID",
+    "ZOO_SERVERS",
+    "ZOOKEEPER_CLIENT_PORT",
+)
+_BY_VARIABLE = (
+    ("CONNECT_BOOTSTRAP_SERVERS", "connect"),
+    ("CONNECT_GROUP_ID", "connect"),
+    ("CONFIG_STORAGE_TOPIC", "connect"),
+    ("SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS", "schema-registry"),
+    ("SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL", "schema-registry"),
+    ("KSQL_BOOTSTRAP_SERVERS", "ksqldb"),
+    ("KAFKA_REST_BOOTSTRAP_SERVERS", "rest-proxy"),
+    ("KAFKA_REST_ZOOKEEPER_CONNECT", "rest-proxy"),
+)
+_OURS = regex(r"kafka|zoo|bootstrap[._-]?server|broker|\bcub\b|kcat", re.IGNORECASE)
+_ASKS_KAFKA = regex(r"kafka|-\w*(?:bootstrap[-_.]?servers?|brokers?(?:[-_]\w+)?)[ =]\S+:\d?909\d\b")
+"""Other brokers, such as those of MQTT, have other ports."""
+_SERVER_NAME = regex(r"kafka|broker|zoo|\bzk|controller", re.IGNORECASE)
+_SERVER_SERVICE = regex(
+    r"(?i)(?:[a-z0-9]+[-_.])*(?:kafka|broker|controller|zookeeper|zk)[-_.]?\d*\Z"
+)
+_KAFKA_SERVICE = regex(r"(?i)(?:[a-z0-9]+[-_.])*kafka[-_.]?\d*\Z")
+_ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
+
+
+class Role(NamedTuple):
+    """`name`: "kafka", "zookeeper", "redpanda", a related service's role, or "" for none of
+    ours."""
+
+    name: str
+    family: Family | None
+    start: Start
+
+
+def assign(
+    service: str,
+    image: Image | None,
+    environment: Mapping[str, Value[str]],
+    start: Start,
+    family: Family | None,
+    is_bare: bool = False,
+    is_awaited: bool = False,
+) -> Role:
+    """The role of a service, from its image, then its command, then its variables.
+
+    `is_bare` where nothing says what it is started from: a part of an overlay; `is_awaited`
+    where others wait for its end.
+    """
+    if start.runs == "nothing":
+        return Role("", family, start)
+    is_configured = _is_configured(environment)
+    if is_configured and start.runs in ("tool", "one_off") and not only_ends(start):
+        start = start._replace(runs="unknown")
+    if family is None:
+        return Role(_by_evidence(image, environment, start, is_bare), None, start)
+    serves = family.role in ("broker", "zookeeper")
+    if start.runs == "tool" or (serves and start.runs == "one_off"):
+        return Role("init", family, start)
+    if family.role == "client" and _is_server(environment, "broker"):
+        return Role("kafka", None, start)
+    if not serves:
+        return Role(family.role, family, start)
+    related_service = _by_variable(environment)
+    if (
+        related_service
+        and start.runs in ("image", "unknown")
+        and not _is_server(environment, "broker")
+    ):
+        return Role(related_service, family, start)
+    if start.runs == "unknown" and (
+        (is_awaited and not is_configured) or not _may_serve(service, environment, family.role)
+    ):
+        return Role("init", family, start)
+    if start.runs in ("image", "unknown"):
+        return Role("kafka" if family.role == "broker" else "zookeeper", family, start)
+    return Role(start.runs, family, start)
+
+
+def may_concern_kafka(
+    name: str,
+    repository: str,
+    variables: Iterable[str],
+    command_line: Iterable[str],
+    is_built: bool = False,
+) -> bool:
+    """Whether a container's own lines leave room for Kafka or a program beside it."""
+    if repository and (recognise(repository) is not None or _ZOOKEEPER_NAME.search(repository)):
+        return True
+    if (is_built or not repository) and _SERVER_NAME.search(f"{name} {repository}"):
+        return True
+    return any(map(_is_ours, variables)) or any(map(_OURS.search, command_line))
+
+
+@lru_cache(maxsize=4096)
+def _is_ours(variable: str) -> bool:
+    return _OURS.search(variable) is not None
+
+
+def may_be_built(service: str, image: Image | None, environment: Mapping[str, Value[str]]) -> bool:
+    """Whether a `build:` of this service is worth a look into its Dockerfile."""
+    family = family_of(image)
+    if family is not None and family.is_known:
+        return False
+    name = f"{service} {image.repository if image else ''}"
+    return bool(_SERVER_NAME.search(name)) or any(
+        _is_server(environment, role) for role in ("broker", "zookeeper")
+    )
+
+
+def is_called_kafka(service: str) -> bool:
+    """Whether it is called as brokers are: "kafka", "orders-kafka", "kafka-2"."""
+    return _KAFKA_SERVICE.match(service) is not None
+
+
+def _may_serve(service: str, environment: Mapping[str, Value[str]], role: str) -> bool:
+    """Whether a script that is not here starts the server, by the variables or the name."""
+    return (
+        _is_server(environment, role)
+        or any(_BROKER_OVERLAY.match(variable) for variable in environment)
+        or _SERVER_SERVICE.match(service) is not None
+    )
+
+
+def family_of(image: Image | None) -> Family | None:
+    """What is known of an image; None where nothing is."""
+    if image is None or not image.repository:
+        return None
+    return recognise(image.repository, image.tag.or_else("") or "")
+
+
+def _by_evidence(
+    image: Image | None, environment: Mapping[str, Value[str]], start: Start, is_bare: bool
+) -> str:
+    if start.runs == "tool":
+        return "init"
+    if start.runs not in ("image", "unknown", "one_off"):
+        return start.runs
+    if start.runs != "one_off" and _can_start_broker(environment):
+        return "kafka"
+    if related_service := _by_variable(environment):
+        return related_service
+    name = image.repository.rpartition("/")[2].lower() if image else ""
+    if start.runs != "one_off" and _is_server(environment, "broker"):
+        return "kafka"
+    if is_bare and any(_BROKER_OVERLAY.match(variable) for variable in environment):
+        return "kafka"
+    if name == "zookeeper" and start.runs != "one_off":
+        return "zookeeper"
+    if _is_server(environment, "zookeeper") and (not name or _ZOOKEEPER_NAME.search(name)):
+        return "zookeeper"
+    return "client" if _mentions_kafka(environment, start) else ""
+
+
+def _by_variable(environment: Mapping[str, Value[str]]) -> str:
+    """The role of a program beside the brokers that has such a variable, "" for none."""
+    return next((role for variable, role in _BY_VARIABLE if variable in environment), "")
+
+
+def _is_server(environment: Mapping[str, Value[str]], role: str) -> bool:
+    """The variables are plainly those of a server, by the conventions that images share."""
+    if role == "zookeeper":
+        return any(name in environment for name in _ZOOKEEPER_ALONE)
+    return _can_start_broker(environment) or any(
+        prefix + name in environment for prefix in _PREFIXES for name in _BROKER_ALONE
+    )
+
+
+def _can_start_broker(environment: Mapping[str, Value[str]]) -> bool:
+    """What Kafka needs to start is there, so that no other program's variable matters."""
+    return any(
+        prefix + "PROCESS_ROLES" in environment
+        or (
+            prefix + "ZOOKEEPER_CONNECT" in environment
+            and any(prefix + name in environment for name in _BROKER_TOGETHER)
+        )
+        for prefix in _PREFIXES
+    )
+
+
+def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
+    """The variables are those that a broker needs to start, and none is said to be ignored.
+
+    The images of Confluent ask tools for some of them, too.
+    """
+    return _can_start_broker(
+        {name: value for name, value in environment.items() if value.data != "ignored"}
+    )
+
+
+def _mentions_kafka(environment: Mapping[str, Value[str]], start: Start) -> bool:
+    if _ASKS_KAFKA.search((start.text.data or "").lower()):
+        return True
+    return any(
+        "KAFKA" in name.upper()
+        or "BOOTSTRAP_SERVERS" in name.upper()
+        or _ASKS_KAFKA.search(f"--{name}={value.data}".lower())
+        for name, value in environment.items()
+    )

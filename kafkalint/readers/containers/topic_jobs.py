@@ -1,0 +1,127 @@
+"""Topics that `kafka-topics` creates or `kafka-configs` changes, where the options are literal."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.model import Topic
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.text import Lines, Text
+
+_STEP = regex(
+    r"\bkafka-(?:topics|configs)(?:\.sh)?\b(?P<arguments>[^;&|\n]*)"
+    r"|\bfor\s+(?P<variable>\w+)\s+in\s(?P<words>[^;\n]*)"
+)
+_OPTION = regex(r"--([a-z-]+)(?:[\s=]+(?!--)(\"[^\"]*\"|'[^']*'|[^\s\"']+))?")
+_NAME = regex(r"[\w.-]+\Z")
+_VARIABLE = regex(r"\$\{?(\w+)\}?\Z")
+_MOST_PLACED = 200
+"""Topics whose own place in the command is looked for; others stand where it begins."""
+_CONTINUED = regex(r"\\\s*\n")
+
+
+class CreatedTopic(NamedTuple):
+    """A topic, and the servers ("kafka:9092") that the job is pointed to."""
+
+    topic: Topic
+    servers: str
+
+
+def read(described: DescribedContainer) -> Iterator[CreatedTopic]:
+    """The topics that a container creates, each at its own place in the command."""
+    start = described.start
+    text = start.text.or_else("")
+    for number, (_, name, options, configs) in enumerate(_commands(_CONTINUED.sub(" ", text))):
+        place = (_place(described, name) if number < _MOST_PLACED else None) or start.text.origins[
+            0
+        ]
+        servers = options.get("bootstrap-server") or options.get("zookeeper", "")
+        yield CreatedTopic(_topic(name, options, configs, place), servers)
+
+
+def of_script(script: Text) -> Iterator[Topic]:
+    """The topics that a shell script creates or changes, each where its command begins."""
+    text = _CONTINUED.sub(lambda end: " " * len(end[0]), script.content)
+    for start, name, options, configs in _commands(text):
+        yield _topic(name, options, configs, Lines(script).origin(start, start + len("kafka")))
+
+
+def _commands(text: str) -> Iterator[tuple[int, str, dict[str, str], list[str]]]:
+    """Where each command begins, its topic, options and the topic's settings."""
+    if "kafka-" not in text:
+        return
+    words: dict[str, list[str]] = {}  # that each loop so far goes through, by its variable
+    for step in _STEP.finditer(text):
+        if step["variable"]:
+            words[step["variable"]] = step["words"].split()
+            continue
+        options, configs = _options(step["arguments"])
+        name = options.get("topic", "") if "create" in options else ""
+        if "alter" in options and options.get("entity-type") == "topics":
+            name, configs = options.get("entity-name", ""), options.get("add-config", "").split(",")
+        variable = _VARIABLE.match(name)
+        for topic in words.get(variable[1], ()) if variable else (name,):
+            if _NAME.match(topic):
+                yield step.start(), topic, options, configs
+
+
+def _options(arguments: str) -> tuple[dict[str, str], list[str]]:
+    options: dict[str, str] = {}
+    configs: list[str] = []
+    for name, raw in _OPTION.findall(arguments):
+        text = raw.strip("\"'")
+        if name == "config":
+            configs.append(text)
+        else:
+            options[name] = text
+    return options, configs
+
+
+def _topic(name: str, options: dict[str, str], configs: list[str], place: Origin) -> Topic:
+    settings = {
+        key: Value(text, (place,))
+        for key, equals, text in (config.partition("=") for config in configs)
+        if equals
+    }
+    if "alter" in options:
+        reason = "the topic is created elsewhere"
+        elsewhere: Value[int] = unknown(reason, place)
+        return Topic(
+            name, place, partitions=elsewhere, replicas=elsewhere, settings=settings, partial=reason
+        )
+    return Topic(
+        name,
+        place,
+        partitions=_count(options.get("partitions"), place),
+        replicas=_count(options.get("replication-factor"), place),
+        settings=settings,
+    )
+
+
+def _count(text: str | None, place: Origin) -> Value[int]:
+    if text is None:
+        return absent(place)
+    number = whole_number(text)
+    if number is None:
+        return unknown(f"{text} has no value in these files", place)
+    return Value(number, (place,))
+
+
+def _place(described: DescribedContainer, name: str) -> Origin | None:
+    """Where the name stands in the command, None where it comes from a script."""
+    word = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w.-])")
+    for logical, scalar in described.command_line:
+        text = scalar.read_on()
+        match = word.search(text.content)
+        if match:
+            before = text.content[: match.start()]
+            line = before.count("\n") + 1
+            column = match.start() - (before.rfind("\n") + 1) + 1
+            origin = text.origin(line, column, line, column + len(name))
+            return origin._replace(logical=logical)
+    return None

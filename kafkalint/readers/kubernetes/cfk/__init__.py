@@ -1,0 +1,18 @@
+"""Confluent for Kubernetes: clusters as resources of platform.confluent.io."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+from kafkalint.readers.kubernetes.manifest_files import is_named_manifest
+
+NAME = "cfk"
+
+_API = b"platform.confluent.io/"
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Whether this may hold resources of Confluent's operator."""
+    return _API in content and is_named_manifest(path)
+
+
+read = reader("kafkalint.readers.kubernetes.cfk.clusters")

@@ -1,0 +1,92 @@
+"""From installed charts to clusters."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from kafkalint.core.values import Value
+from kafkalint.knowledge import charts
+from kafkalint.model import Cluster, Node, RelatedService, Topic
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.resources import HelmRelease
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes.helm import (
+    bitnami_roles,
+    bitnami_variables,
+    confluent_pods,
+    installations,
+    private_charts,
+    zookeeper_pods,
+)
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
+
+_ROLES = (24, 0, 0)
+"""The first chart of bitnami/kafka with a server.properties and pods for each role."""
+
+
+def read_charts(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters that these files install."""
+    reading = Reading()
+    clusters = [cluster(each) for each in installations.find(files, workspace, reading.notices)]
+    reading.clusters.extend(each for each in clusters if each is not None)
+    return reading
+
+
+def cluster(values: ChartValues) -> Cluster | None:
+    """What an installation runs; None where that is nothing."""
+    nodes = tuple(_nodes(values))
+    if not nodes:
+        return None
+    path, chart = values.place.path, values.chart
+    release = HelmRelease(chart.title, values.place, chart, values.root, values.key, values.outside)
+    return Cluster(
+        "kafka",
+        nodes[0].anchor,
+        id=f"{path}#kafka",
+        platform="kubernetes" if values.chart.name == charts.PRIVATE else "helm",
+        nodes=nodes,
+        declared_topics=tuple(_topics(values)),
+        related_services=tuple(_exporters(values)),
+        files=values.files,
+        resources=(release,),
+    )
+
+
+def _nodes(values: ChartValues) -> Iterator[Node]:
+    if values.chart.name == charts.CONFLUENT:
+        yield from confluent_pods.nodes(values)
+        return
+    if values.chart.name == charts.PRIVATE:
+        yield from private_charts.nodes(values)
+        return
+    generation = bitnami_roles if values.chart.oldest >= _ROLES else bitnami_variables
+    yield from generation.nodes(values)
+    if not values.chart.ignores("zookeeper"):
+        yield from zookeeper_pods.nodes(
+            values, "zookeeper", "replicaCount", "/bitnami/zookeeper/data"
+        )
+
+
+def _exporters(values: ChartValues) -> Iterator[RelatedService]:
+    for path in ("metrics.jmx.enabled", "metrics.kafka.enabled", "cp-kafka.prometheus.jmx.enabled"):
+        if values.flag(path).or_else(False):
+            yield RelatedService("the metrics exporter", values.field(path).place, role="exporter")
+
+
+def _topics(values: ChartValues) -> Iterator[Topic]:
+    """The topics that a job of bitnami/kafka creates."""
+    if not values.flag("provisioning.enabled").or_else(False):
+        return
+    for item in values.field("provisioning.topics").items():
+        yield Topic(
+            item.get("name").text().or_else("?"),
+            item.place,
+            partitions=_count(values, item, "partitions", "numPartitions"),
+            replicas=_count(values, item, "replicationFactor", "replicationFactor"),
+            settings={key: field.text() for key, field in item.get("config").entries()},
+        )
+
+
+def _count(values: ChartValues, item: Field, key: str, default: str) -> Value[int]:
+    own = item.get(key).integer()
+    return values.number(f"provisioning.{default}") if own.is_absent else own

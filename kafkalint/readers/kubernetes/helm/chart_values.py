@@ -1,0 +1,192 @@
+"""The values of an installed chart: what is written, else what the chart has by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Provenance, Span, Value, absent, derive, known, unknown
+from kafkalint.knowledge import charts
+from kafkalint.knowledge.charts import Chart
+from kafkalint.model import Image
+from kafkalint.model.kubernetes.fields import Field, in_bytes
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.node_parts import DirectorySpec
+from kafkalint.readers.kubernetes.patched_fields import nested
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
+
+
+def merged(base: Mapping, over: Mapping) -> Mapping:
+    """Two layers of values as Helm joins them: mappings by their keys, all else replaced."""
+    both = Mapping(over.path, over.span)
+    both.entries = dict(base.entries)
+    for key, entry in over.entries.items():
+        below = both.entries.get(key)
+        if below and isinstance(below.value, Mapping) and isinstance(entry.value, Mapping):
+            entry = Entry(below.key, merged(below.value, entry.value), below.via)
+        both.entries[key] = entry
+    return both
+
+
+class ChartValues(NamedTuple):
+    """All values of one installation; `root` holds those that are written, in `files`.
+
+    `unseen` says why there may be others, "" where there are none. `outside` are values for it
+    that stand beside its key (`key`) in those of the chart around it, where nothing reads them.
+    """
+
+    chart: Chart
+    root: Field
+    files: tuple[str, ...]
+    unseen: str = ""
+    key: str = ""
+    outside: tuple[Entry, ...] = ()
+
+    def field(self, path: str) -> Field:
+        """The value at a path such as "controller.replicaCount", or the place for it."""
+        return self.root.get(*path.split("."))
+
+    def anchor(self, path: str) -> Origin:
+        """The place of the value at a path, which no other value has."""
+        return self.field(path).place._replace(logical=path)
+
+    def text(self, path: str) -> Value[str]:
+        """The text at a path, else the chart's own."""
+        return self._or_default(path, self.field(path).text()).map(_as_written)
+
+    def written(self, path: str) -> Value[str] | None:
+        """The text written at a path; None where that is nothing or empty."""
+        text = self.field(path).text()
+        return text if text.is_unknown or text.or_else("") else None
+
+    def number(self, path: str) -> Value[int]:
+        """The number at a path, else the chart's own."""
+        return self._or_default(path, self.field(path).integer())
+
+    def flag(self, path: str) -> Value[bool]:
+        """The boolean at a path, else the chart's own; False where that has none."""
+        value = self._or_default(path, self.field(path).boolean())
+        return value.map(bool) if not value.is_absent else Value(False, value.origins)
+
+    def _or_default(self, path: str, written: Value[Any]) -> Value[Any]:
+        if not written.is_absent:
+            return written
+        if self.unseen:
+            return unknown(self.unseen, *written.origins)
+        held = [each for each in self.chart.defaults(path) if each is not None]
+        if len(held) > 1:
+            reason = f"its default depends on the version of {self.chart.title}"
+            return unknown(reason, *written.origins)
+        if not held:
+            return absent(*written.origins)
+        reason = f"{self.chart.title} defaults to {path}: {_as_written(held[0])}"
+        return Value(held[0], written.origins, Provenance.PLATFORM, reason)
+
+    def properties(self, *paths: str) -> dict[str, Value[str]]:
+        """Kafka's own keys below these paths: maps of them, or lines of properties."""
+        return dict(node_parts.written_settings(*map(self.field, paths)))
+
+    def image(self, repository: str, tag: str) -> Image:
+        """The image of which two values have the parts."""
+        parts = self.text(repository), self.text(tag)
+        return parse_image(derive(lambda *texts: ":".join(texts), *parts))
+
+    def elsewhere(self, *paths: str) -> str:
+        """Why settings may stand where these files do not show them; "" where they do not."""
+        named = next((path for path in paths if self.written(path)), "")
+        return f"{named} names settings that are not in these files" if named else self.unseen
+
+    def directory(self, role: str, path: str) -> DirectorySpec:
+        """The directory with the data of pods; `role` is a path that ends with a dot, or ""."""
+        enabled = f"{role}persistence.enabled"
+        keeps = self.flag(enabled)
+        if not self.chart.defaults(enabled) and self.field(enabled).is_absent:
+            keeps = known(True, *keeps.origins)  # a chart of its own decides, and these keep data
+        kept_by = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
+        volume, place = self.field(f"{role}persistence"), self.field(enabled).place
+        size, kind = volume.get("size").quantity(), volume.get("storageClass").text()
+        if size.is_absent:
+            size = self.text(f"{role}persistence.size").map(in_bytes)
+        claim = volume.get("existingClaim").text()
+        claim = claim if claim.or_else("") else absent(claim.origins[0])
+        return DirectorySpec(path, place, kept_by, size, kind, claim=claim)
+
+    @property
+    def place(self) -> Origin:
+        return self.root.place
+
+
+def _as_written(data: Any) -> str:
+    """`true` of YAML, and numbers without the "_" that keeps Helm from making them floats."""
+    if isinstance(data, bool):
+        return str(data).lower()
+    text = str(data)
+    number = text.replace("_", "")
+    return number if text[:1] == "_" and number.lstrip("-").isdigit() else text
+
+
+_KNOWN = {
+    charts.BITNAMI: regex(r"(?is)\A(?>.*?bitnami)\S*/kafka/?\Z|soldevelo/kafka-chart\Z"),
+    charts.CONFLUENT: regex(r"(?i)cp-helm-charts/?\Z"),
+}
+_CONTINUED = regex(r"\\\s*\n")
+_COMMAND = regex(r"(?m)^(?>.*?\bhelm\b).*\b(?:install|upgrade|template)\b(.*)$")
+_VERSION = regex(r"--version[ =]+[\"']?([^\s\"']+)")
+_FILE = regex(r"(?:-f|--values)[ =]+[\"']?([^\s\"']+)")
+_SET = regex(r"--set(?:-string)?[ =]+(?:\"([^\"]*)\"|'([^']*)'|(\S+))")
+_VARIABLE = regex(r"\$\{?(\w+)\}?\Z")
+_ASSIGNMENT = regex(r"(?m)^[ \t]*(?:export[ \t]+)?(\w+)[ \t]*:?=[ \t]*[\"']?([\w.-]+)")
+
+
+def recognise(repository: str, name: str, version: str = "") -> Chart | None:
+    """The chart that a reference names; None for any that nothing is known of."""
+    reference = f"{repository.rstrip('/')}/{name}" if name else repository
+    for chart, pattern in _KNOWN.items():
+        if pattern.search(reference):
+            return charts.chart(chart, version)
+    return None
+
+
+class Command(NamedTuple):
+    """A `helm install` or `helm upgrade` of a known chart, with the names of its values files."""
+
+    chart: Chart
+    files: tuple[str, ...]
+    values: Mapping
+
+
+def commands(script: Text) -> Iterator[Command]:
+    """The commands of a script or a README that install a known chart."""
+    if "helm" not in script.content:
+        return
+    content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.content)
+    assigned = dict(reversed(_ASSIGNMENT.findall(content)))  # the first of each name
+    line, counted = script.line, 0
+    for command in _COMMAND.finditer(content):
+        words = command[1].replace('"', " ").replace("'", " ").split()
+        version = _VERSION.search(command[1])
+        number = _resolved(version[1], assigned) if version else ""
+        charts = (recognise(word, "", number) for word in words if not word.startswith("-"))
+        chart = next(filter(None, charts), None)
+        if chart is not None:
+            line += script.content.count("\n", counted, command.start(1))
+            counted = command.start(1)
+            place = script.path, Span(line, 1, line, 1)
+            values = Mapping(*place)
+            pairs = (
+                each for groups in _SET.findall(command[1]) for each in "".join(groups).split(",")
+            )
+            for path, equals, text in (pair.partition("=") for pair in pairs):
+                if equals:  # of `--set a.b=1,c=2`
+                    value = Scalar(*place, text.strip("\"'"))
+                    values = merged(values, nested(path.split("."), value))
+            yield Command(chart, tuple(_FILE.findall(command[1])), values)
+
+
+def _resolved(text: str, assigned: dict[str, str]) -> str:
+    """A version, also where a variable of the script holds it."""
+    name = _VARIABLE.match(text)
+    return text if name is None else assigned.get(name[1], "")

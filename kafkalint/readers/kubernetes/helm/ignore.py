@@ -1,0 +1,36 @@
+"""The files of a chart that Helm does not pack."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from fnmatch import fnmatchcase
+
+from kafkalint.core.errors import InputError
+from kafkalint.syntax.text import Text
+
+
+def ignored(
+    folder: str, files: Sequence[str], load: Callable[[str], Text | None]
+) -> frozenset[str]:
+    """The files that `.helmignore` leaves out: by a name, or by a path from the chart on."""
+    path = posixpath.join(folder, ".helmignore")
+    text = None
+    with suppress(InputError):
+        text = load(path) if path in files else None
+    lines = [line.strip() for line in text.plain.splitlines()] if text else []
+    patterns = [line for line in lines if line and line[0] != "#"]
+
+    def matches(name: str, pattern: str) -> bool:
+        own, parts = pattern.strip("/"), name.split("/")
+        parts = parts[:-1] if pattern.endswith("/") else parts
+        ways = ["/".join(parts[: own.count("/") + 1])] if "/" in pattern.rstrip("/") else parts
+        return any(fnmatchcase(way, own) for way in ways)
+
+    return frozenset(
+        path
+        for path in files
+        for name in [posixpath.relpath(path, folder or ".")]
+        if any(matches(name, pattern) for pattern in patterns)
+    )

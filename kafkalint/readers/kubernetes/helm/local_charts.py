@@ -1,0 +1,396 @@
+"""Helm charts with templates, rendered with their own values as `helm template` does it."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from fnmatch import fnmatchcase
+from functools import cache, lru_cache, reduce
+from typing import Any, NamedTuple
+
+from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.errors import InputError, LimitExceeded
+from kafkalint.core.regex import regex
+from kafkalint.readers.kubernetes.helm import ignore
+from kafkalint.syntax import yaml
+from kafkalint.syntax.go_templates.data import WrittenText, of_node, to_yaml
+from kafkalint.syntax.go_templates.evaluation import Evaluator
+from kafkalint.syntax.go_templates.map_functions import copied, merged
+from kafkalint.syntax.go_templates.syntax import (
+    Mark,
+    RefusedError,
+    Template,
+    TemplateError,
+    parse,
+    with_marks,
+)
+from kafkalint.syntax.places import Kind, Marks
+from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Mapping
+
+_FIRST = {
+    "Name": "release-name",
+    "Namespace": "default",
+    "Service": "Helm",
+    "Revision": 1,
+    "IsInstall": True,
+    "IsUpgrade": False,
+}
+_NEXT = {
+    **{**_FIRST, "Name": "another-name", "Namespace": "another"},
+    **{"Revision": 2, "IsInstall": False, "IsUpgrade": True},
+}
+"""What only a release knows, for two of them; the names are as long, as some charts cut them."""
+_KUBERNETES = "v1.34.0"
+_HELM = "v3.19.0"
+_NOTES = "NOTES.txt"
+_ENDINGS = (".yaml", ".yml", ".tpl")
+_SERVER = regex(
+    r"(?:[iI]mage|[rR]epository|[nN]ame)[\"']?[ \t]*:.{0,300}(?:kafka|zookeeper|confluentinc)"
+    r"|(?:strimzi|confluent|banzaicloud)\.io/"
+)
+_BUILTIN = regex(
+    r"(?:networking|storage|apiextensions|admissionregistration|scheduling|coordination|discovery"
+    r"|authentication|(?:rbac\.)?authorization)\.k8s\.io"
+)
+_REFUSED = Text("", "refused")
+_PASSING = regex(r"\b[0-9a-f]{40,64}\b|(?<=revision)[\"']?: .*")
+_WORDS = ("kafka", "zookeeper", "confluent")
+_TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
+
+Load = Callable[[str], Text | None]
+"""The text of the file at a path, None where there is none that can be read."""
+List = Callable[[str], Sequence[str]]
+"""The paths of the files in a folder, or of all below it."""
+CutShort = Callable[[str, str], None]
+"""Told the path of a chart that takes too much to render, and why."""
+
+
+class _Chart(NamedTuple):
+    """A chart and the values that it is rendered with; `inner` are those that it depends on."""
+
+    name: str
+    folder: str
+    description: dict[str, Any]
+    values: dict[str, Any]
+    files: Sequence[str]
+    inner: tuple[_Chart, ...]
+
+    def all(self) -> Iterator[_Chart]:
+        """The charts that it depends on, each behind its own, and itself."""
+        for chart in self.inner:
+            yield from chart.all()
+        yield self
+
+    @property
+    def templates(self) -> list[str]:
+        """The paths of its templates."""
+        start = posixpath.join(self.folder, "templates/")
+        return [path for path in self.files if path.startswith(start)]
+
+    def named(self, path: str) -> str:
+        """What Helm calls a file of the chart."""
+        return f"{self.name}/{posixpath.relpath(path, self.folder or '.')}"
+
+
+class RenderedChart(NamedTuple):
+    """What the templates of a chart and of its dependencies make, by their paths.
+
+    `templates` are all of them, and `failed` those that fail or use what is not known here.
+    `value_files` are those that its releases take values from.
+    """
+
+    folder: str
+    texts: dict[str, Text]
+    templates: frozenset[str]
+    failed: frozenset[str]
+    value_files: frozenset[str] = frozenset()
+
+    def covers(self, path: str) -> bool:
+        """Whether all that a template makes is here, or all that these values are for."""
+        folder, name = posixpath.split(path)
+        if name == "values.yaml":
+            return self.has(folder)
+        return path in self.templates and path not in self.failed
+
+    def has(self, folder: str) -> bool:
+        """Whether a chart, this one or one below, has templates, and all of them are here."""
+        start = posixpath.join(folder, "templates/")
+        own = [path for path in self.templates if path.startswith(start)]
+        return bool(own) and self.failed.isdisjoint(own)
+
+
+def render(
+    folder: str, load: Load, below: List, cut_short: CutShort, releases: Sequence[Mapping] = ()
+) -> RenderedChart:
+    """Render the chart in a folder.
+
+    It gets the values of each of `releases`: what differs between them is not known.
+    """
+    files = below(folder)
+    paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
+    ignored = ignore.ignored(folder, files, load)
+
+    def packed(at: str) -> list[str]:
+        return [path for path in below(at) if path not in ignored]
+
+    def read(path: str) -> Text | None:
+        return None if path in ignored else load(path)
+
+    try:
+        renderer = _Renderer(read, packed, sorted(paths - ignored))
+        return RenderedChart(folder, renderer.texts(folder, releases), paths, renderer.failed)
+    except BudgetExceeded as problem:
+        cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
+        return RenderedChart(folder, {}, paths, paths)
+
+
+def has_server(folder: str, load: Load, below: List) -> bool:
+    """Whether the chart in a folder has templates, and names a server of Kafka's."""
+    files = below(folder)
+    has_templates = any(_TEMPLATE.search(f"/{path}") for path in files)
+    return has_templates and any(_names_server(path, load) for path in files)
+
+
+def _names_server(path: str, load: Load) -> bool:
+    if not path.endswith(_ENDINGS):
+        return False
+    try:
+        text = load(path)
+    except InputError:
+        return False
+    if text is None or not any(word in text.plain for word in _WORDS):
+        return False
+    return _SERVER.search(text.plain) is not None
+
+
+@lru_cache(maxsize=2)
+def _parsed(texts: tuple[Text, ...]) -> tuple[dict[str, Template], Marks]:
+    """The templates that are not broken; proving an edit of values reads all of them again."""
+    marks = Marks()
+    templates = {}
+    for text in texts:
+        with suppress(TemplateError):
+            templates[text.path] = parse(text.content, _marker(text, marks))
+    return templates, marks
+
+
+def _marker(text: Text, marks: Marks) -> Mark:
+    lines = Lines(text)
+
+    def mark(kind: Kind, start: int, end: int) -> str:
+        return marks.mark(kind, lines.origin(start, end))
+
+    return mark
+
+
+class _Renderer:
+    def __init__(self, load: Load, below: List, paths: Sequence[str]) -> None:
+        self._load = load
+        self._below = below
+        self._budget = Budget()
+        texts = tuple(text for path in paths if (text := self._read(path)) is not None)
+        self._templates, marks = _parsed(texts)
+        self._marks = marks.copy()
+        self.failed = frozenset(paths) - self._templates.keys()
+
+    def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
+        """The text of each template that makes the same resources in all releases."""
+        written = [of_node(each, self._marks) for each in releases]
+        texts, *others = (dict(self._release(folder, values)) for values in written or [{}])
+        for other in others:
+            paths = {*texts, *other}
+            self.failed |= {p for p in paths if _essence(texts.get(p)) != _essence(other.get(p))}
+        return {path: text for path, text in texts.items() if path not in self.failed}
+
+    def _release(self, folder: str, over: dict[str, Any]) -> Iterator[tuple[str, Text]]:
+        self._budget = Budget()
+        charts = list(self._chart(folder, over, {}).all())
+        definitions = self._definitions(charts)
+        first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
+        for chart in charts:
+            data = self._data(chart, _FIRST)
+            next_data = self._data(chart._replace(values=copied(chart.values)), _NEXT)
+            for path in chart.templates:
+                name = posixpath.basename(path)
+                if path in self._templates and name[0] != "_" and not name.endswith(_NOTES):
+                    data["Template"] = next_data["Template"] = {
+                        "Name": chart.named(path),
+                        "BasePath": f"{chart.name}/templates",
+                    }
+                    text = self._rendered(path, data, first)
+                    upgraded = self._rendered(path, next_data, later)
+                    is_same = upgraded is _REFUSED or _essence(upgraded) == _essence(text)
+                    if text in (None, _REFUSED) or not is_same:
+                        self.failed |= {path}
+                    else:
+                        yield path, text
+
+    def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
+        """All named templates; of those with one name, Helm takes that of the first file.
+
+        Files of inner charts come behind.
+        """
+        names = {chart.named(path): path for chart in charts for path in chart.templates}
+        definitions: dict[str, tuple[Any, ...]] = {}
+        for name in sorted(names, key=lambda name: (name.count("/"), name), reverse=True):
+            if template := self._templates.get(names[name]):
+                definitions[name] = template.body
+                definitions.update(template.definitions)
+        return definitions
+
+    def _rendered(self, path: str, data: dict[str, Any], evaluator: Evaluator) -> Text | None:
+        """What a template makes; None where it fails."""
+        try:
+            marked = evaluator.render(self._templates[path], data)
+        except RefusedError:
+            return _REFUSED
+        except (TemplateError, RecursionError):
+            return None
+        content, places = self._marks.read(marked)
+        return Text(path, content, places=places)
+
+    def _read(self, path: str) -> Text | None:
+        try:
+            return self._load(path)
+        except InputError:
+            return None
+
+    def _yaml(self, path: str) -> dict[str, Any]:
+        text = self._read(path)
+        try:
+            roots = [each.root for each in yaml.read(text)] if text is not None else []
+        except LimitExceeded as problem:  # which Helm reads
+            raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
+        except InputError:
+            return {}
+        documents = (of_node(each, self._marks) for each in roots if isinstance(each, Mapping))
+        return reduce(merged, documents, dict(next(documents, {})))
+
+    def _chart(
+        self, folder: str, over: dict[str, Any], shared: dict[str, Any], above: str = ""
+    ) -> _Chart:
+        """The chart in a folder, with the values that the one around it sets."""
+        description = self._yaml(posixpath.join(folder, "Chart.yaml"))
+        name = f"{above}{description.get('name', posixpath.basename(folder))}"
+        values = merged(merged({}, self._yaml(posixpath.join(folder, "values.yaml"))), over)
+        if shared or above:
+            values["global"] = merged(values.get("global") or {}, shared)
+        older = self._yaml(posixpath.join(folder, "requirements.yaml"))
+        files = list(self._below(folder))
+        self._budget.spend(len(files))
+        start = posixpath.join(folder, "charts/")
+        within = [path[len(start) :].split("/") for path in files if path.startswith(start)]
+        folders = [f"{start}{name}" for name, *rest in within if rest == ["Chart.yaml"]]
+        named = [*(description.get("dependencies") or ()), *(older.get("dependencies") or ())]
+        inner = []
+        for each in folders:
+            own = str(self._yaml(f"{each}/Chart.yaml").get("name", posixpath.basename(each)))
+            uses = [item for item in named if isinstance(item, dict) and item.get("name") == own]
+            for use in uses or [{}]:
+                key = str(use.get("alias") or own)
+                if _is_enabled(use, values):
+                    chosen = values.get(key)
+                    chosen = chosen if isinstance(chosen, dict) else {}
+                    shared = values.get("global") or {}
+                    chart = self._chart(each, chosen, shared, f"{name}/charts/")
+                    values[key] = chart.values
+                    inner.append(chart)
+        own_files = [path for path in files if not path.startswith(start)]
+        return _Chart(name, folder, description, values, own_files, tuple(inner))
+
+    def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
+        """What the templates of a chart can use in a release."""
+        names = {f"{key[:1].upper()}{key[1:]}": each for key, each in chart.description.items()}
+        version = {
+            "Version": _KUBERNETES,
+            "GitVersion": _KUBERNETES,
+            "Major": "1",
+            "Minor": _KUBERNETES.split(".")[1],
+        }
+        return {
+            "Values": chart.values,
+            "Chart": names,
+            "Release": release,
+            "Capabilities": _Capabilities(
+                KubeVersion=version,
+                APIVersions={"Has": _is_builtin if release is _FIRST else _may_be_added},
+                HelmVersion={"Version": _HELM},
+            ),
+            "Files": self._files(chart),
+        }
+
+    def _files(self, chart: _Chart) -> dict[str, Any]:
+        """`.Files`: what a chart can read of its own folder."""
+        prefix = f"{chart.folder}/" if chart.folder else ""
+        known = set(chart.files)
+
+        @cache
+        def get(path: str) -> str:
+            text = self._read(f"{prefix}{path}") if f"{prefix}{path}" in known else None
+            written = WrittenText(text.content if text else "")
+            written.marked = written
+            if text:
+                mark = _marker(text, self._marks)
+                written.marked = with_marks(text.content, 0, len(written), mark)
+            return written
+
+        @cache
+        def glob(pattern: str) -> dict[str, Any]:
+            names = [path.removeprefix(prefix) for path in chart.files]
+            return _MatchedFiles({name: get(name) for name in names if fnmatchcase(name, pattern)})
+
+        return {"Get": get, "Glob": glob, "Lines": lambda path: get(path).splitlines()}
+
+
+def _is_enabled(dependency: dict[str, Any], values: dict[str, Any]) -> bool:
+    """Whether the first condition that has a value, or else the tags, let a dependency in."""
+    for condition in str(dependency.get("condition") or "").split(","):
+        value: Any = values
+        for key in condition.strip().split("."):
+            value = value.get(key) if isinstance(value, dict) else None
+        if isinstance(value, bool):
+            return value
+    tags = values.get("tags")
+    chosen = (
+        [tags.get(tag) for tag in dependency.get("tags") or ()] if isinstance(tags, dict) else []
+    )
+    known = [each for each in chosen if isinstance(each, bool)]
+    return any(known) or not known
+
+
+def _essence(text: Text | None) -> str | None:
+    """What should be the same in every release: all but its names, its number and checksums."""
+    if text is None:
+        return None
+    content = _PASSING.sub("", text.content)
+    for key in ("Name", "Namespace"):
+        content = content.replace(str(_NEXT[key]), str(_FIRST[key]))
+    return content
+
+
+def _may_be_added(name: str) -> bool:
+    return ".openshift.io" not in str(name)  # another platform, which gives users of its own
+
+
+def _is_builtin(name: str) -> bool:
+    """Whether Kubernetes has an API by itself."""
+    group = str(name).partition("/")[0]
+    return "." not in group or _BUILTIN.fullmatch(group) is not None
+
+
+class _Capabilities(dict[str, Any]):
+    """`.Capabilities`; charts look at its end to tell old releases of Helm apart."""
+
+    marked = f"{{{_KUBERNETES} {{{_HELM}}}}}"
+
+
+class _MatchedFiles(dict[str, Any]):
+    """Files by their paths, which can become the data of a ConfigMap."""
+
+    def get(self, key: str, default: Any = None) -> Any:
+        return self._as_config if key in ("AsConfig", "AsSecrets") else super().get(key, default)
+
+    def _as_config(self) -> str:
+        return to_yaml({posixpath.basename(path): text for path, text in self.items()})

@@ -1,0 +1,219 @@
+"""What the pods of bitnami/kafka have in common, whichever version of the chart makes them."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.values import Value, absent, all_origins, known, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Container, Image, Node, Pod, Port, Variable
+from kafkalint.readers.containers import unfollowed_programs
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
+from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
+from kafkalint.readers.kubernetes.pod_machines import spot_label
+from kafkalint.syntax.tree_node import Scalar
+
+_DATA = "/bitnami/kafka/data"
+_PRESETS = {"soft": "preferred", "hard": "required", "": "none"}
+_MEBIBYTES = {
+    **{"nano": 192, "micro": 384, "small": 768, "medium": 1536},
+    **{"large": 3072, "xlarge": 6144, "2xlarge": 12288},
+}
+"""Memory limits of presets: common.resources.preset of Bitnami's common chart."""
+_ASKS_FOR_PROCESS = (28, 2, 6)
+"""The first chart whose liveness probe asks for Kafka's process, not for its port."""
+_LABELS = {
+    "app.kubernetes.io/name": "kafka",
+    "app.kubernetes.io/managed-by": "Helm",
+    "app.kubernetes.io/part-of": "kafka",
+}
+
+
+def node(
+    values: ChartValues,
+    role: str,
+    listeners: Sequence[ListenerSpec],
+    secrets: dict[str, str],
+    names_listeners: bool,
+    **parts: Any,
+) -> Node:
+    """The node that stands for all pods of a role, a path that ends with a dot, or "".
+
+    `secrets` are variables, by the values that the chart puts into them.
+    """
+    run, replicas = _image(values), values.number(f"{role}replicaCount")
+    grace = values.field(f"{role}terminationGracePeriodSeconds").integer()
+    heap = values.text(f"{role}heapOpts")
+    pod = values.field(role[:-1]) if role else values.root
+    return node_parts.node(
+        f"kafka-{role[:-1]}" if role else "kafka",
+        values.anchor(f"{role}replicaCount"),
+        None if names_listeners else listeners,
+        list(_directories(values, role, parts["settings"])),
+        version=_version(values, run),
+        container=Container(
+            service="kafka",
+            image=run,
+            variables=tuple(_secrets(values, secrets)),
+            ports=tuple(_ports(values, role, listeners)),
+            memory_limit=_memory_limit(values, role),
+            stop_grace=grace.map(float),
+        ),
+        replicas=replicas,
+        separation=_spread(values, role),
+        zone_placement=node_parts.zone_placement(pod, _LABELS, _rack_label(values)),
+        spot=spot_label(pod),
+        pod=Pod(
+            workload=known("StatefulSet", values.place),
+            evictable=_evictable(values, f"{role}pdb", replicas),
+            starts_one_by_one=known(False, values.place),
+            patience=_patience(values, role),
+            is_autoscaled=values.field(f"{role}autoscaling.hpa.enabled").boolean(),
+        ),
+        jvm_options=() if heap.is_absent else (heap,),
+        programs=tuple(_programs(values, role)),
+        files=values.files,
+        **parts,
+    )
+
+
+def _directories(
+    values: ChartValues, role: str, settings: Mapping[str, Value[str]]
+) -> Iterator[DirectorySpec]:
+    """The chart's own directory, or those that replace it: only its volume outlives the pod."""
+    own = values.directory(role, _DATA)
+    written = settings.get("log.dirs") or settings.get("log.dir")
+    mount = values.field(f"{role}persistence.mountPath").word or posixpath.dirname(_DATA)
+    if written is None or not written.is_known:
+        yield own
+        return
+    for path in filter(None, map(str.strip, written.data.split(","))):
+        kept = (
+            own.kept_by
+            if f"{posixpath.normpath(path)}/".startswith(f"{mount}/")
+            else known("pod", *written.origins)
+        )
+        yield own._replace(name=path, place=written.origins[0], kept_by=kept)
+
+
+def _programs(values: ChartValues, role: str) -> Iterator[Value[str]]:
+    """What may change the configuration before Kafka starts."""
+    for name in ("command", "args", "initContainers", "extraVolumeMounts"):
+        field = values.field(f"{role}{name}")
+        parts = field.node.all() if field.node else ()
+        text = " ".join(each.text for each in parts if isinstance(each, Scalar))
+        if unfollowed_programs.CHANGES.search(text):
+            yield known(text, field.place)
+
+
+def _patience(values: ChartValues, role: str) -> Value[int]:
+    """How long a pod may take to open its port, which the chart's liveness probe once needed."""
+    probe, first = values.field(f"{role}livenessProbe"), values.field(f"{role}startupProbe")
+    is_off = probe.get("enabled").boolean().or_else(True) is False
+    if (
+        is_off
+        or values.chart.newest >= _ASKS_FOR_PROCESS
+        or values.written(f"{role}customLivenessProbe")
+    ):
+        return absent(probe.place)
+    if first.get("enabled").boolean().or_else(False):
+        return node_parts.patience(first, 30)
+    return node_parts.patience(probe, 10)
+
+
+def _image(values: ChartValues) -> Image:
+    """The image: the chart's own, unless another repository or tag is written."""
+    repository, chart = values.text("image.repository"), values.chart
+    if not values.text("image.tag").is_absent:
+        return values.image("image.repository", "image.tag")
+    reason = f"the image tag is the default of {chart.title}"
+    own: Value[str] = unknown(reason, *repository.origins)
+    if chart.kafka:
+        own = supplied(chart.kafka, repository.origins[0], reason)
+    return replace(parse_image(repository), tag=own)
+
+
+def _version(values: ChartValues, run: Image) -> Value[str]:
+    """Kafka's version by the image's tag; the chart only runs images built like Bitnami's."""
+    if run.tag.is_unknown:
+        return run.tag
+    if not run.tag.is_default:
+        return node_parts.kafka_version(replace(run, repository="bitnami/kafka"))
+    minor = versions.minor(run.tag.or_else(""))
+    return supplied(minor, run.tag.origins[0], f"{values.chart.title} installs Kafka {minor}")
+
+
+def _memory_limit(values: ChartValues, role: str) -> Value[int]:
+    """The limit that is written, or that of a preset where no resources are."""
+    resources = values.field(f"{role}resources")
+    written = resources.get("limits", "memory").quantity()
+    preset = values.text(f"{role}resourcesPreset")
+    if not written.is_absent or resources.is_open or resources.is_filled or preset.is_absent:
+        return written
+    if preset.is_known and preset.data == "none":
+        return absent(*preset.origins)
+    if preset.is_known and preset.data not in _MEBIBYTES:
+        return unknown(f"the chart has no preset {preset.data}", *preset.origins)
+    return preset.map(lambda name: _MEBIBYTES[name] << 20)
+
+
+def _secrets(values: ChartValues, variables: dict[str, str]) -> Iterator[Variable]:
+    for path, name in variables.items():
+        field = values.field(path)
+        written = [item.text() for item in field.items() or [field]]
+        if all(text.is_known and text.data for text in written):
+            text = ",".join(each.data for each in written)
+            yield Variable(name, Value(text, all_origins(written), sensitive=True))
+
+
+def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) -> Iterator[Port]:
+    """The ports of machines that the chart's Services open for listeners of a role."""
+    services = {"client": "service", "external": f"externalAccess.{role}service"}
+    for listener in listeners:
+        service = values.field(services.get(listener.purpose, "?"))
+        kind, numbers = service.get("type"), service.get("nodePorts")
+        if kind.word == "NodePort":
+            number = next(iter(numbers.items()), numbers.get("client")).integer()
+            picked = number if number.or_else(0) else unknown("Kubernetes picks it", kind.place)
+            yield Port(listener.port, picked, known("", kind.place), kind.place)
+        elif kind.word == "LoadBalancer" and listener.purpose == "client":
+            reach = unknown("the cloud decides who reaches a load balancer", kind.place)
+            yield Port(listener.port, listener.port, reach, kind.place)
+
+
+def _evictable(values: ChartValues, path: str, replicas: Value[int]) -> Value[int]:
+    """How many pods the budget lets go that the chart makes for them."""
+    most, least = (values.text(f"{path}.{key}") for key in ("maxUnavailable", "minAvailable"))
+    create = values.flag(f"{path}.create")
+    if create.is_unknown:
+        return unknown(create.reason, *create.origins)
+    if not create.data:
+        return absent(values.field(path).place)
+    most = most if most.or_else("") else known("1", *most.origins)
+    return node_parts.evictable(most, least if least.or_else("") else absent(), replicas)
+
+
+def _rack_label(values: ChartValues) -> Value[str]:
+    """Return the zone label if the chart asks the cloud for the zone of each pod's machine."""
+    is_aware = values.flag("brokerRackAwareness.enabled").or_else(False)
+    if is_aware or values.written("brokerRackAssignment"):
+        return known(node_parts.ZONE_LABEL, values.place)
+    return absent(values.place)
+
+
+def _spread(values: ChartValues, role: str) -> Value[str]:
+    """Whether the pods of a role are kept on different machines."""
+    preset = values.text(f"{role}podAntiAffinityPreset")
+    field = values.field(role[:-1]) if role else values.root
+    own = node_parts.separation(field, _LABELS)
+    if own.is_unknown or own.data != "none":
+        return own
+    for constraint in (field.get("affinity"), field.get("topologySpreadConstraints")):
+        if constraint.is_known and constraint.is_filled:
+            return unknown("the labels of the pods depend on the release", constraint.place)
+    return own if preset.is_absent else preset.map(lambda text: _PRESETS.get(text, "none"))

@@ -1,0 +1,28 @@
+"""The ZooKeeper ensemble that a chart of Kafka brings along."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kafkalint.core.values import known
+from kafkalint.model import Node
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
+
+
+def nodes(values: ChartValues, path: str, count: str, directory: str) -> Iterator[Node]:
+    """The node that stands for all servers, of which the value `count` below `path` tells."""
+    if values.flag(f"{path}.enabled").or_else(False):
+        replicas = values.number(f"{path}.{count}")
+        if replicas.is_absent:
+            replicas = known(1, *replicas.origins, reason="the chart starts one server")
+        yield node_parts.node(
+            "ZooKeeper",
+            values.anchor(f"{path}.{count}"),
+            None,
+            [values.directory(f"{path}.", directory)],
+            software="zookeeper",
+            partial="ZooKeeper's own chart writes zoo.cfg",
+            replicas=replicas,
+            files=values.files,
+        )

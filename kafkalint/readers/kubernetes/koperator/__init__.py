@@ -1,0 +1,18 @@
+"""koperator: clusters as resources of kafka.banzaicloud.io."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+from kafkalint.readers.kubernetes.manifest_files import is_named_manifest
+
+NAME = "koperator"
+
+_API = b"kafka.banzaicloud.io/"
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Whether this may hold a `KafkaCluster`, or topics of one."""
+    return _API in content and is_named_manifest(path)
+
+
+read = reader("kafkalint.readers.kubernetes.koperator.clusters")

@@ -1,0 +1,164 @@
+"""From `KafkaCluster` resources to clusters: brokers are listed one by one, with their ids.
+
+Source: api/v1beta1/kafkacluster_types.go and pkg/resources/kafka of adobe/koperator.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.model import Cluster, Node, Pod, RelatedService
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes import node_parts, operator_manifests
+from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+
+_GROUP = "kafka.banzaicloud.io"
+_WHY = "koperator sets it"
+_SUPPLIED = frozenset({"log.dirs", "advertised.listeners", "listeners", "zookeeper.connect"})
+_RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters in these files."""
+    reading = Reading()
+    by_folder, _ = operator_manifests.read(files, workspace, reading, _GROUP)
+    resources = (each for together in by_folder.values() for each in together)
+    reading.clusters.extend(
+        _cluster(each) for each in resources if each.kind == "KafkaCluster" and each.has("brokers")
+    )
+    return reading
+
+
+def _cluster(resource: KubernetesObject) -> Cluster:
+    spec = root(resource).get("spec")
+    brokers = spec.get("brokers")
+    nodes = tuple(_node(item, spec, resource) for item in brokers.items())
+    return Cluster(
+        resource.name,
+        brokers.place,
+        id=f"{resource.root.path}#{resource.name}",
+        platform="koperator",
+        nodes=nodes,
+        related_services=(RelatedService("the JMX exporter", spec.place, role="exporter"),),
+        unknown_nodes_reason="" if nodes else "its brokers are not in these files",
+        files=(resource.root.path,),
+    )
+
+
+def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
+    """One broker or controller; its own configuration wins over that of its group."""
+    config, shared = item.get("brokerConfig"), item.get("brokerConfigGroup").word
+    group = spec.get("brokerConfigGroups", shared)
+
+    def own_or_shared(key: str) -> Field:
+        return group.get(key) if config.get(key).is_absent else config.get(key)
+
+    is_kraft = spec.get("kRaft").boolean().or_else(False)
+    roles, identity = own_or_shared("processRoles"), item.get("id").text()
+    names = [each.word for each in roles.items()] or ["broker"]
+    listeners = [(field, _listener(field, purpose)) for field, purpose in _fields(spec, is_kraft)]
+    settings = dict(
+        node_parts.written_settings(
+            *(spec.get("readOnlyConfig"), spec.get("clusterWideConfig")),
+            *(item.get("readOnlyConfig"), group.get("config"), config.get("config")),
+        )
+    )
+    settings["node.id" if is_kraft else "broker.id"] = identity
+    if is_kraft:
+        written = node_parts.listed(each.text() for each in roles.items())
+        settings["process.roles"] = written.map(lambda x: x or "broker").at((roles.place,))
+    else:
+        settings["zookeeper.connect"] = supplied("zookeeper", spec.get("zkAddresses").place, _WHY)
+    for field, listener in listeners:
+        if listener.protocol.or_else("").endswith("SSL"):
+            key = f"listener.name.{listener.name.lower()}.ssl.client.auth"
+            wanted = field.get("sslClientAuth").text()
+            is_set = not wanted.is_absent
+            settings[key] = wanted if is_set else supplied("required", listener.place, _WHY)
+    zones = spec.get("rackAwareness")
+    if not zones.is_absent:
+        settings["broker.rack"] = unknown(
+            "each broker reads its zone from its machine", zones.place
+        )
+    return node_parts.node(
+        f"{resource.name}-{identity.or_else('?')}",
+        spec.get("brokers").place,
+        [
+            each
+            for _, each in listeners
+            if ("controller" if each.purpose == "controller" else "broker") in names
+        ],
+        map(_directory, own_or_shared("storageConfigs").items()),
+        settings=settings,
+        supplied=_SUPPLIED,
+        version=_version(spec.get("clusterImage")),
+        replicas=known(1, item.place),
+        separation=_separation(spec, resource),
+        zone_placement=node_parts.zone_placement(
+            group if config.is_absent else config,
+            _pod_labels(resource),
+            node_parts.listed(label.text() for label in zones.get("labels").items()),
+        ),
+        pod=Pod(workload=known("Pod", item.place), evictable=_budget(spec)),
+        settings_anchor=spec.get("readOnlyConfig").place,
+        files=(resource.root.path,),
+    )
+
+
+def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, str]]:
+    """What describes the listeners, and what each of them is for."""
+    for kind, purpose in (("internalListeners", "client"), ("externalListeners", "external")):
+        for field in spec.get("listenersConfig", kind).items():
+            if field.get("usedForControllerCommunication").boolean().or_else(False):
+                yield field, "controller" if is_kraft else "inter-broker"
+            elif field.get("usedForInnerBrokerCommunication").boolean().or_else(False):
+                yield field, "inter-broker"
+            else:
+                yield field, purpose
+
+
+def _listener(field: Field, purpose: str) -> ListenerSpec:
+    protocol, port = field.get("type"), field.get("containerPort").integer()
+    name = field.get("name").word or "?"
+    return ListenerSpec(name, purpose, protocol.text().map(str.upper), port, protocol.place)
+
+
+def _directory(item: Field) -> DirectorySpec:
+    path = item.get("mountPath").word or "/kafka-logs"
+    kept_by = known("volume" if item.get("emptyDir").is_absent else "pod", item.place)
+    claim = item.get("pvcSpec")
+    size, kind = claim.get("resources", "requests", "storage"), claim.get("storageClassName")
+    return DirectorySpec(f"{path}/kafka", item.place, kept_by, size.quantity(), kind.text())
+
+
+def _pod_labels(resource: KubernetesObject) -> dict[str, str]:
+    return {"app": "kafka", "kafka_cr": resource.name}
+
+
+def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
+    alone = spec.get("oneBrokerPerNode").boolean()
+    if alone.is_unknown or alone.or_else(False):
+        return alone.map(lambda _: "required")
+    groups = (field for _, field in spec.get("brokerConfigGroups").entries())
+    written = (node_parts.separation(group, _pod_labels(resource)) for group in groups)
+    strict = next((each for each in written if each.is_unknown or each.data == "required"), None)
+    return strict or known("preferred", *(alone.origins or (spec.place,)))
+
+
+def _budget(spec: Field) -> Value[int]:
+    budget = spec.get("disruptionBudget")
+    if not budget.get("create").boolean().or_else(False):
+        return absent(budget.place)
+    number = budget.get("budget").integer()
+    return number if number.is_known else unknown("its budget is no plain number", budget.place)
+
+
+def _version(image: Field) -> Value[str]:
+    tag = parse_image(image.text()).tag
+    match = _RELEASE.search(tag.or_else(""))
+    return Value(match[1], tag.origins) if match else unknown("the image decides", image.place)

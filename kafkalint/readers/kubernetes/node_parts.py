@@ -1,0 +1,276 @@
+"""Parts of nodes that an operator or a chart makes of a few fields of its own."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.hosts import file_server, is_zone_label
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Provenance, Value, absent, any_of, derive, known, unknown
+from kafkalint.knowledge import images
+from kafkalint.knowledge.images.property_lines import conceal
+from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.kubernetes.pod_machines import allowed_zones
+from kafkalint.syntax import properties
+from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.tree_node import Scalar
+
+
+class ListenerSpec(NamedTuple):
+    """A listener as fields describe it; `purpose` is "client", "external" (a client's that is
+    reached from outside of Kubernetes), "inter-broker" or "controller"."""
+
+    name: str
+    purpose: str
+    protocol: Value[str]
+    port: Value[int]
+    place: Origin
+    is_external: Value[bool] = absent()  # where `purpose` cannot tell it
+
+
+class DirectorySpec(NamedTuple):
+    """A directory with data; `kept_by` is "volume" or "pod"."""
+
+    name: str
+    place: Origin
+    kept_by: Value[str]
+    size: Value[int] = absent()
+    storage_class: Value[str] = absent()
+    path: Value[str] = absent()  # where it is not `name`
+    is_deleted_with_cluster: Value[bool] = absent()
+    claim: Value[str] = absent()
+
+
+def node(
+    name: str,
+    anchor: Origin,
+    listeners: Iterable[ListenerSpec] | None,
+    directories: Iterable[DirectorySpec] | None,
+    **parts: Any,
+) -> Node:
+    """A node with what a platform opens and keeps for it; None where its settings tell that."""
+    made = Node(name, anchor, **parts)
+    if listeners is not None:
+        made = replace(made, explicit_listeners=tuple(_listener(made, each) for each in listeners))
+    if directories is not None:
+        made = replace(made, explicit_directories=tuple(_directory(made, x) for x in directories))
+    return made
+
+
+def _listener(node: Node, spec: ListenerSpec) -> Listener:
+    """The listener, which binds every address and advertises the pod's own name."""
+    place, purpose = spec.place, spec.purpose
+    is_outside = known(purpose == "external", place)
+    return Listener(
+        spec.name.upper(),
+        place,
+        node=node,
+        protocol=spec.protocol,
+        host=known("", place),
+        port=spec.port,
+        advertised_host=absent(place),
+        advertised_port=spec.port,
+        is_controller=known(purpose == "controller", place),
+        is_inter_broker=known(purpose == "inter-broker", place),
+        is_client=known(purpose in ("client", "external"), place),
+        is_external=is_outside if spec.is_external.is_absent else spec.is_external,
+    )
+
+
+def _directory(node: Node, spec: DirectorySpec) -> Directory:
+    return Directory(
+        spec.name,
+        spec.place,
+        node=node,
+        purpose="log" if node.software == "kafka" else "snapshot",
+        path=known(spec.name, spec.place) if spec.path.is_absent else spec.path,
+        kept_by=spec.kept_by,
+        claim=spec.claim,
+        file_server=file_server(spec.storage_class),
+        disk_type=spec.storage_class,
+        is_deleted_with_cluster=spec.is_deleted_with_cluster,
+        total=spec.size,
+    )
+
+
+def protocol(tls: bool, sasl: bool) -> str:
+    """The security protocol of a listener."""
+    return f"{'SASL_' if sasl else ''}{'SSL' if tls else 'PLAINTEXT'}"
+
+
+def listed(texts: Iterable[Value[str]]) -> Value[str]:
+    """Texts as one, with commas between them."""
+    return derive(lambda *parts: ",".join(parts), *texts)
+
+
+def by_name(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
+    """Values behind their names, as Kafka lists listeners: "CLIENT:SSL,EXTERNAL:SSL"."""
+    return listed(value.map(str).map(f"{name}{colon}".__add__) for name, value in values)
+
+
+def kafka_version(image: Image) -> Value[str]:
+    """Kafka's version by the image's tag."""
+    tag, family = image.tag, images.recognise(image.repository)
+    version = images.kafka_version(family, tag.or_else("latest")) if family else None
+    if version is None:
+        what = f"the tag {tag.data}" if tag.is_known else "the image"
+        return unknown(f"{what} does not identify a Kafka version", *tag.origins)
+    return Value(version, tag.origins, tag.provenance, tag.reason)
+
+
+def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
+    """Kafka's own keys in maps, or in the lines of property files; the last of a key wins."""
+    for field in fields:
+        for key, entry in field.entries():
+            yield key, conceal(key, entry.text())
+        for item in field.items() or [field] if field.is_known else ():
+            if isinstance(item.node, Scalar):
+                with suppress(InputError):
+                    for line in properties.read(item.node.read_on()):
+                        value = Value(line.value.strip(), (line.origin,))
+                        yield line.key, conceal(line.key, value)
+
+
+def authorization(field: Field, classes: Callable[[str], str], user: str) -> dict[str, Value[str]]:
+    """The authorizer and its super users, whose names the operator puts behind `user`."""
+    name = field.get("type").text().map(classes)
+    if field.is_absent:
+        name = supplied("", field.place, "no authorization")
+    settings = {"authorizer.class.name": name}
+    users = field.get("superUsers")
+    if users.reason:
+        settings["super.users"] = unknown(users.reason, users.place)
+    elif users.items():
+        names = (f"{user}{item.text().or_else('${user}')}" for item in users.items())
+        settings["super.users"] = known(";".join(names), users.place)
+    return settings
+
+
+def supplied(data: Any, place: Origin, reason: str) -> Value[Any]:
+    """A setting that an operator or a chart writes by itself."""
+    return Value(data, (place,), Provenance.PLATFORM, reason)
+
+
+def patience(probe: Field, delay: int = 0) -> Value[int]:
+    """Seconds from a container's start until the probe ends it; `delay` is the probe's default."""
+    parts = (("initialDelaySeconds", delay), ("failureThreshold", 3), ("periodSeconds", 10))
+    numbers = [probe.get(key).integer() for key, _ in parts]
+    timings = [
+        known(default, probe.place) if number.is_absent else number
+        for number, (_, default) in zip(numbers, parts, strict=True)
+    ]
+    seconds = derive(lambda first, failures, period: first + failures * period, *timings)
+    return seconds.at(tuple(dict.fromkeys((probe.place, *seconds.origins))))
+
+
+def reserves_memory(resources: Field) -> Value[bool]:
+    """Whether Kubernetes keeps memory free for a pod; a limit alone is its request, too."""
+    written = [resources.get(key, "memory").text() for key in ("requests", "limits")]
+    memory = next((value for value in written if not value.is_absent), None)
+    return memory.map(bool) if memory else known(False, resources.place)
+
+
+def counted(replicas: Value[int]) -> Value[int]:
+    """The number of replicas, unknown where nothing says it."""
+    if replicas.is_absent:
+        return unknown("these files do not set the number of replicas", *replicas.origins)
+    return replicas
+
+
+def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[int]:
+    """How many pods a budget lets go at once: `maxUnavailable`, or all but `minAvailable`."""
+    written = most if least.is_absent else least
+    text = written.or_else("0")
+    number = whole_number(text.removesuffix("%"))
+    if number is None:
+        return unknown("the value is not a number of pods", *written.origins)
+    if text.endswith("%"):  # Kubernetes rounds up
+        number = -(-total.or_else(0) * number // 100)
+    elif written is most:
+        return written.map(lambda _: number)
+    if not total.is_known:
+        return unknown("the number of pods is not known", *written.origins)
+    return written.map(lambda _: number if written is most else max(0, total.data - number))
+
+
+ZONE_LABEL = "topology.kubernetes.io/zone"
+_HOST_LABEL = "kubernetes.io/hostname"
+_NO_LABEL: Value[str] = absent()
+_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+_PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+
+
+def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
+    """ "required", "preferred" or "none", by the constraints in a pod's spec that select `labels`.
+
+    A constraint whose selector matches none of the pods has no effect.
+    """
+    by_strength: dict[str, Field] = {}
+    for strength, field, selector in _constraints(pod):
+        if field.reason:
+            return unknown(field.reason, field.place)
+        if _selects(selector, labels):
+            by_strength.setdefault(strength, field)
+    for strength in ("required", "preferred"):
+        if strength in by_strength:
+            return known(strength, by_strength[strength].place)
+    for part in (pod.get("affinity", "podAntiAffinity"), pod.get("topologySpreadConstraints")):
+        if part.reason:
+            return unknown(part.reason, part.place)
+    return known("none", pod.place)
+
+
+def zone_placement(
+    pod: Field, labels: Mapping[str, str], rack_label: Value[str] = _NO_LABEL
+) -> ZonePlacement:
+    """Return the constraints of a pod's spec on the zones of pods with these `labels`."""
+    spreading = [
+        # With a larger skew, one zone can hold most of three pods.
+        constraint.get("maxSkew").integer().map(lambda skew: skew == 1)
+        if not constraint.get("maxSkew").is_absent
+        else known(True, constraint.place)
+        for strength, constraint, selector in _constraints(pod)
+        if strength == "required"
+        and is_zone_label(constraint.get("topologyKey").word)
+        and _selects(selector, labels)
+    ]
+    return ZonePlacement(any_of(spreading), allowed_zones(pod), rack_label)
+
+
+def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
+    """Strength, constraint and selector of everything that spreads pods over hosts or zones."""
+    for item in pod.get("topologySpreadConstraints").items():
+        strict = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"
+        yield "required" if strict else "preferred", item, item.get("labelSelector")
+    anti = pod.get("affinity", "podAntiAffinity")
+    for term in anti.get(_REQUIRED).items():
+        key = term.get("topologyKey").text().or_else(_HOST_LABEL)
+        if key == _HOST_LABEL or is_zone_label(key):
+            yield "required", term, term.get("labelSelector")
+    for item in anti.get(_PREFERRED).items():
+        yield "preferred", item, item.get("podAffinityTerm", "labelSelector")
+
+
+def _selects(selector: Field, labels: Mapping[str, str]) -> bool:
+    """Whether a label selector matches pods with these labels; an absent one matches none."""
+    if selector.is_absent:
+        return False
+    wanted = selector.get("matchLabels").entries()
+    if any(labels.get(key) != field.text().or_else(labels.get(key)) for key, field in wanted):
+        return False
+    return all(_holds(item, labels) for item in selector.get("matchExpressions").items())
+
+
+def _holds(expression: Field, labels: Mapping[str, str]) -> bool:
+    key = expression.get("key").word
+    values: list[str] = [item.word for item in expression.get("values").items()]
+    operator: str = expression.get("operator").text().or_else("In")
+    if operator == "Exists":
+        return key in labels
+    if operator == "DoesNotExist":
+        return key not in labels
+    return (labels.get(key) in values) == (operator == "In")

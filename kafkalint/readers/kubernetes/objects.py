@@ -1,0 +1,186 @@
+"""Files of Kubernetes resources as objects, each with its kind, names, labels and position."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.syntax import placeholders, template_tags, yaml
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping
+
+_SEPARATOR = regex(r"(?m)^---(?=\s|$)")
+_INSERTED = regex(r"(?m)^[ \t]*\{\{(?!-?\s*(?:/\*|end\b|-?\s*\$\w+\s*:?=))[^\n]*\}\}[ \t]*$")
+"""A line that a Helm template replaces by others: `{{ toYaml .Values.config | nindent 6 }}`."""
+_BLOCK = regex(r"\{\{-?\s*(if|with|range|define|block|else|end)\b[^}]*\}\}")
+_INK = regex(r"\S")
+
+
+class KubernetesObject(NamedTuple):
+    """One resource, as written.
+
+    `name` and `namespace` are "" where the file leaves them out: Kustomize, Argo CD or
+    `kubectl -n` sets the namespace then. In a Helm template they may hold placeholders, and
+    lines in `conditional` may be left out, repeated, or replaced by any number of others.
+    """
+
+    api_version: str
+    kind: str
+    name: str
+    namespace: str
+    labels: dict[str, str]
+    annotations: dict[str, str]
+    root: Mapping
+    conditional: frozenset[int] = frozenset()
+
+    @property
+    def group(self) -> str:
+        """The API group: "apps" of "apps/v1", "" for Kubernetes' core."""
+        return self.api_version.rpartition("/")[0]
+
+    @property
+    def version(self) -> str:
+        """The version within the group: "v1" of "apps/v1"."""
+        return self.api_version.rpartition("/")[2]
+
+    def has(self, *keys: str) -> bool:
+        """Whether its `spec` has all these fields; a patch leaves out what the API requires."""
+        return all(self.root.entry("spec", key) for key in keys)
+
+
+class BrokenDocument(NamedTuple):
+    """A document of a file that could not be read, and why."""
+
+    text: Text
+    problem: InputError
+
+    def notice(self, path: str) -> Notice:
+        """Templates are skipped, others should be readable."""
+        is_template = placeholders.placeholder(self.text.content) is not None
+        if is_template and isinstance(self.problem, SyntaxProblem):
+            message = "this template is not read: check the output of `helm template`"
+            return Notice("skipped", path, self.problem.line, message)
+        return Notice("unreadable", path, self.problem.line, self.problem.message)
+
+
+class Manifest(NamedTuple):
+    """All resources of one file in order, and the documents that could not be read."""
+
+    objects: list[KubernetesObject]
+    broken: list[BrokenDocument]
+
+    def problems(self, path: str, concerns: Callable[[str], object]) -> Iterator[Notice]:
+        """One for each document that could not be read and whose text satisfies `concerns`."""
+        return (each.notice(path) for each in self.broken if concerns(each.text.plain))
+
+
+def read(text: Text) -> Manifest:
+    """The resources of `text`, also those inside a `List`; a broken document hides no other."""
+    manifest = Manifest([], [])
+    try:
+        _add(manifest, text, yaml.read(text))
+    except SyntaxProblem as problem:
+        pieces = list(_documents(text))
+        if len(pieces) == 1 and not placeholders.placeholder(text.content):
+            return Manifest([], [BrokenDocument(text, problem)])
+        for piece in pieces:
+            try:
+                _add_document(manifest, piece)
+            except InputError as own:
+                manifest.broken.append(BrokenDocument(piece, own))
+    except InputError as problem:
+        return Manifest([], [BrokenDocument(text, problem)])
+    return manifest
+
+
+def _documents(text: Text) -> Iterator[Text]:
+    """The documents of a stream: `---` at the start of a line separates them in any context."""
+    content = text.content
+    starts = [0, *(match.start() for match in _SEPARATOR.finditer(content) if match.start())]
+    line = text.line
+    for start, end in zip(starts, [*starts[1:], len(content)], strict=True):
+        piece = content[start:end]
+        yield text._replace(content=piece, line=line)
+        line += piece.count("\n")
+
+
+def _add_document(manifest: Manifest, text: Text) -> None:
+    """Add the resources of one document, read as a template where it is no YAML.
+
+    Raises InputError where it is neither.
+    """
+    conditional: frozenset[int] = frozenset()
+    try:
+        documents = yaml.read(text)
+    except SyntaxProblem:
+        if not placeholders.placeholder(text.content):
+            raise
+        try:
+            documents = yaml.read(template_tags.literal_lines(text))
+        except SyntaxProblem:  # two branches of a condition may not fit together
+            documents = yaml.read(template_tags.literal_lines(_without_else(text)))
+        starts = (match.start() for match in _INSERTED.finditer(text.content))
+        inserted = {text.line + text.content.count("\n", 0, start) for start in starts}
+        conditional = template_tags.conditional_lines(text) | inserted
+    _add(manifest, text, documents, conditional)
+
+
+def _add(
+    manifest: Manifest,
+    text: Text,
+    documents: list[yaml.Document],
+    conditional: frozenset[int] = frozenset(),
+) -> None:
+    """Add the resources of `documents`, and what kubectl reads in them and Kustomize does not."""
+    for document in documents:
+        if (key := document.overridden) is not None:  # kubectl lets whatever comes last win
+            message = f"kubectl takes {key.text} from the << after it, Kustomize does not"
+            problem = LimitExceeded(f"{message}: write << first", path=key.path, line=key.span.line)
+            manifest.broken.append(BrokenDocument(text, problem))
+    pending = [document.root for document in reversed(documents)]
+    while pending:
+        root = pending.pop()
+        if not isinstance(root, Mapping):
+            continue
+        kind, items = root.word("kind"), root.sequence("items")
+        if kind.endswith("List") and items is not None:
+            pending.extend(reversed(items.items))
+        elif kind and "apiVersion" in root:
+            manifest.objects.append(_object(root, kind, conditional))
+
+
+def _without_else(text: Text) -> Text:
+    """A Helm template with the branches after `else` blank."""
+    pieces: list[str] = []
+    position, skips = 0, [False]  # whether the text of each open block is left out
+    for tag in _BLOCK.finditer(text.content):
+        piece = text.content[position : tag.start()]
+        pieces += _INK.sub(" ", piece) if any(skips) else piece, tag[0]
+        position = tag.end()
+        if tag[1] == "else":
+            skips[-1] = True
+        elif tag[1] != "end":
+            skips.append(False)
+        elif len(skips) > 1:
+            skips.pop()
+    return text._replace(content="".join((*pieces, text.content[position:])))
+
+
+def _object(root: Mapping, kind: str, conditional: frozenset[int]) -> KubernetesObject:
+    return KubernetesObject(
+        api_version=root.word("apiVersion"),
+        kind=kind,
+        name=root.word("metadata", "name"),
+        namespace=root.word("metadata", "namespace"),
+        labels=_texts(root.mapping("metadata", "labels")),
+        annotations=_texts(root.mapping("metadata", "annotations")),
+        root=root,
+        conditional=conditional,
+    )
+
+
+def _texts(mapping: Mapping | None) -> dict[str, str]:
+    return {name: mapping.word(name) for name in mapping.entries} if mapping else {}

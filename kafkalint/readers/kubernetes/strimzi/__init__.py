@@ -1,0 +1,24 @@
+"""Resources of the Strimzi operator: Kafka clusters on Kubernetes."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+from kafkalint.readers.kubernetes.manifest_files import is_kustomization, is_named_manifest
+
+NAME = "strimzi"
+
+_API = b"kafka.strimzi.io/"  # the definitions of its resources, which are long, have no slash
+
+_ADDRESS = b"-kafka-bootstrap"  # by which programs find the brokers
+_OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
+_DISKS = b"storage.k8s.io/"  # of the classes of disks that brokers may have
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Whether this may be a manifest with resources of Strimzi's."""
+    if any(mark in content for mark in (_API, _ADDRESS, _DISKS, *_OPERATOR)):
+        return is_named_manifest(path)
+    return is_kustomization(path) and b"afka" in content  # with patches for them
+
+
+read = reader("kafkalint.readers.kubernetes.strimzi.clusters")

@@ -1,0 +1,80 @@
+"""Applications on Kubernetes that connect to a cluster of Strimzi's by its bootstrap Service."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value
+from kafkalint.model import Container, RelatedService, Variable
+from kafkalint.model.client_routes import BootstrapService, Routes
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.strimzi import StrimziListener
+from kafkalint.model.kubernetes.strimzi_index import Resources, share_namespace
+from kafkalint.readers.containers import client_secrets
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+
+KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
+_ADDRESS = regex(r"(?<![\w.-])([a-z0-9][a-z0-9.-]{0,99}?-kafka-bootstrap[\w.-]{0,99}):(\d{2,5})")
+_SETS_MORE = ("command", "args", "envFrom", "volumeMounts")
+"""What may tell a program to use TLS, beside its variables."""
+
+
+def misled(
+    kafka: KubernetesObject, resources: Resources, listeners: Sequence[StrimziListener]
+) -> Iterator[RelatedService]:
+    """The containers that find no listener behind `kafka`'s Service, or one with another protocol.
+
+    The Service has the ports of the internal listeners alone.
+    """
+    inner = [each for each in listeners if each.kind.or_else("internal") == "internal"]
+    if any(not each.port.is_known for each in inner):
+        return
+    for resource in resources.of_kind(*KINDS):
+        for container in _containers(resource):
+            for item in container.get("env").items():
+                value = item.get("value").text()
+                address = _ADDRESS.search(value.or_else(""))
+                if address is None or resources.addressed(resource, address[1]) is not kafka:
+                    continue
+                host, port = address[1], int(address[2])
+                resolves = "." in host or share_namespace(resource, kafka)
+                target = BootstrapService(
+                    Value(host, value.origins),
+                    port,
+                    omitted_namespace="" if resolves else kafka.namespace,
+                    ports=tuple(listener.port.data for listener in inner),
+                    missing_security=_missing_security(port, container, inner),
+                )
+                if not target.is_usable:
+                    name = f"{resource.kind} {resource.name}"
+                    yield RelatedService(name, container.place, routes=Routes(service=target))
+
+
+def _containers(resource: KubernetesObject) -> list[Field]:
+    spec = root(resource).get("spec")
+    if resource.kind == "CronJob":
+        spec = spec.get("jobTemplate", "spec")
+    pod = spec if resource.kind == "Pod" else spec.get("template", "spec")
+    return pod.get("containers").items()
+
+
+def _missing_security(port: int, container: Field, listeners: Sequence[StrimziListener]) -> str:
+    for listener in listeners:
+        if listener.port.data == port and _is_unsecured(container):
+            return (
+                "TLS" if listener.tls.or_else(False) else listener.authentication.or_else("") or ""
+            )
+    return ""
+
+
+def _is_unsecured(container: Field) -> bool:
+    variables = [
+        Variable(item.get("name").word, item.get("value").text())
+        for item in container.get("env").items()
+    ]
+    image = parse_image(container.get("image").text())
+    described = Container(container.get("name").word, image, variables=tuple(variables))
+    is_whole = all(container.get(key).is_absent for key in _SETS_MORE)
+    return is_whole and client_secrets.is_unsecured(described)

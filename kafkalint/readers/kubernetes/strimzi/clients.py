@@ -1,0 +1,115 @@
+"""Programs that Strimzi runs beside a cluster: Connect, MirrorMaker 2, the HTTP bridge."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known
+from kafkalint.model import RelatedService
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.strimzi_index import Resources, distance
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+
+_ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridge": "rest-proxy"}
+_HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
+_CONNECTORS = ("sourceConnector", "checkpointConnector")
+_GROUPS = {"KafkaConnect": "connect-cluster", "KafkaMirrorMaker2": "mirrormaker2-cluster"}
+"""What the operator sets as group.id in v1beta2, which does not ask for one."""
+
+
+class KafkaClient(NamedTuple):
+    """One such resource; `target` has the address of the cluster, and how to connect to it."""
+
+    resource: KubernetesObject
+    target: Field
+
+
+def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaClient]:
+    """The programs whose bootstrap address is the one that Strimzi gives to `kafka`.
+
+    For None, those of clusters that these files do not describe.
+    """
+    result = []
+    for resource in resources.of_kind(*_ROLES):
+        spec = root(resource).get("spec")
+        target = _target(spec) if resource.kind == "KafkaMirrorMaker2" else spec
+        host = _HOST.match(target.get("bootstrapServers").word)
+        if (resources.addressed(resource, host[0]) if host else None) is kafka:
+            result.append(KafkaClient(resource, target))
+    return result
+
+
+def _target(spec: Field) -> Field:
+    """The cluster whose Connect workers copy: `target`, in v1beta2 the one of `connectCluster`."""
+    clusters = _by_alias(spec)
+    aliases = [each.get("targetCluster").text().data for each in spec.get("mirrors").items()]
+    for alias in (spec.get("connectCluster").text().data, *aliases):
+        if alias in clusters:
+            return clusters[alias]
+    return spec.get("target")
+
+
+def _by_alias(spec: Field) -> dict[str, Field]:
+    return {each.get("alias").word: each for each in spec.get("clusters").items()}
+
+
+def related_service(client: KafkaClient) -> RelatedService:
+    """The program with its settings, those of its connectors among them."""
+    resource = client.resource
+    place, mirrors = root(resource).place, root(resource).get("spec", "mirrors").items()
+    settings = client.target.get("config").texts()
+    for mirror in mirrors:
+        for name in _CONNECTORS:
+            settings |= mirror.get(name, "config").texts()
+    if resource.kind == "KafkaMirrorMaker2":
+        settings |= _flows(client.target, mirrors, settings, _by_alias(root(resource).get("spec")))
+    name = f"{resource.kind} {resource.name}"
+    return RelatedService(name, place, role=_ROLES[resource.kind], settings=settings)
+
+
+def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]:
+    """All of them, each with an earlier one that is in the same group of workers."""
+    for number, client in enumerate(clients):
+        service, group = related_service(client), _group(client)
+        for other in clients[:number]:
+            apart = distance(client.resource, other.resource) > 1
+            names = {each.resource.name for each in (client, other)}
+            if apart or len(names) < 2 or not group.data or _group(other).data != group.data:
+                continue
+            peers = {**service.group_peers, other.resource.name: group}
+            service = replace(service, group_peers=peers)
+        yield service
+
+
+def _group(client: KafkaClient) -> Value[str]:
+    """The group.id of its workers; absent where it has none."""
+    for keys in (("groupId",), ("config", "group.id")):
+        if not (written := client.target.get(*keys).text()).is_absent:
+            return written
+    has_default = client.resource.version != "v1" and client.resource.kind in _GROUPS
+    place = root(client.resource).get("metadata", "name").place
+    return known(_GROUPS[client.resource.kind], place) if has_default else absent(place)
+
+
+def _flows(
+    target: Field,
+    mirrors: list[Field],
+    workers: dict[str, Value[str]],
+    clusters: Mapping[str, Field],
+) -> Iterator[tuple[str, Value[str]]]:
+    """What is copied, as the property file of MirrorMaker 2 says it."""
+    alias, limit = target.get("alias").word, workers.get("producer.max.request.size")
+    yield f"{alias}.bootstrap.servers", target.get("bootstrapServers").text()
+    if limit is not None:
+        yield f"{alias}.producer.max.request.size", limit
+    for mirror in mirrors:
+        named = mirror.get("sourceCluster").word  # of `clusters`, in v1beta2
+        source = clusters[named] if named in clusters else mirror.get("source")
+        name = source.get("alias").word
+        yield f"{name}.bootstrap.servers", source.get("bootstrapServers").text()
+        yield f"{name}->{alias}.enabled", known("true", mirror.place)
+        if (topics := mirror.get("topicsPattern").text()).is_known:
+            yield f"{name}->{alias}.topics", topics

@@ -1,0 +1,177 @@
+"""From manifests to clusters: each `Kafka` with its node pools, topics and users."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from kafkalint.core.record import replace
+from kafkalint.core.sentences import ALL_BROKERS
+from kafkalint.core.values import known
+from kafkalint.model import Cluster, DeclaredResource, RelatedService
+from kafkalint.model.kubernetes import fields
+from kafkalint.model.kubernetes.resources import KubernetesResource, used_storage_classes
+from kafkalint.model.kubernetes.strimzi import (
+    DescribedKafka,
+    KafkaListeners,
+    KafkaSuperUsers,
+    Pool,
+    StrimziClient,
+    StrimziConnector,
+    StrimziKafka,
+    StrimziResource,
+    UnownedResource,
+)
+from kafkalint.model.kubernetes.strimzi_index import (
+    CLOSE,
+    CLUSTER_LABEL,
+    GROUP,
+    Resources,
+    distance,
+)
+from kafkalint.readers.containers.clusters import of_clients
+from kafkalint.readers.containers.related_services import is_auditable_alone
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes import operator_manifests
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.readers.kubernetes.strimzi import applications, operator_releases
+from kafkalint.readers.kubernetes.strimzi import clients as strimzi_clients
+from kafkalint.readers.kubernetes.strimzi.clients import KafkaClient
+from kafkalint.readers.kubernetes.strimzi.node_pools import kafka_nodes, read_pool, zookeeper_node
+from kafkalint.readers.kubernetes.strimzi.settings import describe
+from kafkalint.readers.kubernetes.strimzi.topics_and_users import acls, quotas, topic
+
+_MORE_ACLS = "other KafkaUser resources may have ACLs"
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters in these files, and what could not be read of them."""
+    reading = Reading()
+    kinds = ("ConfigMap", "StorageClass", *applications.KINDS, *operator_releases.KINDS)
+    by_folder, customized = operator_manifests.read(files, workspace, reading, GROUP, kinds)
+    labelled = {path for folder in customized.labelled for path in workspace.list(folder)}
+    resources = Resources([each for own in by_folder.values() for each in own], labelled)
+    reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
+    for client in strimzi_clients.clients(None, resources):
+        service = strimzi_clients.related_service(client)
+        declared, *connectors = _client_resources(client, None, resources)
+        if is_auditable_alone(service) or connectors or client.resource.has("version"):
+            cluster = of_clients([service], "strimzi", (service.anchor.path,))
+            reading.clusters.append(replace(cluster, resources=(declared, *connectors)))
+    for name, members in resources.of_clusters_elsewhere().items():
+        reading.clusters.append(_elsewhere(name, members, resources))
+    return reading
+
+
+def _client_resources(
+    client: KafkaClient, kafka: DescribedKafka | None, index: Resources
+) -> Iterator[DeclaredResource]:
+    manifest, operators = client.resource, operator_releases.installed(client.resource, index)
+    yield StrimziClient.of(
+        manifest, kafka=kafka, index=index, operators=operators, target=client.target
+    )
+    if manifest.kind == "KafkaConnect":
+        for connector in index.of_kind("KafkaConnector"):
+            if distance(connector, manifest) <= 1:
+                yield StrimziConnector.of(connector, worker=manifest, index=index)
+
+
+def _cluster_resources(
+    kafka: DescribedKafka,
+    members: Sequence[KubernetesObject],
+    clients: Sequence[KafkaClient],
+    index: Resources,
+) -> Iterator[DeclaredResource]:
+    manifest, operators = kafka.resource, operator_releases.installed(kafka.resource, index)
+    resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operators=operators)
+    yield resource
+    if (authorization := kafka.kafka.get("authorization")).is_known:
+        users = authorization.get("superUsers")
+        yield KafkaListeners(f"a listener of {resource.name}", resource.anchor, kafka)
+        yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
+    for member in members:
+        yield StrimziResource.of(member, kafka=kafka, index=index)
+    classes = used_storage_classes((manifest, *members, *index.of_kind("StorageClass")))
+    yield from map(KubernetesResource.of, classes)
+    for client in clients:
+        yield from _client_resources(client, kafka, index)
+    for other in index.unowned():
+        if distance(other, manifest) <= CLOSE:
+            yield UnownedResource.of(other, cluster_name=manifest.name, kafka=manifest, index=index)
+
+
+def _member_resources(
+    name: str, members: Sequence[KubernetesObject], index: Resources
+) -> Iterator[DeclaredResource]:
+    files = {member.root.path for member in members}
+    for member in members:
+        yield StrimziResource.of(member, kafka=None, index=index)
+    for other in index.of_kind("KafkaTopic", "KafkaUser"):
+        if other.root.path in files and not other.labels.get(CLUSTER_LABEL):
+            yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)
+
+
+def _elsewhere(name: str, members: Sequence[KubernetesObject], resources: Resources) -> Cluster:
+    """What is here of a cluster whose `Kafka` is in no file."""
+    place, users = (
+        fields.root(members[0]).place,
+        [each for each in members if each.kind == "KafkaUser"],
+    )
+    return Cluster(
+        name=name,
+        anchor=place,
+        id=f"{place.path}#{name}",
+        platform="strimzi",
+        declared_topics=tuple(topic(each) for each in members if _is_managed(each)),
+        unknown_nodes_reason=f"the Kafka resource {name} is not in these files",
+        files=tuple(dict.fromkeys(each.root.path for each in members)),
+        acls=tuple(acls(users)),
+        quotas=dict(quotas(users)),
+        unknown_acls_reason=_MORE_ACLS,
+        resources=tuple(_member_resources(name, members, resources)),
+    )
+
+
+def _is_managed(resource: KubernetesObject) -> bool:
+    return (
+        resource.kind == "KafkaTopic" and resource.annotations.get("strimzi.io/managed") != "false"
+    )
+
+
+def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
+    members = resources.members(resource, "KafkaNodePool")
+    pools = tuple(map(read_pool, members))
+    described = describe(resource, pools)
+    kafka, exporter = described.kafka, described.spec.get("kafkaExporter")
+    topics = list(filter(_is_managed, resources.members(resource, "KafkaTopic")))
+    users = resources.members(resource, "KafkaUser")
+    clients = strimzi_clients.clients(resource, resources)
+    together = (resource, *members, *topics, *users, *(each.resource for each in clients))
+    namespace = fields.root(resource).get("metadata", "namespace").text()
+    own = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
+    programs = [*strimzi_clients.related_services(clients)]
+    programs += applications.misled(resource, resources, described.listeners)
+    if exporter.is_known:
+        programs.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
+    return Cluster(
+        name=resource.name,
+        anchor=kafka.place,
+        id=f"{resource.root.path}#{resource.name}",
+        platform="strimzi",
+        nodes=(
+            *kafka_nodes(described, pools or own),
+            *(() if described.is_kraft else (zookeeper_node(described),)),
+        ),
+        declared_topics=tuple(map(topic, topics)),
+        related_services=tuple(programs),
+        unknown_nodes_reason=""
+        if pools or described.has_inline_brokers
+        else "its KafkaNodePools are not in these files",
+        files=tuple(dict.fromkeys(each.root.path for each in together)),
+        acls=tuple(acls(users)),
+        quotas=dict(quotas(users)),
+        unknown_acls_reason=_MORE_ACLS,
+        metadata={} if namespace.is_absent else {"namespace": namespace},
+        resources=tuple(
+            _cluster_resources(described, (*members, *topics, *users), clients, resources)
+        ),
+    )

@@ -1,0 +1,205 @@
+"""From manifests to clusters: the files of one folder are applied together."""
+
+from __future__ import annotations
+
+import posixpath
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.model import Cluster
+from kafkalint.model.kubernetes.resources import KubernetesResource, used_storage_classes
+from kafkalint.readers.containers import clusters as container_clusters
+from kafkalint.readers.containers import roles
+from kafkalint.readers.containers.clusters import Deployment
+from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
+from kafkalint.readers.containers.other_zookeepers import Program
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.kubernetes import kustomize, objects
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.readers.kubernetes.workloads import pod_containers, workloads
+from kafkalint.readers.kubernetes.workloads.resources import Resources
+from kafkalint.readers.kubernetes.workloads.workloads import Workload
+from kafkalint.readers.properties import file_grouping
+from kafkalint.readers.properties.brokers import clusters as property_file_clusters
+from kafkalint.readers.properties.brokers.broker_file import BrokerFile
+from kafkalint.readers.properties.brokers.host_files import HostFiles
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Node, Scalar
+
+_SERVER_IMAGE = regex(
+    r"(?im)^(?:(?!image[\"']?\s*:).)*+image[\"']?\s*:\s*(?:[&!>|]\S*\s+){0,3}"
+    r"(?!.*\{\{-?\s*(?:include|template)\b)(?:\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))"
+)
+"""On the key's line or below it; an alias may stand for one."""
+_SERVER_FILE = "server.properties"
+"""An image of any name may run the broker that a ConfigMap describes."""
+
+MAX_VARIABLES = 10_000
+"""Variables of all nodes together: each pod of a workload has those of a whole ConfigMap."""
+_OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|flink|mesos|storm")
+"""Programs that keep their state in ZooKeeper, as they are called in names of files."""
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """The clusters that the manifests run, and what could not be read of them."""
+    reading = Reading()
+    folders: dict[str, list[SourceFile]] = {}
+    for file in files:
+        folders.setdefault(file.folder, []).append(file)
+    running = []
+    for together in folders.values():
+        texts = [file.text.plain for file in together]
+        if any(_SERVER_IMAGE.search(text) or _SERVER_FILE in text for text in texts):
+            if _serve_others(together, workspace):
+                message = "ZooKeeper serves programs other than Kafka: not checked"
+                reading.notices.append(Notice("skipped", together[0].path, 0, message))
+            else:
+                running.append(together)
+    customized = kustomize.around(folders if running else (), workspace, reading)
+    patches = _patches(files, customized.patch_files)
+    for together in running:
+        resources = [
+            customized.apply(each)
+            for file in together
+            if file.path not in patches
+            for each in _objects(file, reading)
+        ]
+        for applied in _deployments(resources):
+            deployed = Resources(applied, customized, reading.notices)
+            clusters = _clusters(deployed)
+            reading.clusters.extend(clusters or _configured_only(deployed, workspace))
+    return reading
+
+
+def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Cluster]:
+    """What ConfigMaps say of brokers whose pods are described elsewhere."""
+    members: list[BrokerFile] = []
+    for each in (each for each in resources.objects if each.kind == "ConfigMap"):
+        entries = resources.data(each.kind, each.name, each.namespace) or {}
+        for key, entry in entries.items():
+            if key.endswith(_SERVER_FILE):
+                file = SourceFile(each.root.path, entry.text)
+                members += property_file_clusters.broker_files(file, workspace, resources.notices)
+    for member in members:
+        member.file.partial = "the pods that use the ConfigMap may add settings"
+        member.file.is_open = True
+    host = HostFiles(workspace)
+    for group in file_grouping.grouped(members):
+        yield property_file_clusters.cluster(group, (), host)
+
+
+def _patches(files: Sequence[SourceFile], listed: set[str]) -> set[str]:
+    """The files among the `listed` patches that only change what others describe.
+
+    A whole workload that no other file has is deployed, whatever lists it as a patch.
+    """
+    patches = [file for file in files if file.path in listed]
+    others = [file for file in files if file.path not in listed] if patches else []
+    described = {name for file in others for name in _workloads(_manifest(file.text).objects)}
+    deployed = set()
+    for file in patches:  # Kubernetes takes no workload without a selector
+        whole = (each for each in _manifest(file.text).objects if each.has("selector"))
+        if _workloads(whole) - described:
+            deployed.add(file.path)
+    return listed - deployed
+
+
+def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:
+    """Whether these run ZooKeeper beside the files of another program, and nothing of Kafka's."""
+    if any("kafka" in file.text.plain.lower() for file in files):
+        return False
+    beside = workspace.list(posixpath.dirname(files[0].path) or ".")
+    return any(_OTHER_USERS.search("/".join(path.split("/")[-2:])) for path in beside)
+
+
+@lru_cache(maxsize=256)
+def _manifest(text: Text) -> objects.Manifest:
+    """The resources of a file; proving an edit reads the other files of the folder again."""
+    return objects.read(text)
+
+
+def _objects(file: SourceFile, reading: Reading) -> list[KubernetesObject]:
+    """The resources of a file; the last of several descriptions of one is what is applied."""
+    manifest = _manifest(file.text)
+    reading.notices.extend(manifest.problems(file.path, _SERVER_IMAGE.search))
+    return list({(x.kind, x.name, x.namespace): x for x in manifest.objects}.values())
+
+
+def _deployments(resources: list[KubernetesObject]) -> Iterator[list[KubernetesObject]]:
+    """What is applied together: the whole folder, but workloads of one name are alternatives.
+
+    Each of those goes with its own file and namespace, and with all that is no alternative.
+    """
+    parts: dict[tuple[str, str], list[KubernetesObject]] = {}
+    for each in resources:
+        parts.setdefault((each.root.path, each.namespace), []).append(each)
+    counts = Counter(name for own in parts.values() for name in _workloads(own))
+    alternatives = {
+        part: own for part, own in parts.items() if any(counts[x] > 1 for x in _workloads(own))
+    }
+    shared = [each for part, own in parts.items() if part not in alternatives for each in own]
+    if not alternatives:
+        yield shared
+    for own in alternatives.values():
+        yield [*own, *shared]
+
+
+def _workloads(resources: Iterable[KubernetesObject]) -> set[tuple[str, str]]:
+    return {(each.kind, each.name) for each in resources if each.kind in workloads.WORKLOADS}
+
+
+def _clusters(resources: Resources) -> list[Cluster]:
+    started = [
+        workloads.read(each) for each in resources.objects if each.kind in workloads.WORKLOADS
+    ]
+    members: list[ContainerMember] = []
+    partial = ""
+    variables = 0
+    servers: set[int] = set()
+    pods = (pod for workload in started for pod in workloads.pods(workload))
+    read = ((pod.workload, each) for pod in pods for each in pod_containers.read(pod, resources))
+    for workload, member in read:
+        if len(members) == MAX_SERVERS or variables > MAX_VARIABLES:
+            partial = f"only the first {len(members)} nodes are checked"
+            place = member.described.anchor
+            resources.notices.append(Notice("unreadable", place.path, place.line, partial))
+            break
+        members.append(member)
+        if member.described.role != "client":
+            servers.add(id(workload))
+        variables += len(member.described.environment)
+    if not members:
+        resources.notices.extend(_unknown(started))
+    own = (workload.resource for workload in started if id(workload) not in servers)
+    programs = (Program(each.name, (), tuple(_texts(each.root))) for each in own)
+    others = {workload.resource.root.path for workload in started}
+    others -= {each.described.anchor.path for each in members if each.described.role != "client"}
+    paths = dict.fromkeys(each.root.path for each in resources.objects)
+    files = tuple(path for path in paths if path not in others)
+    deployment = Deployment("kubernetes", files, programs, partial)
+    clusters = container_clusters.clusters(deployment, members, resources.notices)
+    if clusters:
+        applied = [manifest for manifest in resources.objects if manifest.root.path in files]
+        used = [manifest for manifest in applied if manifest.kind != "StorageClass"]
+        used += used_storage_classes(applied)
+        clusters[0] = replace(clusters[0], resources=tuple(map(KubernetesResource.of, used)))
+    return clusters
+
+
+def _unknown(started: Iterable[Workload]) -> Iterator[Notice]:
+    """Containers that have a broker's name, where nothing else tells what their images run."""
+    for workload in started:
+        for container in workload.pod.get("containers").items():
+            name, place = container.get("name").word, container.place
+            if roles.is_called_kafka(name):
+                message = f"{name} may be a broker, but nothing is known of its image: not checked"
+                yield Notice("skipped", place.path, place.line, message)
+
+
+def _texts(root: Node) -> Iterator[str]:
+    """All texts of a resource."""
+    return (node.text for node in root.all() if isinstance(node, Scalar))

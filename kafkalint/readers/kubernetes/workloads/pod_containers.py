@@ -1,0 +1,286 @@
+"""The containers of pods that have to do with Kafka, described as those of any other source."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.model import Container, Image, Node
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.readers.containers import command_lines, members, roles
+from kafkalint.readers.containers.addresses import QUORUM_KEYS
+from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.readers.containers.files import ContainerFiles
+from kafkalint.readers.containers.image_references import parse_image
+from kafkalint.readers.containers.members import SERVERS, ContainerMember
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.pod_machines import machine_labels, spot_label
+from kafkalint.readers.kubernetes.workloads import (
+    pod_environment,
+    pod_lifecycle,
+    pod_network,
+    pod_volumes,
+)
+from kafkalint.readers.kubernetes.workloads.pod_environment import Environment, expand, written_text
+from kafkalint.readers.kubernetes.workloads.pod_scripts import Shell
+from kafkalint.readers.kubernetes.workloads.pod_volumes import Volumes
+from kafkalint.readers.kubernetes.workloads.resources import Resources
+from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
+from kafkalint.syntax.tree_node import Sequence
+
+_OF_KAFKA = regex(
+    r"KAFKA|ZOO|CLUSTER_ID|CONFLUENT|BITNAMI|ALLOW_|JMX|LOG4J|JVM|CONNECT_|SCHEMA_REGISTRY|KSQL"
+    r"|BOOTSTRAP"
+)
+"""Variables that Kafka's images read, among those of a ConfigMap for several programs."""
+_TAG = regex(r"\{\{[^{}]*\}\}")
+_LINKS = frozenset({"zookeeper.connect", *QUORUM_KEYS})
+"""Settings that tell which cluster a node belongs to."""
+_PORT = "KAFKA_PORT"
+_CHECKS = (
+    *(("livenessProbe",), ("readinessProbe",), ("startupProbe",)),
+    *(("lifecycle", "postStart"), ("lifecycle", "preStop")),
+)
+"""Where a container has further commands that run in it."""
+MAX_CONTAINERS = 20
+"""Containers of one pod that are described."""
+_TAKE_PORT = ("cp-", "confluent", "wurstmeister")
+"""Images that take KAFKA_PORT for the broker's own port, by the names of their families."""
+
+
+def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
+    """The containers of the pod that run Kafka, ZooKeeper or a program beside them."""
+    workload, listed = pod.workload, pod.workload.pod.get("containers").items()
+    if len(listed) > MAX_CONTAINERS:
+        place = listed[MAX_CONTAINERS].place
+        message = f"only the first {MAX_CONTAINERS} containers of a pod are checked"
+        resources.notices.append(Notice("unreadable", place.path, place.line, message))
+        del listed[MAX_CONTAINERS:]
+    related = [each for item in listed if (each := _describe(item, pod, resources, len(listed)))]
+    servers = [each for each, *_ in related if each.role in SERVERS]
+    for described, item, environment in related:
+        run = _container(described, item, pod, resources)
+        if len(servers) > 1:  # they reach each other on localhost
+            described = described._replace(name=f"{pod.name}/{item.get('name').word}")
+            run = replace(run, network_mode=known(f"pod:{pod.name}", described.anchor))
+        host = unknown("Kubernetes chooses the machine of each pod", described.anchor)
+        files = (workload.resource.root.path,)
+        member = members.member(described, run, files, host)
+        if member.node is not None:
+            node = replace(
+                _as_on_kubernetes(member.node, described),
+                pod=pod_lifecycle.read(item, pod, environment, resources, run.names),
+                separation=node_parts.separation(workload.pod, workload.labels),
+                zone_placement=node_parts.zone_placement(workload.pod, workload.labels),
+                spot=spot_label(workload.pod),
+                reserves_memory=node_parts.reserves_memory(item.get("resources")),
+            )
+            namespace = workload.root.get("metadata", "namespace").text()
+            metadata = member.metadata | ({} if namespace.is_absent else {"namespace": namespace})
+            if "myid" in metadata and pod_volumes.is_written_by_command("myid", pod):
+                written = unknown("a command of the pod writes it", workload.root.place)
+                metadata = {**metadata, "myid": written}
+            member = member._replace(
+                node=node,
+                workload=f"{workload.resource.kind} {workload.resource.name}",
+                incomplete="" if _LINKS & node.settings.keys() else described.missing,
+                metadata=metadata,
+            )
+        yield member
+
+
+def _as_on_kubernetes(node: Node, described: DescribedContainer) -> Node:
+    """The node with those volumes of its image that hide a part of a mount.
+
+    What is not in these files may replace the image's own settings.
+    """
+    assert node.container is not None
+    settings = node.settings
+    if described.missing:
+        by_image = Provenance.IMAGE
+        settings = {key: x for key, x in settings.items() if x.provenance != by_image}
+    above = tuple(f"{each.target.or_else('?').rstrip('/')}/" for each in node.container.mounts)
+    hiding = tuple(x for x in node.container.volumes_from_image if x.startswith(above))
+    container = replace(node.container, volumes_from_image=hiding)
+    return replace(node, container=container, settings=settings)
+
+
+def _describe(
+    item: Field, pod: Pod, resources: Resources, count: int
+) -> tuple[DescribedContainer, Field, Environment] | None:
+    """A container that has to do with Kafka, with what its description gives it."""
+    reference = written_text(item.get("image"))
+    untagged = reference.or_else("").partition(":")[0]
+    if untagged in resources.customized.images:
+        reference = reference.map(lambda _: f"{untagged}:${{newTag}}")
+    image = None if reference.is_absent else parse_image(reference)
+    name, repository = item.get("name").word, image.repository if image else ""
+    named = [each.get("name").word for each in item.get("env").items()]
+    texts = [word.text for _, word in command_words(item)]
+    if not roles.may_concern_kafka(name, repository, named, texts):
+        return None
+    environment = pod_environment.read(item, pod, resources)
+    described = _started(item, pod, image, environment, pod_volumes.read(item, pod, resources))
+    if described is None:
+        return None
+    is_only = count == 1 or described.role in SERVERS
+    _inject_ports(described, pod, resources)
+    described = described._replace(
+        name=pod.name if is_only else f"{pod.name}/{name}", written_image=reference.or_else("")
+    )
+    exported = command_lines.exports(described.start)  # variables that the command sets anew
+    is_known = described.family is not None and described.family.is_known
+    unresolved = tuple(
+        (variable, written)
+        for variable, written in environment.unresolved
+        if variable not in exported
+        and (is_known or written.data.startswith("$("))  # other images may use a shell
+        and written.data in described.environment.get(variable, written).or_else("")
+    )
+    return described, item, environment._replace(unresolved=unresolved)
+
+
+def _started(
+    item: Field, pod: Pod, image: Image | None, environment: Environment, volumes: Volumes
+) -> DescribedContainer | None:
+    """The container with its role, None where it has nothing to do with Kafka."""
+    variables, family = dict(environment.variables), roles.family_of(image)
+    known_ones = {key: _as_word(value.data) for key, value in variables.items() if value.is_known}
+    shell = Shell(known_ones, _as_word(pod.hostname.or_else("")))
+    files = ContainerFiles(volumes.files, volumes.mounts)
+    entrypoint = _line(item.get("command"), variables, shell)
+    command = _line(item.get("args"), variables, shell)
+
+    def script(path: str) -> str | None:
+        text = files.script(path)
+        return shell.run(text) if text is not None else None
+
+    start = command_lines.read(entrypoint, command, family, script)
+    if entrypoint.is_unknown and start.runs == "image" and not (family and family.is_known):
+        start = command_lines.Start("unknown", entrypoint, "the command")
+    for name, text in {**shell.exported, **dict.fromkeys(shell.unset, "")}.items():
+        variables[name] = Value(text, start.text.origins)
+    for name in environment.shared:
+        if not _OF_KAFKA.search(name):
+            del variables[name]
+    name, own = pod.workload.resource.name, item.get("name").word
+    if pod.workload.is_stateful and roles.is_called_kafka(own):
+        name = own
+        if start.runs == "one_off" and not command_lines.only_ends(start):
+            start = start._replace(runs="unknown")  # setup.sh may do more than its name says
+    role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
+    if not role.name:
+        return None
+    read_files = (start.text.or_else(""), *(role.family.config_files if role.family else ()))
+    return DescribedContainer(
+        item.get("name").word,
+        pod.workload.root.place,
+        role.name,
+        image,
+        role.family,
+        start,
+        variables,
+        volumes.mounts,
+        files,
+        hostname=pod.hostname,
+        expand=lambda value: Value(shell.run(value.data), value.origins),
+        command_line=tuple(command_words(item)),
+        checked_with=tuple(
+            _line(item.get(*way, "exec", "command"), variables, shell) for way in _CHECKS
+        ),
+        missing=environment.missing or _missing_file(volumes, " ".join(read_files)),
+        read_only=item.get("securityContext", "readOnlyRootFilesystem").boolean(),
+    )
+
+
+def _line(field: Field, variables: dict[str, Value[str]], shell: Shell) -> Value[str]:
+    """A command as one line, with the variables that Kubernetes and the shell put into it."""
+    if field.is_absent:
+        return absent(field.place)
+    words = [expand(written_text(item), variables) for item in field.items()]
+    if not isinstance(field.node, Sequence) or any(word.is_unknown for word in words):
+        return unknown("a template decides about the command", field.place)
+    line = _as_word(" ".join(word.data or "" for word in words))
+    return Value(shell.run(line), (field.place,))
+
+
+def _as_word(text: str) -> str:
+    """The text with tags of a template that a shell takes for a part of a word."""
+    return _TAG.sub("{{template}}", text)
+
+
+def _missing_file(volumes: Volumes, line: str) -> str:
+    """Why the configuration that a command or the image reads is not here, "" where it is."""
+    reasons = {**volumes.missing}
+    for target in volumes.shared:
+        text = f"an init container may write its configuration to {target}"
+        reasons.setdefault(target, text)
+    return next((reason for target, reason in reasons.items() if target.rstrip("/") in line), "")
+
+
+def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources) -> None:
+    """Adds KAFKA_PORT, or what else the image takes for its port, where Kubernetes sets it."""
+    variables, family = described.environment, described.family
+    if family is None:
+        return
+    if "BOOTSTRAP_SERVERS" in family.needs:
+        reason = "the image looks for a Service with port 9092 if it is not set"
+        variables.setdefault("BOOTSTRAP_SERVERS", unknown(reason, described.anchor))
+    takes_port = family.role == "broker" and family.name.startswith(_TAKE_PORT)
+    name = _PORT if takes_port else family.refuses
+    written = variables.get(name)
+    if written is not None:
+        if written.or_else("?") == "":  # written to keep Kubernetes from setting it
+            del variables[name]
+        return
+    if described.missing or not name:
+        return
+    service = pod_network.service_with_port(name, pod, resources)
+    if service is not None and not resources.customized.renames(service):
+        variables[name] = Value("tcp://CLUSTER-IP:9092", (root(service).place,))
+
+
+def _container(
+    described: DescribedContainer, item: Field, pod: Pod, resources: Resources
+) -> Container:
+    """How Kubernetes runs the container."""
+    spec = pod.workload.pod
+    shares_machine = spec.get("hostNetwork").boolean()
+    names = pod_network.names(pod, resources, described.environment.values())
+    service_ports = pod_network.service_ports(pod, resources, described.environment)
+    if described.role not in SERVERS:
+        service_ports |= pod_network.nobody_beside(pod)
+    return Container(
+        service=described.name,
+        image=described.image,
+        mounts=described.mounts,
+        ports=tuple(pod_network.published_ports(pod, item, resources)),
+        names=names,
+        virtual_names=pod_network.virtual_names(pod, resources, names),
+        service_ports=service_ports,
+        replicas=pod.replicas,
+        hostname=pod.hostname,
+        command=described.start.text,
+        constraints=tuple(machine_labels(spec)),
+        restart_policy=spec.get("restartPolicy").text(),
+        stop_grace=spec.get("terminationGracePeriodSeconds").integer().map(float),
+        memory_limit=item.get("resources", "limits", "memory").quantity(),
+        network_mode=shares_machine.map(lambda shares: "host" if shares else ""),
+        user=_owner(item, pod),
+    )
+
+
+def _owner(item: Field, pod: Pod) -> Value[str]:
+    """The owner of new volumes, if the container can write to them: root, a group, or its user."""
+    spec = pod.workload.pod.get("securityContext")
+    own, group = item.get("securityContext", "runAsUser").text(), spec.get("fsGroup").text()
+    user = spec.get("runAsUser").text() if own.is_absent else own
+    if user.is_unknown or user.data == "0":
+        return user
+    if not group.is_absent:
+        return group
+    is_prepared = any(pod_volumes.is_written_by_command(each, pod) for each in ("chown", "chmod"))
+    return unknown("a command gives it the volumes", item.place) if is_prepared else absent()

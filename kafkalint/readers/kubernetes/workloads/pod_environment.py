@@ -1,0 +1,193 @@
+"""The environment of a container: `env` over `envFrom`, with `$(VARIABLE)` as Kubernetes fills it.
+
+Semantics: the Kubernetes API reference, EnvVar, and k8s.io/kubernetes/third_party/forked/golang/
+expansion: a reference to what is not defined before it stays as it is written.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, known, unknown
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.kubernetes.workloads.resources import Resources
+from kafkalint.readers.kubernetes.workloads.workloads import MADE_UP, Pod
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.tree_node import Scalar
+
+_REFERENCE = regex(r"\$(?:(\$)|\(([^()]*)\))")
+_OF_SERVICE = regex(r"_SERVICE_(?:HOST|PORT)|_PORT(?:_|\Z)")
+"""Variables that Kubernetes sets for each Service."""
+_OF_SHELL = regex(r"\$(?:\{(\w+)(?:[#%:/^,][^{}]*)?\}|(\w+))")
+"""A reference that only a shell replaces."""
+MAX_TEXT = 200_000
+"""Characters that the references of one environment may expand to: few lines can stand for many."""
+MAX_SHARED = 3_000
+"""Variables that whole ConfigMaps and Secrets may give one container."""
+_POD_INDEX = "metadata.labels['apps.kubernetes.io/pod-index']"
+_SOURCES = (("ConfigMap", "configMap"), ("Secret", "secret"))
+
+
+class Environment(NamedTuple):
+    """Variables in order, and why there may be others ("" where there are none).
+
+    `shared` are those of whole ConfigMaps and Secrets, which other programs may use as well;
+    `unresolved` those with a reference that Kubernetes does not replace.
+    """
+
+    variables: dict[str, Value[str]]
+    missing: str = ""
+    shared: frozenset[str] = frozenset()
+    unresolved: tuple[tuple[str, Value[str]], ...] = ()
+
+
+def written_text(field: Field) -> Value[str]:
+    """A text as it is written, with its placeholders; unknown where a template decides about it."""
+    node = field.node
+    if not isinstance(node, Scalar) or node.is_null:
+        return field.text()
+    if node.span.line in field.owner.conditional:
+        return unknown("the value depends on a condition in the template", field.place)
+    return Value(node.text, (field.place,))
+
+
+def expand(
+    value: Value[str], variables: Mapping[str, Value[str]], longest: int = MAX_TEXT
+) -> Value[str]:
+    """`value` with the known ones of `variables` in the place of `$(NAME)`.
+
+    Unknown where they have more than `longest` characters together.
+    """
+    if not value.is_known or "$" not in value.data:
+        return value
+    origins: list[Origin] = []
+    length, is_sensitive = 0, value.sensitive
+
+    def fill(match: re.Match[str]) -> str:
+        nonlocal length, is_sensitive
+        if match[1]:
+            return "$"
+        variable = variables.get(match[2])
+        if variable is None or not variable.is_known:
+            return match[0]
+        length += len(variable.data)
+        if length > longest:
+            return ""
+        is_sensitive = is_sensitive or variable.sensitive
+        origins.extend(variable.origins)
+        return variable.data
+
+    text = _REFERENCE.sub(fill, value.data)
+    if length > longest:
+        return unknown("its variables expand to too much text", *value.origins)
+    return Value(text, tuple(dict.fromkeys((*value.origins, *origins))), sensitive=is_sensitive)
+
+
+def read(container: Field, pod: Pod, resources: Resources) -> Environment:
+    """Every variable that the container's description gives it."""
+    variables, missing = _env_from(container.get("envFrom"), pod, resources)
+    shared = set(variables)
+    unresolved: list[tuple[str, Value[str]]] = []
+    listed = container.get("env")
+    known_to_shell = {"HOSTNAME", *(item.get("name").word for item in listed.items())}
+    room = MAX_TEXT
+    if listed.is_open:
+        missing = missing or "a template adds variables"
+    for item in listed.items():
+        name = item.node.word("name").strip() if item.node else ""
+        if name and placeholder(name) is None:
+            value = _value(item, pod, resources)
+            if item.reason:  # a condition leaves the variable out, or gives it another value
+                value = unknown(item.reason, item.place)
+            variables[name] = expand(value, variables, room)
+            if variables[name] is not value:
+                room -= len(variables[name].or_else(""))
+            shared.discard(name)
+            reference = "" if missing else _undefined(variables[name], variables)
+            if reference := reference or _of_shell(value, known_to_shell):
+                unresolved.append((name, Value(reference, value.origins)))
+    return Environment(variables, missing, frozenset(shared), tuple(unresolved))
+
+
+def _undefined(value: Value[str], variables: Mapping[str, Value[str]]) -> str:
+    """The first `$(NAME)` of a value that stands for no variable, "" where there is none."""
+    for match in _REFERENCE.finditer(value.or_else("") or ""):
+        name = match[2]
+        if name and name not in variables and not _OF_SERVICE.search(name):
+            return match[0]
+    return ""
+
+
+def _of_shell(value: Value[str], names: Collection[str]) -> str:
+    """The first reference to one of these variables that only a shell would replace."""
+    references = _OF_SHELL.finditer(value.or_else("") or "")
+    return next((match[0] for match in references if (match[1] or match[2]) in names), "")
+
+
+def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, Value[str]], str]:
+    variables: dict[str, Value[str]] = {}
+    missing = "a template adds variables" if field.is_open else ""
+    room = MAX_SHARED
+    for item in field.items():
+        prefix = item.get("prefix").word
+        for kind, key in _SOURCES:
+            reference = item.get(f"{key}Ref")
+            if reference.is_absent:
+                continue
+            name = reference.get("name").word
+            entries = resources.data(kind, name, pod.namespace)
+            if entries is None:
+                missing = f"the {kind} {name} is not in these files".replace("  ", " ")
+                continue
+            room -= len(entries)
+            if room < 0:
+                return variables, f"more than {MAX_SHARED} variables come from ConfigMaps"
+            for variable, entry in entries.items():
+                value = entry.value
+                variables[prefix + variable] = value.at((*value.origins, reference.place))
+    return variables, missing
+
+
+def _value(item: Field, pod: Pod, resources: Resources) -> Value[str]:
+    source = item.get("valueFrom")
+    if source.is_absent:
+        value = item.get("value")
+        return Value("", (value.place,)) if value.is_absent else written_text(value)
+    for kind, key in _SOURCES:
+        reference = source.get(f"{key}KeyRef")
+        if not reference.is_absent:
+            return _entry(kind, reference, pod, resources)
+    field = source.get("fieldRef", "fieldPath")
+    if field.is_absent:
+        return unknown("it is known only when the pod runs", source.place)
+    return _of_pod(field, pod)
+
+
+def _entry(kind: str, reference: Field, pod: Pod, resources: Resources) -> Value[str]:
+    name = reference.get("name").word
+    key = reference.get("key").word
+    entries = resources.data(kind, name, pod.namespace)
+    if entries is None:
+        return unknown(f"the {kind} {name} is not in these files", reference.place)
+    if key not in entries:
+        return unknown(f"the {kind} {name} has no entry {key} here", reference.place)
+    value = entries[key].value
+    return value.at((*value.origins, reference.place))
+
+
+def _of_pod(field: Field, pod: Pod) -> Value[str]:
+    path = field.word
+    if path == "metadata.name":
+        is_stable = pod.workload.is_stateful
+        return pod.hostname.at((field.place,)) if is_stable else unknown(MADE_UP, field.place)
+    if path == "metadata.namespace" and pod.namespace:
+        return known(pod.namespace, field.place)
+    if path == _POD_INDEX and pod.workload.is_stateful:
+        return known(str(pod.ordinal), field.place)
+    label = path.removeprefix("metadata.labels['").removesuffix("']")
+    if label != path and label in pod.workload.labels:
+        return known(pod.workload.labels[label], field.place)
+    return unknown(f"{path} is known only when the pod runs", field.place)

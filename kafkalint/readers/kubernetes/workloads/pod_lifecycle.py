@@ -1,0 +1,152 @@
+"""When a pod counts as ready, how it is replaced, and how many may be away at once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.model import Pod as NodePod
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.readers.kubernetes import node_parts
+from kafkalint.readers.kubernetes.workloads import pod_network
+from kafkalint.readers.kubernetes.workloads.pod_environment import Environment
+from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts
+from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
+
+_AUTOSCALERS = ("HorizontalPodAutoscaler", "ScaledObject")
+_ASKS_SERVER = regex(
+    r"--(?:zookeeper|bootstrap-server)[ =][\"']?(?!localhost|127\.|0\.0|\$)([\w.-]+):\d"
+)
+_RELOADS = regex(r"(?i)reload|wave\.pusher\.com")
+"""Annotations of what restarts pods when their secrets change."""
+_ASKS_PORT = regex(
+    r"(?:kafka-(?:topics|broker-api-versions|configs)\b.*?:|\bnc\s(?:-\w+\s+)*[\w.$-]+\s+)(\d{2,5})\b"
+)
+
+
+def read(
+    container: Field,
+    pod: Pod,
+    environment: Environment,
+    resources: Resources,
+    names: tuple[str, ...],
+) -> NodePod:
+    """How Kubernetes treats the pod that `container` runs in, which has these `names`."""
+    workload = pod.workload
+    spec = workload.root.get("spec")
+    policy = spec.get("podManagementPolicy")
+    is_ordered = known(workload.is_stateful, policy.place)
+    if workload.is_stateful and not policy.is_absent:
+        is_ordered = policy.text().map(lambda text: text != "Parallel")
+    return NodePod(
+        workload=known(workload.resource.kind, workload.root.place),
+        update=spec.get("strategy", "type").text(),
+        evictable=_evictable(pod, resources),
+        ready_port=_port(container, "readinessProbe"),
+        patience=_patience(container),
+        lives_by=_probed_server(container.get("livenessProbe")),
+        is_autoscaled=_autoscaled(pod, resources),
+        starts_one_by_one=is_ordered,
+        late_names=dict(_late_names(pod, resources, names)),
+        unresolved=environment.unresolved,
+        undeclared_service=_undeclared_service(pod, resources),
+        headless_services=tuple(
+            known(service.name, root(service).place)
+            for service in pod_network.services(pod, resources)
+            if pod_network.is_headless(service)
+        ),
+        selector=texts(spec.get("selector", "matchLabels")) or workload.labels,
+        renewed=_renewed(pod, resources),
+    )
+
+
+def _evictable(pod: Pod, resources: Resources) -> Value[int]:
+    budgets = [*resources.selectors("PodDisruptionBudget", pod.namespace)]
+    for selector in budgets:
+        spec = root(selector.owner).get("spec")
+        if selects(selector.labels, pod.workload.labels):
+            most, least = spec.get("maxUnavailable").text(), spec.get("minAvailable").text()
+            return node_parts.evictable(most, least, pod.workload.replicas)
+        if selector.has_expressions:
+            reason = "a selector by expressions decides about its budget"
+            return unknown(reason, spec.get("selector").place)
+    others = (root(each.owner).place for each in budgets)
+    return absent(pod.workload.root.place, *others)
+
+
+def _renewed(pod: Pod, resources: Resources) -> Value[str]:
+    """A secret of the pod that cert-manager renews regularly and that is never reloaded."""
+    volumes = (each.get("secret", "secretName") for each in pod.workload.pod.get("volumes").items())
+    secrets = {name.word: name.place for name in volumes if name.word}
+    top = pod.workload.root
+    owners = (top.get("metadata"), top.get("spec", "template", "metadata"))
+    notes = (key for owner in owners for key, _ in owner.get("annotations").entries())
+    if not _RELOADS.search(" ".join(notes)):
+        for each in resources.objects if secrets else ():
+            name = root(each).get("spec", "secretName")
+            if each.kind == "Certificate" and name.word in secrets:
+                return known(name.word, secrets[name.word], name.place)
+    return absent(top.place)
+
+
+def _port(container: Field, name: str) -> Value[int]:
+    """The port of Kafka's that a probe needs, absent where it needs none."""
+    probe = container.get(name)
+    match = _ASKS_PORT.search(" ".join(word.text for _, word in command_words(probe.get("exec"))))
+    if match:
+        return known(int(match[1]), probe.place)
+    port = probe.get("tcpSocket", "port")
+    for each in container.get("ports").items():
+        if port.word and each.get("name").word == port.word:
+            return each.get("containerPort").integer().at((probe.place, port.place))
+    return port.integer()
+
+
+def _patience(container: Field) -> Value[int]:
+    """How long Kafka may take to open its port; absent where the pod lives on without it."""
+    for name in ("startupProbe", "livenessProbe"):
+        probe = container.get(name)
+        if not probe.is_absent:
+            is_needed = not _port(container, name).is_absent
+            return node_parts.patience(probe) if is_needed else absent(probe.place)
+    return absent(container.place)
+
+
+def _autoscaled(pod: Pod, resources: Resources) -> Value[bool]:
+    workload = pod.workload.resource
+    for each in resources.objects:
+        target = root(each).get("spec", "scaleTargetRef") if each.kind in _AUTOSCALERS else None
+        if target and target.get("name").word == workload.name:
+            return known(True, target.place)
+    return absent(pod.workload.root.place)
+
+
+def _probed_server(probe: Field) -> Value[str]:
+    """The server that a probe asks although it runs elsewhere; absent where it asks none."""
+    words = " ".join(word.text for _, word in command_words(probe.get("exec")))
+    match = _ASKS_SERVER.search(words)
+    return known(match[1], probe.place) if match else absent(probe.place)
+
+
+def _late_names(
+    pod: Pod, resources: Resources, names: tuple[str, ...]
+) -> Iterator[tuple[str, Value[str]]]:
+    """The names through Services that have no address of a pod before it is ready.
+
+    Kubernetes writes the full name of a StatefulSet's pod into its /etc/hosts.
+    """
+    for service in pod_network.services(pod, resources):
+        early = root(service).get("spec", "publishNotReadyAddresses").boolean()
+        if early.is_absent or early.data is False:
+            own = (service.name, f"{pod.hostname.or_else('')}.{service.name}")
+            for name in names:
+                if name in own or name.startswith(tuple(f"{each}." for each in own)):
+                    yield name, known(service.name, root(service).place)
+
+
+def _undeclared_service(pod: Pod, resources: Resources) -> Value[str]:
+    name, field = pod.governing_service, pod.workload.root.get("spec", "serviceName")
+    if name and resources.named("Service", name, pod.namespace) is None:
+        return known(name, field.place)
+    return absent(field.place)

@@ -1,0 +1,156 @@
+"""How pods are reached: their names, the Services that select them, and the ports of machines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
+from kafkalint.model import Port
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.readers.containers.addresses import mentioned
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.readers.kubernetes.workloads import workloads
+from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts
+from kafkalint.readers.kubernetes.workloads.workloads import WORKLOADS, Pod
+
+_DOMAINS = ("", ".svc", ".svc.cluster.local")
+_EXTERNAL = frozenset({"NodePort", "LoadBalancer"})
+_NAMESPACE = regex(r"\.([a-z0-9][a-z0-9-]{0,62})\.svc\b")
+
+
+def services(pod: Pod, resources: Resources) -> list[KubernetesObject]:
+    """The Services that pass connections on to the pod."""
+    return resources.services(pod.labels, pod.namespace)
+
+
+def is_headless(service: KubernetesObject) -> bool:
+    """It has no address of its own: its name stands for the pods' addresses."""
+    return bool(root(service).get("spec", "clusterIP").word == "None")
+
+
+def names(pod: Pod, resources: Resources, configured: Iterable[Value[str]]) -> tuple[str, ...]:
+    """Every name that other pods may reach it by.
+
+    Without a namespace in the manifest it is one that the texts in `configured` name.
+    """
+    governing, host = pod.governing_service, pod.hostname.or_else("")
+    # The Service may be in files that are not here, and mostly has the name of the workload.
+    hosts = [each.name for each in services(pod, resources)] or [pod.workload.resource.name]
+    subdomain = pod.workload.pod.get("subdomain").word or governing
+    hosts += [governing, f"{host}.{subdomain}" if host and subdomain else ""]
+    spaces = [pod.namespace]
+    if not pod.namespace:
+        texts = (value.data for value in configured if value.is_known and ".svc" in value.data)
+        spaces = [space for text in texts for space in _NAMESPACE.findall(text)]
+    hosts = [each for each in hosts if each]
+    full = (f"{each}.{space}{end}" for each in hosts for space in spaces for end in _DOMAINS)
+    return tuple(dict.fromkeys(name for name in (host, *hosts, *full) if name))
+
+
+def virtual_names(pod: Pod, resources: Resources, names: Iterable[str]) -> frozenset[str]:
+    """Those of its names that lead to the address of a Service and not to the pod's own."""
+    addressed = {each.name for each in services(pod, resources) if not is_headless(each)}
+    own = pod.hostname.or_else("")  # in /etc/hosts
+    return frozenset(name for name in names if name.partition(".")[0] in addressed and name != own)
+
+
+_LOOPBACK = ("localhost", "127.0.0.1")
+
+
+def service_ports(
+    pod: Pod, resources: Resources, variables: Mapping[str, Value[str]]
+) -> dict[str, Value[tuple[int, ...]]]:
+    """The ports of the Services that the variables name; none of one that selects no pod.
+
+    Where the name stands for the pods themselves, all of their ports are open. Absent for a name
+    without a domain that no Service has, beside Services that select this pod; the reason is the
+    namespace where another one has it.
+    """
+    written = {name: str(value.or_else("") or "") for name, value in variables.items()}
+    hosts = {each.host for text in written.values() for each in mentioned(text)}
+    hosts |= {text for name, text in written.items() if name.endswith("HOST_NAME") and text}
+    by_host: dict[str, Value[tuple[int, ...]]] = {}
+    is_served = bool(services(pod, resources)) and pod.workload.pod.get("hostAliases").is_absent
+    for host in hosts:
+        service = resources.named("Service", host.partition(".")[0], pod.namespace)
+        spec = root(service).get("spec") if service else None
+        selector = spec.get("selector") if spec else None
+        if service is None and "." not in host:
+            if (other := resources.named("Service", host, "")) and pod.namespace:
+                place = root(other).place
+                by_host[host] = Value((), (place,), Provenance.ABSENT, other.namespace)
+            elif is_served:
+                by_host[host] = absent(pod.workload.resource.root.origin)
+        if service is None or spec is None or selector is None or not selector.is_filled:
+            continue
+        started = (workloads.read(each) for each in resources.objects if each.kind in WORKLOADS)
+        pods = (each for workload in started for each in workloads.pods(workload))
+        ports = [item.get("port").integer() for item in spec.get("ports").items()]
+        if not any(selects(texts(selector), each.labels) for each in pods):
+            by_host[host] = known((), selector.place)
+        elif not is_headless(service) and ports and all(port.is_known for port in ports):
+            by_host[host] = known(tuple(port.data for port in ports), *all_origins(ports))
+    return by_host
+
+
+def nobody_beside(pod: Pod) -> dict[str, Value[tuple[int, ...]]]:
+    """No port of others for localhost, in a pod of one container."""
+    itself = pod.workload.pod
+    is_alone = len(itself.get("containers").items()) == 1 and itself.get("hostNetwork").is_absent
+    return {host: known((), itself.place) for host in _LOOPBACK if is_alone}
+
+
+def published_ports(pod: Pod, container: Field, resources: Resources) -> Iterator[Port]:
+    """The ports of the container that are reached from outside the cluster."""
+    own = container.get("ports").items()
+    numbers = {
+        name: each.get("containerPort").integer() for each in own if (name := each.get("name").word)
+    }
+    shares_machine = pod.workload.pod.get("hostNetwork").boolean().or_else(False)
+    for item in own:
+        outside = item.get("containerPort" if shares_machine else "hostPort").integer()
+        if not outside.is_absent:
+            reach = known(item.get("hostIP").word, item.place)
+            yield _port(item, item.get("containerPort").integer(), outside, reach)
+    for service in services(pod, resources):
+        spec = root(service).get("spec")
+        kind = spec.get("type").word
+        has_addresses = spec.get("externalIPs").is_filled
+        for item in spec.get("ports").items() if kind in _EXTERNAL or has_addresses else ():
+            number, target = item.get("port").integer(), item.get("targetPort")
+            inside = number if target.is_absent else target.integer()
+            if target.word in numbers:
+                inside = numbers[target.word]
+            elif inside.is_unknown and target.word:
+                continue  # the port of another container of the pod
+            if has_addresses:
+                yield _port(item, inside, number, known("", item.place))
+            elif kind == "LoadBalancer":
+                reach = unknown("the cloud decides who reaches a load balancer", item.place)
+                yield _port(item, inside, number, reach)
+            else:
+                picked = item.get("nodePort").integer()
+                outside = unknown("Kubernetes picks a port") if picked.is_absent else picked
+                yield _port(item, inside, outside, known("", item.place))
+
+
+def _port(item: Field, target: Value[int], published: Value[int], address: Value[str]) -> Port:
+    protocol = item.get("protocol").word or "TCP"
+    return Port(target, published, address, item.place, protocol.lower())
+
+
+def service_with_port(variable: str, pod: Pod, resources: Resources) -> KubernetesObject | None:
+    """The Service for which Kubernetes sets `variable` (KAFKA_PORT) in the pod, None without one.
+
+    Kubernetes API reference, PodSpec.enableServiceLinks: each Service of the pod's namespace that
+    has an address.
+    """
+    if pod.workload.pod.get("enableServiceLinks").boolean().or_else(True) is False:
+        return None
+    name = variable.removesuffix("_PORT").replace("_", "-").lower()
+    service = resources.named("Service", name, pod.namespace)
+    if service is None or is_headless(service):
+        return None
+    kind = root(service).get("spec", "type").word
+    return None if kind == "ExternalName" else service

@@ -1,0 +1,129 @@
+"""What a pod's shell commands make of its name: each replica gets its own id and address.
+
+Only assignments and the usual ways to take the ordinal from a host name are followed; whatever
+else a script does stays in the text as it is written, and what depends on it is unknown.
+"""
+
+from __future__ import annotations
+
+import re
+
+from kafkalint.core.regex import regex
+from kafkalint.syntax.numbers import whole_number
+
+MAX_SCRIPT = 100_000
+
+_PIECE = regex(
+    r"(?:\"(?:[^\"\\]|\\.)*\"|'[^']*'|\\\n|[^;&|\n\"'\\]|\\.|&(?!&)|\|(?!\|))+|[\s\S]", re.DOTALL
+)
+_ASSIGNMENT = regex(
+    r"(?P<export>(?:^|.*\s)export\s+|(?:\S*sh\s+-\w+\s+)?\s*)"
+    r"(?P<name>[A-Za-z_]\w*)=(?P<text>\"[^\"]*\"|'[^']*'|\S*)(?P<command>\s+\S.*)?\s*\Z",
+    re.DOTALL,
+)
+_UNSET = regex(r"(?>(?:.*\s)?unset\s+)(?:-v\s+)?(?P<names>[\w\s]+)\Z", re.DOTALL)
+_OPENS = regex(r"\s*(?:if|for|while|until|case)\b")
+_CLOSES = regex(r"\s*(?:fi|done|esac)\b")
+_HOST = r"hostname(?:\s+-s)?"
+_COMMAND = regex(rf"\$\(\s*{_HOST}\s*\)|`\s*{_HOST}\s*`")
+_PIPED = regex(
+    rf"\$\(\s*(?:{_HOST}|echo\s+\"?\$\{{?(?P<name>\w+)\}}?\"?)\s*\|(?P<program>(?:'[^']*'|[^()'])*)\)"
+)
+_LAST_PART = regex(
+    r"awk\s+-F\s*['\"]?-['\"]?\s+'\{\s*print\s+\$NF;?\s*\}'|grep\s+-\w*o\w*\s+['\"]\[0-9\][*+]\$?['\"]"
+    r"|sed\s+(?:-\w+\s+)?['\"]s/\.\*-//g?['\"]|rev\s*\|\s*cut\s+-d\s*['\"]?-['\"]?\s+-f\s*1\s*\|\s*rev"
+    r"|tail\s+-c\s*2"
+)
+_PART = regex(r"\s*cut\s+-d\s*['\"]?-['\"]?\s+-f\s*(\d)\s*\Z")
+_VARIABLE = regex(
+    r"\$(?:(?P<plain>[A-Za-z_]\w*)|\{(?P<name>[A-Za-z_]\w*)(?P<cut>##\*-|##\*\[\^0-9\]|%-\*)?\})"
+)
+_SUM = regex(r"\$\(\(\s*\$?(?P<one>\w+)\s*(?P<sign>[+-])\s*\$?(?P<other>\w+)\s*\)\)")
+
+
+class Shell:
+    """The variables of a container's shell while its commands run.
+
+    `exported` are those that the program finally gets, `unset` those that it does not get.
+    """
+
+    def __init__(self, variables: dict[str, str], hostname: str) -> None:
+        self._known = dict(variables)
+        self._hostname = hostname
+        if hostname:
+            self._known.setdefault("HOSTNAME", hostname)
+        self._from_outside = frozenset(variables)
+        self._depth = 0
+        self._room = MAX_SCRIPT  # for text that variables stand for
+        self.exported: dict[str, str] = {}
+        self.unset: set[str] = set()
+
+    def run(self, script: str) -> str:
+        """The script with what can be worked out in its place."""
+        if len(script) > MAX_SCRIPT or ("$" not in script and "unset" not in script):
+            return script
+        return "".join(self._step(match[0]) for match in _PIECE.finditer(script))
+
+    def _step(self, piece: str) -> str:
+        if _CLOSES.match(piece):
+            self._depth = max(0, self._depth - 1)
+        elif _OPENS.match(piece):
+            self._depth += 1
+        piece = self._expand(piece)
+        assignment = _ASSIGNMENT.match(piece)
+        if assignment:
+            self._assign(assignment)
+        elif (names := _UNSET.match(piece)) and not self._depth:
+            self.unset.update(names["names"].split())
+        return piece
+
+    def _assign(self, assignment: re.Match[str]) -> None:
+        name, text = assignment["name"], assignment["text"]
+        value = text.strip("\"'")
+        if self._depth or "$" in value or "`" in value:
+            self._known.pop(name, None)
+            self.exported.pop(name, None)
+            return
+        self._known[name] = value
+        if "export" in assignment["export"] or assignment["command"] or name in self._from_outside:
+            self.exported[name] = value
+
+    def _expand(self, piece: str) -> str:
+        if "$" not in piece and "`" not in piece:
+            return piece
+        if self._hostname:
+            piece = _COMMAND.sub(lambda _: self._hostname, piece)
+        piece = _PIPED.sub(self._piped, piece)
+        piece = _SUM.sub(self._sum, piece)
+        return _VARIABLE.sub(self._variable, piece)
+
+    def _piped(self, match: re.Match[str]) -> str:
+        text = self._known.get(match["name"], "") if match["name"] else self._hostname
+        part = _PART.match(match["program"])
+        if not text:
+            return match[0]
+        if part:
+            parts = text.split("-")
+            return parts[int(part[1]) - 1] if 0 < int(part[1]) <= len(parts) else ""
+        return _last(text) if _LAST_PART.search(match["program"]) else match[0]
+
+    def _sum(self, match: re.Match[str]) -> str:
+        one = whole_number(self._known.get(match["one"], match["one"]))
+        other = whole_number(self._known.get(match["other"], match["other"]))
+        if one is None or other is None:
+            return match[0]
+        return str(one + other if match["sign"] == "+" else one - other)
+
+    def _variable(self, match: re.Match[str]) -> str:
+        text = self._known.get(match["plain"] or match["name"])
+        if text is None or len(text) > self._room:
+            return match[0]
+        self._room -= len(text)
+        if not match["cut"]:
+            return text
+        return text.rpartition("-")[0] if match["cut"] == "%-*" else _last(text)
+
+
+def _last(name: str) -> str:
+    """The ordinal at the end of a pod's name."""
+    return name.rpartition("-")[2]

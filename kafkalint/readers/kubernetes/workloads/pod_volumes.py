@@ -1,0 +1,249 @@
+"""What is mounted into a container of a pod, and the files of ConfigMaps and Secrets in it.
+
+The charts of bitnami/kafka from version 24 (templates/_init_containers.tpl) copy Kafka's file from
+a ConfigMap and fill in node ids, addresses and passwords; all else is as the ConfigMap has it.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent, known, unknown
+from kafkalint.model import Mount
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.containers import copied_files
+from kafkalint.readers.kubernetes.workloads import pod_scripts
+from kafkalint.readers.kubernetes.workloads.resources import DataEntry, Resources
+from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
+from kafkalint.syntax import properties
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Scalar
+
+_FILES_ALONE = ("config", "secret")
+"""Kinds of mounts that Kubernetes makes read-only."""
+_FILES = {"configMap": "ConfigMap", "secret": "Secret"}
+
+
+class PodFiles:
+    """The files of a pod's volumes by "volume/path": `container_files.MountedFiles` of a pod."""
+
+    def __init__(self) -> None:
+        self.entries: dict[str, DataEntry] = {}
+
+    def has(self, source: str) -> bool:
+        return source in self.entries
+
+    def lacks(self, source: str) -> bool:
+        return False  # a Secret may get its entries from elsewhere
+
+    def text(self, source: str) -> Text | None:
+        entry = self.entries.get(source)
+        return entry.text if entry else None
+
+    def properties(self, source: str) -> list[Property] | None:
+        text = self.text(source)
+        if text is None:
+            return None
+        try:
+            entries = properties.read(text)
+        except InputError:
+            return None
+        if self.entries[source].value.sensitive:  # a password or a key would be named as a setting
+            return [entry for entry in entries if entry.value.strip("=")]
+        return entries
+
+
+class Volumes(NamedTuple):
+    """Mounts and files of a container; `missing` names the files that are not here, by target.
+
+    `shared` are the targets of volumes that an init container can write to.
+    """
+
+    mounts: tuple[Mount, ...]
+    files: PodFiles
+    missing: dict[str, str]
+    shared: tuple[str, ...]
+
+
+def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
+    """What is mounted into `container`."""
+    spec = pod.workload.pod
+    volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
+    claims = pod.workload.root.get("spec", "volumeClaimTemplates").items()
+    claimed = {item.get("metadata", "name").word: item for item in claims}
+    prepared = {  # the volumes that other containers have too
+        mount.get("name").word
+        for each in _others(container, pod)
+        for mount in each.get("volumeMounts").items()
+    }
+    files, missing = PodFiles(), dict[str, str]()
+    mounts, shared = [], []
+    for item in container.get("volumeMounts").items():
+        name, inside = item.get("name").word, item.get("subPath").word
+        target, volume = item.get("mountPath").text(), volumes.get(name)
+        size, disk_type = absent(), absent()
+        is_fixed = item.get("readOnly").boolean().or_else(False) or False
+        if name in claimed and pod.workload.is_stateful:
+            claim = claimed[name].get("spec")
+            kind, source = "volume", known(f"{name}-{pod.name}", claimed[name].place)
+            storage_class = claim.get("storageClassName").text()
+            server = resources.server_of_class(storage_class)
+            disk_type = resources.disk_type(storage_class)
+            size = claim.get("resources", "requests", "storage").quantity()
+        elif volume is None:
+            kind, server = "volume", absent()
+            source = unknown(f"the volume {name} is not described here", item.place)
+        else:
+            reason = _add_files(files, name, volume, pod, resources)
+            if reason and target.is_known:
+                missing[target.data] = reason
+            kind, source, server = _kind(volume, name, pod)
+            is_fixed = is_fixed or kind in _FILES_ALONE
+            is_empty = kind in ("pod", "tmpfs")
+            copies = _copies(name, inside, container, pod, resources) if is_empty else {}
+            if copies:
+                kind, source = "config", known(name, item.place)
+                files.entries.update(copies)
+        if inside and source.is_known:
+            source = source.with_data(posixpath.join(source.data, inside))
+        where = (kind, source, target, item.place, is_fixed)
+        mounts.append(Mount(*where, file_server=server, size=size, disk_type=disk_type))
+        if name in prepared and kind in ("pod", "tmpfs") and target.is_known:
+            shared.append(target.data)
+    return Volumes(tuple(mounts), files, missing, tuple(shared))
+
+
+def _others(container: Field, pod: Pod) -> list[Field]:
+    """The init containers, and those that run beside this one."""
+    spec = pod.workload.pod
+    beside = (each for each in spec.get("containers").items() if each.node is not container.node)
+    return [*spec.get("initContainers").items(), *beside]
+
+
+def _copies(
+    volume: str, path: str, owner: Field, pod: Pod, resources: Resources
+) -> dict[str, DataEntry]:
+    """What others copy to an empty volume from ConfigMaps: all, or the file at `path`.
+
+    Settings that a script fills in are placeholders.
+    """
+    spec, copies = pod.workload.pod, dict[str, DataEntry]()
+    volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
+    for container in _others(owner, pod):
+        mounts = container.get("volumeMounts").items()
+        folders = {x.get("name").word: x.get("mountPath").word.rstrip("/") for x in mounts}
+        if volume not in folders:
+            continue
+        held = PodFiles()
+        for name in folders.keys() & volumes.keys():
+            _add_files(held, name, volumes[name], pod, resources)
+        named = ((source.split("/", 1), entry) for source, entry in held.entries.items())
+        at = {f"{folders[name]}/{inside}": entry for (name, inside), entry in named}
+        script = "\n".join(word.text for _, word in command_words(container))
+        if path:
+            script = "\n".join([script, *(entry.text.content for entry in at.values())])
+            for source, entry in at.items():
+                if posixpath.basename(source) == path and f"cp {source}" in script:
+                    return {f"{volume}/{path}": _completed(entry, script)}
+            continue
+        texts = {source: entry.text for source, entry in at.items()}
+        called = [text.content for source, text in texts.items() if source in script]
+        script = copied_files.settled("\n".join([script, *called]))
+        script = pod_scripts.Shell(_literals(container, pod), pod.name).run(script)
+        for target in copied_files.targets(script, texts):
+            text = copied_files.copied(script, target, texts.get)
+            if text is not None and target.startswith(f"{folders[volume]}/"):
+                own = target.removeprefix(folders[volume])
+                copies[volume + own] = DataEntry(text, Value(text.content))
+        for present, other in copied_files.links(script):
+            if copy := copies.get(present.replace(folders[volume], volume, 1)):
+                copies[other.replace(folders[volume], volume, 1)] = copy
+    return copies
+
+
+def _literals(container: Field, pod: Pod) -> dict[str, str]:
+    """The container's variables that are written out or hold the pod's name."""
+    texts = {}
+    for each in container.get("env").items():
+        is_name = each.get("valueFrom", "fieldRef", "fieldPath").word == "metadata.name"
+        if text := pod.name if is_name else each.get("value").word:
+            texts[each.get("name").word] = text
+    return texts
+
+
+def _kind(volume: Field, name: str, pod: Pod) -> tuple[str, Value[str], Value[str]]:
+    """Kind, source and file server of a volume's mounts; "pod" is a kind that ends with the pod."""
+    nothing, place = known("", volume.place), volume.place
+    scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")
+    if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
+        # a template or an overlay chooses between a claim and an empty folder
+        return "volume", unknown("a template decides about the volume", place), absent()
+    if isinstance(scratch.node, Scalar) and placeholder(scratch.node.text):
+        return "volume", unknown(f"{scratch.node.text} decides about the volume", place), absent()
+    if not scratch.is_absent or volume.node is None:
+        return "tmpfs" if scratch.get("medium").word == "Memory" else "pod", nothing, absent()
+    if not volume.get("ephemeral").is_absent:
+        return "pod", nothing, absent()
+    if not host.is_absent:
+        is_alone = pod.workload.replicas.or_else(2) == 1
+        elsewhere = unknown("each pod may run on another machine", host.place)
+        return "bind", host.text() if is_alone else elsewhere, absent()
+    if any(not volume.get(key).is_absent for key in (*_FILES, "projected", "downwardAPI")):
+        return "config", known(name, place), absent()
+    server = volume.get("nfs", "server").text()
+    claim = volume.get("persistentVolumeClaim", "claimName")
+    source = known(name, place) if claim.is_absent else claim.text()
+    return "volume", source, server.map(lambda _: "nfs")
+
+
+def is_written_by_command(name: str, pod: Pod) -> bool:
+    """Whether a command of the pod, or of what prepares it, mentions the file `name`."""
+    spec = pod.workload.pod
+    containers = [*spec.get("initContainers").items(), *spec.get("containers").items()]
+    return any(name in word.text for each in containers for _, word in command_words(each))
+
+
+def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: Resources) -> str:
+    """Adds the files of a volume; says which object is not here, "" where all are."""
+    reason = ""
+    sources = volume.get("projected", "sources").items()
+    for part in sources or [volume]:
+        for key, kind in _FILES.items():
+            source = part.get(key)
+            if source.is_absent:
+                continue
+            wanted = (key == "secret" and source.get("secretName").word) or source.get("name").word
+            entries = resources.data(kind, wanted, pod.namespace)
+            if entries is None:
+                reason = f"the {kind} {wanted} is not in these files"
+                continue
+            items = source.get("items").items()
+            chosen = {item.get("path").word: item.get("key").word for item in items}
+            for path, entry in (chosen or {entry: entry for entry in entries}).items():
+                if entry in entries:
+                    files.entries[posixpath.normpath(f"{name}/{path}")] = entries[entry]
+    return reason
+
+
+_SET = regex(r"conf_set\s+(?:\"\$\w+\"\s+)?\"([a-z][\w.]*)\"")
+_NO_SETTING = regex(r"(?m)^logs\.dir=.*$")
+"""For Kafka's own log; the charts write it beside the settings."""
+_REPLACED = regex(r"replace_(?:in_file\s+\"\$\w+\"|placeholder)\s+\"([a-z][\w.-]{5,})")
+
+_MOST_WORDS = 100
+"""Placeholders of one file: each takes a look through all of it."""
+
+
+def _completed(entry: DataEntry, script: str) -> DataEntry:
+    content = _NO_SETTING.sub("", entry.text.content)
+    for word in list(dict.fromkeys(_REPLACED.findall(script)))[:_MOST_WORDS]:
+        content = re.sub(rf"(?<![\w-]){re.escape(word)}\w*", f"${{{word.strip('-')}}}", content)
+    added = dict.fromkeys(_SET.findall(script))
+    lines = "".join(f"\n{key}=${{{key}}}" for key in added)
+    return entry._replace(text=entry.text._replace(content=content + lines))

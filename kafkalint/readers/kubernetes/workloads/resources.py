@@ -1,0 +1,189 @@
+"""The resources of one deployment, and how they find each other: by name, label and namespace."""
+
+from __future__ import annotations
+
+import base64
+import binascii
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, cached_property
+from itertools import islice
+from typing import NamedTuple
+
+from kafkalint.core.hosts import file_server
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import Value, absent, all_origins, known, unknown
+from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.readers.kubernetes.kustomize import Customized
+from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.syntax.scalar import is_text
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Scalar
+
+
+class DataEntry(NamedTuple):
+    """An entry of a ConfigMap or Secret; `text` has the positions of its lines."""
+
+    text: Text
+    value: Value[str]
+
+
+class Selector(NamedTuple):
+    """The pods that a Service or a PodDisruptionBudget is for: by labels, or by more than these."""
+
+    owner: KubernetesObject
+    labels: dict[str, str]
+    has_expressions: bool
+
+
+_APPLIED = (".yaml", ".yml", ".json")
+"""What `kubectl apply` takes of a folder: no template beside these replaces what they say."""
+MAX_SERVICES = 50
+"""Services of one pod that are looked at."""
+
+
+class Resources:
+    """Resources that are applied together, and what overlays change in them.
+
+    What is left out of them has a notice in `notices`.
+    """
+
+    def __init__(
+        self,
+        objects: Sequence[KubernetesObject],
+        customized: Customized,
+        notices: list[Notice],
+    ) -> None:
+        self.objects = objects
+        self.notices = notices
+        self.customized = customized
+        self._by_name: dict[tuple[str, str], list[KubernetesObject]] = {}
+        for each in sorted(objects, key=lambda each: each.root.path.endswith(_APPLIED)):
+            self._by_name.setdefault((each.kind, each.name), []).append(each)
+        # Every pod asks for all of them.
+        self._selectors = cache(self._read_selectors)
+        self._services = cache(self._find_services)
+        self.data = cache(self._read_data)
+
+    def named(self, kind: str, name: str, namespace: str) -> KubernetesObject | None:
+        """The resource of this kind and name in a pod's namespace, None where it is not here.
+
+        Of several, the last one: `kubectl apply` lets each replace those before it.
+        """
+        named = self._by_name.get((kind, name), ())
+        own = [each for each in named if each.namespace == namespace]
+        return next(reversed(own or [e for e in named if _may_be_in(namespace, e)]), None)
+
+    def selectors(self, kind: str, namespace: str) -> Iterator[Selector]:
+        """What the resources of a kind select in the namespace."""
+        return (each for each in self._selectors(kind) if _may_be_in(namespace, each.owner))
+
+    def _read_selectors(self, kind: str) -> list[Selector]:
+        selectors = []
+        for owner in (each for each in self.objects if each.kind == kind):
+            selector = root(owner).get("spec", "selector")
+            labels = selector if kind == "Service" else selector.get("matchLabels")
+            has_expressions = not selector.get("matchExpressions").is_absent
+            selectors.append(Selector(owner, texts(labels), has_expressions))
+        return selectors
+
+    def services(self, labels: Mapping[str, str], namespace: str) -> list[KubernetesObject]:
+        """The Services that select pods with these labels."""
+        return self._services(tuple(labels.items()), namespace)
+
+    def _find_services(
+        self, labels: tuple[tuple[str, str], ...], namespace: str
+    ) -> list[KubernetesObject]:
+        wanted, possible = dict(labels), self.selectors("Service", namespace)
+        selecting = (each.owner for each in possible if selects(each.labels, wanted))
+        services = list(islice(selecting, MAX_SERVICES))
+        more = next(selecting, None)
+        if more is not None:
+            place = root(more).place
+            message = f"only the first {MAX_SERVICES} Services of a pod are checked"
+            self.notices.append(Notice("unreadable", place.path, place.line, message))
+        return services
+
+    def server_of_class(self, storage_class: Value[str]) -> Value[str]:
+        """The kind of file server that has the volumes of a storage class; absent where none has.
+
+        Its name tells it, or its provisioner, or the volumes that are made for it.
+        """
+        name = storage_class.or_else("")
+        if not name or name not in self._file_servers:
+            return file_server(storage_class)
+        places = self._file_servers[name]
+        return places[0].at(all_origins([storage_class, *places]))
+
+    def disk_type(self, storage_class: Value[str]) -> Value[str]:
+        """The type of disk that a storage class makes; the class itself where that is not known."""
+        made_by = self.named("StorageClass", storage_class.or_else("") or "", "")
+        kind = root(made_by).get("parameters", "type").text() if made_by else absent()
+        return kind.at((*storage_class.origins, *kind.origins)) if kind.data else storage_class
+
+    @cached_property
+    def _file_servers(self) -> dict[str, list[Value[str]]]:
+        """What says that the volumes of a class are on a file server, by the class."""
+        by_class: dict[str, list[Value[str]]] = {}
+        for each in self.objects:
+            if each.kind == "StorageClass":
+                name, sources = each.name, [root(each).get("provisioner").text()]
+            elif each.kind == "PersistentVolume":
+                spec = root(each).get("spec")
+                name = spec.get("storageClassName").word
+                sources = [spec.get("csi", "driver").text()]
+                sources += [known(key, field.place) for key, field in spec.entries()]
+            else:
+                continue
+            servers = filter(lambda x: x.is_known, map(file_server, sources))
+            if server := next(servers, None):
+                by_class.setdefault(name, []).append(server)
+        return by_class
+
+    def _read_data(self, kind: str, name: str, namespace: str) -> dict[str, DataEntry] | None:
+        """The entries of a ConfigMap or Secret, None where it is not here."""
+        owner = self.named(kind, name, namespace)
+        if owner is None:
+            return None
+        is_secret = kind == "Secret"
+        entries = dict(_entries(root(owner).get("data"), is_secret, is_secret))
+        entries.update(_entries(root(owner).get("stringData"), False, is_secret))
+        return entries
+
+
+def _may_be_in(namespace: str, resource: KubernetesObject) -> bool:
+    """A resource without a namespace may be in each, and any may be in an unknown one."""
+    return not namespace or resource.namespace in ("", namespace)
+
+
+def _entries(field: Field, is_encoded: bool, is_secret: bool) -> Iterator[tuple[str, DataEntry]]:
+    for key, entry in field.entries():
+        if not isinstance(entry.node, Scalar):
+            continue
+        text = entry.node.read_on()
+        if is_encoded:
+            text = _decoded(entry.node)
+        place = entry.place
+        value = Value(text.content, (place,), sensitive=is_secret)
+        if not is_text(entry.node):
+            value = unknown("Kubernetes refuses values here that are not text", place)
+        yield key, DataEntry(text, value)
+
+
+def _decoded(scalar: Scalar) -> Text:
+    try:
+        content = base64.b64decode(scalar.text, validate=False).decode("utf-8", "replace")
+    except (binascii.Error, ValueError):
+        content = scalar.text
+    return Text(scalar.path, content, within=scalar.span)
+
+
+def selects(selector: Mapping[str, str], labels: Mapping[str, str]) -> bool:
+    """Whether the equality selector of a Service matches pods with these labels."""
+    return bool(selector) and all(labels.get(key) == text for key, text in selector.items())
+
+
+def texts(field: Field) -> dict[str, str]:
+    """A mapping of texts, such as labels, as they are written."""
+    return {
+        key: entry.node.text for key, entry in field.entries() if isinstance(entry.node, Scalar)
+    }

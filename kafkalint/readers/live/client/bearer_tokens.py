@@ -1,0 +1,123 @@
+"""Bearer tokens for OAUTHBEARER, from wherever the settings say."""
+
+from __future__ import annotations
+
+import base64
+import json
+import time
+
+from kafkalint.readers.live.client import limited_files
+from kafkalint.readers.live.client.connection_settings import LOGINS, Tokens
+
+SECONDS = 10
+LIFETIME = 300
+MAX_ANSWER = 1_000_000  # bytes
+_MOST_REASON = 200  # characters of an error that are shown
+
+
+class TokenProblem(Exception):
+    """Why there is no token; never with a secret in it."""
+
+
+def token(tokens: Tokens) -> str:
+    """A new token; raises TokenProblem."""
+    makers = {
+        "endpoint": _from_endpoint,
+        "file": _from_file,
+        "msk": _from_aws,
+        "unsecured": _unsecured,
+    }
+    LOGINS.append(made := makers[tokens.source](tokens))
+    return made
+
+
+def _from_endpoint(tokens: Tokens) -> str:
+    """OAuth's client credentials grant (RFC 6749, 4.4)."""
+    import http.client
+    import ssl
+    import urllib.error
+    import urllib.parse
+    import urllib.request
+
+    class Redirects(urllib.request.HTTPRedirectHandler):
+        """None: a token from elsewhere is not the broker's business."""
+
+        def redirect_request(self, *_: object) -> None:
+            return None
+
+    if "@" in tokens.url.partition("//")[2].partition("?")[0]:  # urllib's error would repeat it
+        raise TokenProblem(
+            "the URL of the token endpoint has a login: use clientId and clientSecret"
+        )
+    form = {"grant_type": "client_credentials"}
+    if tokens.scope:
+        form["scope"] = tokens.scope
+    login = f"{urllib.parse.quote(tokens.client_id)}:{urllib.parse.quote(tokens.client_secret)}"
+    request = urllib.request.Request(
+        tokens.url,
+        urllib.parse.urlencode(form).encode(),
+        {"Accept": "application/json"},
+    )
+    LOGINS.append(basic := base64.b64encode(login.encode()).decode())
+    request.add_header("Authorization", f"Basic {basic}")
+    try:
+        context = ssl.create_default_context(cadata=tokens.authorities)
+        opener = urllib.request.build_opener(
+            Redirects, urllib.request.HTTPSHandler(context=context)
+        )
+        with opener.open(request, timeout=SECONDS) as response:
+            answer = json.loads(response.read(MAX_ANSWER))
+        text = str(answer["access_token"])
+    except urllib.error.HTTPError as problem:
+        problem.close()
+        status = f"{problem.code} {problem.reason[:_MOST_REASON]}"
+        raise TokenProblem(f"the token endpoint answered {status}") from None
+    except (OSError, ValueError, RecursionError, http.client.HTTPException) as problem:
+        reason = str(getattr(problem, "reason", problem))[:_MOST_REASON]
+        raise TokenProblem(f"cannot reach the token endpoint: {reason}") from None
+    except (KeyError, TypeError):
+        raise TokenProblem("the answer of the token endpoint has no access_token") from None
+    return text
+
+
+def _from_file(tokens: Tokens) -> str:
+    try:
+        return limited_files.content(tokens.url).decode().strip()
+    except OSError as problem:
+        raise TokenProblem(
+            f"the token file {tokens.url} cannot be read: {problem.strerror}"
+        ) from None
+    except UnicodeDecodeError:
+        raise TokenProblem(f"the token file {tokens.url} is not text") from None
+
+
+def _from_aws(tokens: Tokens) -> str:
+    """What Amazon MSK takes: a request to connect, signed with AWS's credentials."""
+    from aws_msk_iam_sasl_signer import MSKAuthTokenProvider as Signer
+    from botocore.exceptions import BotoCoreError, ClientError
+
+    try:
+        if tokens.role:
+            session = tokens.role_session or "kafkalint"
+            text, _ = Signer.generate_auth_token_from_role_arn(tokens.region, tokens.role, session)
+        elif tokens.profile:
+            text, _ = Signer.generate_auth_token_from_profile(tokens.region, tokens.profile)
+        else:
+            text, _ = Signer.generate_auth_token(tokens.region)
+    except (BotoCoreError, ClientError, ValueError, AttributeError) as problem:
+        why = "none found" if isinstance(problem, AttributeError) else problem
+        raise TokenProblem(f"AWS credentials cannot be used: {why}") from None
+    return str(text)
+
+
+def _unsecured(tokens: Tokens) -> str:
+    """An unsigned token, as Kafka's own handler makes them for development."""
+    now = int(time.time())
+    claims = {"sub": tokens.subject, "iat": now, "exp": now + LIFETIME}
+    if tokens.scope:
+        claims["scope"] = tokens.scope
+    return f"{_encoded({'alg': 'none'})}.{_encoded(claims)}."
+
+
+def _encoded(claims: object) -> str:
+    return base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip("=")

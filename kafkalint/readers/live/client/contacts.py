@@ -1,0 +1,104 @@
+"""Which of the addresses that a cluster names are contacted.
+
+Brokers name hosts of their choice: in the metadata, in their listeners, in zookeeper.connect.
+Without limits, a hostile one could have the operator's machine scan a network.
+"""
+
+from __future__ import annotations
+
+import ipaddress
+import socket
+from collections import Counter
+from collections.abc import Iterable
+from concurrent.futures import ThreadPoolExecutor
+
+from kafkalint.readers.live.client.single_connection import Address, UnresolvedError, resolve
+
+MAX_BROKERS = 100  # that are asked
+MAX_PROBED = 200  # addresses that are probed, for listeners and other ports together
+MAX_PORTS = 20  # of these on one host
+THREADS = 16
+_PRIVATE = tuple(
+    ipaddress.ip_network(block)
+    for block in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
+)
+_METADATA_SERVICES = frozenset(
+    "fd00:ec2::254 fd20:ce::254 100.100.100.200 168.63.129.16 192.0.0.192".split()
+    + "fd00:ec2::23 fd00:c1::a9fe:a9fe fd00:a9fe:a9fe::1 fd00:42::42".split()
+)
+"""Of AWS, Google, Alibaba, Azure, Oracle, Akamai and Scaleway, beside the link-local ones."""
+_OVER_IPV4 = tuple(map(ipaddress.ip_network, ("::ffff:0:0/96", "64:ff9b::/96", "::/96")))
+"""IPv6 addresses that end with the IPv4 address that they lead to."""
+_LINK_LOCAL, _THIS_MACHINE, _PUBLIC, _RESERVED = "link-local", "this machine", "public", "reserved"
+
+IP = ipaddress.IPv4Address | ipaddress.IPv6Address
+
+
+def is_link_local(address: Address, seconds: float) -> bool:
+    """Whether a cloud's metadata service can be there, and no broker."""
+    return any(_LINK_LOCAL in _networks(ip) for ip in _ips(address, seconds))
+
+
+def probeable(
+    addresses: Iterable[Address], bootstrap: Address, brokers: Iterable[Address], seconds: float
+) -> frozenset[Address]:
+    """Those of `addresses` that are on the brokers' own hosts, as many as may be probed.
+
+    A host that the metadata names is no broker's own if it is in another kind of network than
+    `bootstrap`, which the user chose: on this machine, link-local, or in another private range.
+    """
+    known = {bootstrap, *brokers}
+    names = {each.host.lower() for each in known}
+    # Hosts that are brokers by name go first: others may be there just to fill the places.
+    ordered = sorted(dict.fromkeys(addresses), key=lambda each: each.host.lower() not in names)
+    wanted = ordered[:MAX_PROBED]
+    every = tuple(known.union(wanted))
+    with ThreadPoolExecutor(THREADS) as pool:
+        ips = dict(zip(every, pool.map(lambda each: _ips(each, seconds), every), strict=True))
+    networks = {_PUBLIC}.union(*map(_networks, ips[bootstrap]))
+    own = frozenset().union(*(ips[each] for each in known))
+    ports: Counter[frozenset[IP]] = Counter()
+    chosen = set()
+    for each in wanted:
+        is_near = all(_networks(ip) & networks for ip in ips[each])
+        if ips[each] and ips[each] <= own and is_near:
+            ports[ips[each]] += 1
+            if ports[ips[each]] <= MAX_PORTS:
+                chosen.add(each)
+    return frozenset(chosen)
+
+
+def _ips(address: Address, seconds: float) -> frozenset[IP]:
+    """The IP addresses that `reach` connects to; none where the name cannot be resolved."""
+    try:
+        places = resolve(address, seconds)
+    except UnresolvedError:
+        return frozenset()
+    return frozenset(_unmapped(place[4][0]) for place in places)
+
+
+def _unmapped(text: str) -> IP:
+    ip = ipaddress.ip_address(text.partition("%")[0])
+    is_mapped = int(ip) > 1 and any(ip in network for network in _OVER_IPV4)
+    return ipaddress.IPv4Address(int(ip) & 0xFFFFFFFF) if is_mapped else ip
+
+
+def _networks(ip: IP) -> set[str]:
+    """The kinds of network that an address belongs to; this machine's own has two."""
+    if ip.is_link_local or str(ip) in _METADATA_SERVICES:
+        return {_LINK_LOCAL}
+    if ip.is_loopback or ip.is_unspecified:
+        return {_THIS_MACHINE}
+    block = next((str(each) for each in _PRIVATE if ip in each), "")
+    kind = block or (_PUBLIC if ip.is_global and not ip.is_multicast else _RESERVED)
+    return {kind, _THIS_MACHINE} if _is_of_this_machine(ip) else {kind}
+
+
+def _is_of_this_machine(ip: IP) -> bool:
+    family = socket.AF_INET if ip.version == 4 else socket.AF_INET6
+    try:
+        with socket.socket(family, socket.SOCK_DGRAM) as bound:
+            bound.bind((str(ip), 0))  # only possible for an address of its own
+    except OSError:
+        return False
+    return True

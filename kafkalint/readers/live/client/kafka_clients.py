@@ -1,0 +1,66 @@
+"""What Python's TLS and kafka-python's logins are made with."""
+
+from __future__ import annotations
+
+import os
+import ssl
+import tempfile
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from kafkalint.readers.live.client.connection_settings import Settings, Tls, Tokens
+
+
+def context_for(settings: Settings) -> ssl.SSLContext | None:
+    """What a connection is encrypted with; None where it is not."""
+    return ssl_context(settings.tls) if settings.is_encrypted else None
+
+
+@lru_cache(maxsize=4)
+def ssl_context(tls: Tls) -> ssl.SSLContext:
+    """Python's TLS for a client, made once; raises ssl.SSLError for what OpenSSL does not take."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = tls.verify and tls.check_hostname
+    context.verify_mode = ssl.CERT_REQUIRED if tls.verify else ssl.CERT_NONE
+    if tls.only_newest:
+        context.minimum_version = ssl.TLSVersion.TLSv1_3
+    if tls.authorities is None:
+        context.load_default_certs()
+    elif tls.authorities.strip():
+        context.load_verify_locations(cadata=tls.authorities)
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # Java trusts what is in the store
+    show_own(context, tls)
+    return context
+
+
+def show_own(context: ssl.SSLContext, tls: Tls) -> None:
+    """Have the client's own certificate shown, where it has one.
+
+    OpenSSL takes a key from files alone: a temporary one that only this user can read.
+    """
+    if not tls.certificates or not tls.key:
+        return
+    handle, path = tempfile.mkstemp(prefix="kafkalint-")
+    try:
+        with os.fdopen(handle, "w", encoding="ascii") as file:
+            file.write(f"{tls.key.strip()}\n{tls.certificates.strip()}\n")
+        context.load_cert_chain(path)
+    finally:
+        Path(path).unlink()
+
+
+def token_provider(tokens: Tokens) -> Any:
+    """What asks for a token when kafka-python needs one."""
+    from kafka.net.sasl.oauth import AbstractTokenProvider
+
+    from kafkalint.readers.live.client.bearer_tokens import token
+
+    class Provider(AbstractTokenProvider):  # type: ignore[misc]
+        def token(self) -> str:
+            return token(tokens)
+
+        def extensions(self) -> dict[str, str]:
+            return dict(tokens.extensions)
+
+    return Provider()

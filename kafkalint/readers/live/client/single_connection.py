@@ -1,0 +1,255 @@
+"""One connection to one address, and what Kafka's protocol says on it: no retries, no pool.
+
+Clients hide why a connection fails. This tells: every failure is an exception of its own.
+"""
+
+from __future__ import annotations
+
+import base64
+import socket
+import ssl
+import time
+from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import TimeoutError as Late
+from types import TracebackType
+from typing import Any, NamedTuple
+
+from kafka.net.sasl import get_sasl_mechanism
+from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
+from kafka.protocol.parser import KafkaProtocol
+from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
+
+from kafkalint.readers.live.client import kafka_clients
+from kafkalint.readers.live.client.connection_settings import LOGINS, Settings
+from kafkalint.readers.live.client.scram import StrictScram
+
+MAX_ANSWER = 100_000_000
+_PLACES: dict[tuple[str, int], list[Any]] = {}
+MAX_PLACES = 8  # IP addresses of a name that are contacted
+
+
+class UnresolvedError(OSError):
+    """The name stands for no address."""
+
+
+class InvalidResponseError(Exception):
+    """What comes back is not Kafka's protocol."""
+
+
+class ClosedError(Exception):
+    """The other side closed the connection instead of answering."""
+
+
+class SaslRefusedError(Exception):
+    """Logging in was refused; `mechanisms` are those on offer where that is known."""
+
+    def __init__(self, code: int, message: str, mechanisms: tuple[str, ...] = ()) -> None:
+        super().__init__(message)
+        self.code = code
+        self.message = message
+        self.mechanisms = mechanisms
+
+
+class Address(NamedTuple):
+    """Where a listener is."""
+
+    host: str
+    port: int
+
+    @staticmethod
+    def of(text: str) -> Address:
+        """The parts of "kafka-1:9092" or "[::1]:9092"."""
+        host, _, port = text.rpartition(":")
+        return Address(host.strip("[]"), int(port))
+
+    def __str__(self) -> str:
+        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
+
+
+def reach(address: Address, seconds: float) -> socket.socket:
+    """A connection to it; raises UnresolvedError, TimeoutError and what `connect` raises."""
+    deadline = time.monotonic() + seconds
+    last: OSError = TimeoutError("no answer")
+    for family, kind, protocol, _, place in resolve(address, seconds):
+        if (left := deadline - time.monotonic()) <= 0:
+            break
+        connection = socket.socket(family, kind, protocol)
+        connection.settimeout(left)
+        try:
+            connection.connect(place)
+        except OSError as problem:
+            connection.close()
+            last = problem
+            continue
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return connection
+    raise last
+
+
+def resolve(address: Address, seconds: float) -> list[Any]:
+    """What getaddrinfo gives, within a time: a resolver itself keeps none.
+
+    Raises UnresolvedError. An answer is kept, also that there is none, so that what was allowed is
+    what is contacted.
+    """
+    if address in _UNRESOLVED:
+        raise UnresolvedError(_UNRESOLVED[address])
+    pool = ThreadPoolExecutor(1)
+    try:
+        return pool.submit(_look_up, *address).result(timeout=seconds)
+    except Late:
+        _UNRESOLVED[address] = "DNS does not answer"
+    except (socket.gaierror, UnicodeError) as problem:
+        _UNRESOLVED[address] = getattr(problem, "strerror", None) or str(problem)
+    finally:
+        pool.shutdown(wait=False, cancel_futures=True)
+    raise UnresolvedError(_UNRESOLVED[address])
+
+
+_UNRESOLVED: dict[Address, str] = {}
+
+
+def _look_up(host: str, port: int) -> list[Any]:
+    """The first answer stays, also of two at once: what is connected to is what was checked."""
+    if (host, port) not in _PLACES:
+        places = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[:MAX_PLACES]
+        _PLACES.setdefault((host, port), places)
+    return _PLACES[host, port]
+
+
+class BrokerConnection:
+    """A connection that speaks Kafka's protocol, a request at a time; to be closed."""
+
+    def __init__(
+        self,
+        address: Address,
+        seconds: float,
+        context: ssl.SSLContext | None = None,
+        client_id: str = "kafkalint",
+    ) -> None:
+        """Connect, and agree on TLS; raises as `reach` does, and ssl.SSLError."""
+        self.address = address
+        self._deadline = time.monotonic() + seconds
+        self.versions: dict[int, tuple[int, int]] = {}
+        self.size = 0  # bytes that were read
+        self._protocol = KafkaProtocol(client_id=client_id, receive_message_max_bytes=MAX_ANSWER)
+        self._socket = reach(address, seconds)
+        if context is not None:
+            plain = self._socket
+            try:
+                plain.settimeout(self._left())
+                self._socket = context.wrap_socket(plain, server_hostname=address.host)
+            except BaseException:
+                plain.close()
+                raise
+
+    def __enter__(self) -> BrokerConnection:
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
+        self.close()
+
+    def close(self) -> None:
+        self._socket.close()
+
+    def allow(self, seconds: float) -> None:
+        """Let what comes next take so long."""
+        self._deadline = time.monotonic() + seconds
+
+    @property
+    def tls(self) -> ssl.SSLSocket | None:
+        """The encrypted connection, None where it is not."""
+        return self._socket if isinstance(self._socket, ssl.SSLSocket) else None
+
+    def learn_versions(self) -> dict[int, tuple[int, int]]:
+        """Which requests are known there, by their keys: oldest and newest version."""
+        answer = self.fetch(ApiVersionsRequest[0]())
+        if answer.error_code:
+            raise InvalidResponseError(f"ApiVersions fails with error {answer.error_code}")
+        self.versions = {
+            each.api_key: (each.min_version, each.max_version) for each in answer.api_keys
+        }
+        return self.versions
+
+    def describe(self) -> Any:
+        """The brokers of the cluster and its ID."""
+        return self.fetch(
+            MetadataRequest(
+                topics=[],
+                allow_auto_topic_creation=False,
+                include_cluster_authorized_operations=False,
+                include_topic_authorized_operations=False,
+            )
+        )
+
+    def fetch(self, request: Any) -> Any:
+        """The answer; raises TimeoutError, ClosedError, GarbageError, ssl.SSLError, OSError."""
+        if request.API_VERSION is None:
+            newest = self.versions.get(request.API_KEY, (0, 0))[1]
+            request.API_VERSION = min(newest, request.max_version)
+        self._protocol.send_request(request)
+        self._socket.settimeout(self._left())
+        self._socket.sendall(self._protocol.send_bytes())
+        while True:
+            self._socket.settimeout(self._left())
+            data = self._socket.recv(65536)
+            self.size += len(data)
+            if not data:
+                raise ClosedError("the connection was closed")
+            try:
+                answers = self._protocol.receive_bytes(data)
+            except Exception as problem:  # kafka-python meets bytes of any kind in many ways
+                raise InvalidResponseError(type(problem).__name__) from None
+            if answers:
+                return answers[0][1]
+
+    def offered_mechanisms(self, wanted: str = "kafkalint") -> tuple[int, tuple[str, ...]]:
+        """Ask to log in with `wanted`: the error (0: it may begin) and what is on offer."""
+        answer = self.fetch(SaslHandshakeRequest(mechanism=wanted))
+        return answer.error_code, tuple(answer.mechanisms or ())
+
+    def log_in(self, settings: Settings) -> None:
+        """Authenticate; raises SaslRefusedError, ServerNotTrusted, and what `ask` raises."""
+        sasl = settings.sasl
+        assert sasl is not None
+        code, offered = self.offered_mechanisms(sasl.mechanism)
+        if code:
+            raise SaslRefusedError(code, "", offered)
+        is_scram = sasl.mechanism.startswith("SCRAM")
+        mechanism = (StrictScram if is_scram else get_sasl_mechanism(sasl.mechanism))(
+            host=self.address.host,
+            security_protocol=settings.protocol,
+            sasl_mechanism=sasl.mechanism,
+            sasl_plain_username=sasl.username,
+            sasl_plain_password=sasl.password,
+            sasl_oauth_token_provider=sasl.tokens and kafka_clients.token_provider(sasl.tokens),
+        )
+        while not mechanism.is_done():
+            message = mechanism.auth_bytes()
+            if not sasl.mechanism.startswith("SCRAM"):  # which sends no password, and none twice
+                LOGINS.append(base64.b64encode(message).decode())
+            answer = self.fetch(SaslAuthenticateRequest(auth_bytes=message))
+            if answer.error_code:
+                raise SaslRefusedError(answer.error_code, answer.error_message or "", offered)
+            mechanism.receive(answer.auth_bytes)
+        if not mechanism.is_authenticated():
+            raise SaslRefusedError(-1, "the exchange ended early", offered)
+
+    def _left(self) -> float:
+        left = self._deadline - time.monotonic()
+        if left <= 0:
+            raise TimeoutError("no answer in time")
+        return left
+
+
+def trusting_context() -> ssl.SSLContext:
+    """TLS that accepts any certificate, to look at it, and shows none."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    return context

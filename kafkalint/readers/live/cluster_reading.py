@@ -1,0 +1,263 @@
+"""From settings to a snapshot: everything that a cluster tells is asked at once, within a time."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
+from datetime import UTC, datetime
+from functools import cache
+from typing import Any
+
+from msgspec.structs import fields, replace
+
+from kafkalint import __version__
+from kafkalint.core.errors import InputError
+from kafkalint.core.process_limits import limited_memory
+from kafkalint.readers.live import connection, probing, repeated_secrets
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.collection import (
+    brokers,
+    cluster_state,
+    group_lag,
+    producer_ids,
+    security,
+    topic_replicas,
+)
+from kafkalint.readers.live.incomplete_lists import with_incomplete_lists
+from kafkalint.readers.live.read_only_client import Reader
+from kafkalint.readers.live.refused_calls import refusal
+from kafkalint.readers.live.snapshot import Broker, Plain, Refusal, Snapshot
+from kafkalint.readers.live.snapshot_files import storable
+
+THREADS = 12
+GRACE_SECONDS = 1.0
+_LONGEST = 2000  # characters of why there is no connection
+LATE = "the time limit was reached (--timeout)"
+
+Progress = Callable[[str], None]
+Fetch = Callable[..., Any]
+"""Gives a Snapshot or several, of a Reader, the cluster, and what was learned before."""
+
+
+class UnreachableCluster(InputError):
+    """Could not connect to any broker."""
+
+
+def take(
+    settings: Settings,
+    seconds: float,
+    call_seconds: float,
+    *,
+    probe: bool = True,
+    progress: Progress = lambda text: None,
+) -> Snapshot:
+    """Everything that the cluster tells within `seconds`, however little.
+
+    Raises UnreachableCluster where that is not even its brokers.
+    `progress` is called with what is being read, for people.
+    """
+    begun = Snapshot(
+        tool=f"kafkalint {__version__}",
+        taken_at=datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
+        bootstrap=settings.bootstrap,
+        config_file=settings.file,
+        security_protocol=settings.protocol,
+        principal=settings.principal,
+    )
+    deadline = time.monotonic() + seconds
+    pool = ThreadPoolExecutor(THREADS)
+    reading = _Reading(settings, deadline, call_seconds, probe, pool)
+    try:
+        with limited_memory():
+            beginning = pool.submit(reading.begin)
+            pending: dict[Future[Any], str] = {beginning: "connection"}
+            while pending:
+                left = max(0.0, deadline + GRACE_SECONDS - time.monotonic())
+                ended = wait(pending, left, FIRST_COMPLETED).done
+                if not ended:
+                    break
+                pending = {each: task for each, task in pending.items() if each not in ended}
+                if beginning in ended:
+                    pending = beginning.result()
+                progress(", ".join(pending.values()))
+    finally:
+        pool.shutdown(wait=False, cancel_futures=True)
+        reading.close()
+    if not reading.pieces:
+        raise UnreachableCluster(f"{', '.join(settings.bootstrap)}: {LATE}")
+    late = (Refusal(task, "cluster", "timeout", LATE) for task in pending.values())
+    end = Snapshot(complete=not pending, refusals=tuple(late))
+    whole = joined([begun, *reading.pieces, end])
+    return with_incomplete_lists(repeated_secrets.in_snapshot(whole, settings))
+
+
+_TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
+    ("topics", "Metadata", topic_replicas.fetch_placement, ()),
+    ("groups", "ListGroups", group_lag.fetch_groups, ()),
+    ("brokers", "DescribeConfigs", brokers.fetch_configs, ()),
+    ("versions", "ApiVersions", cluster_state.fetch_versions, ()),
+    ("quorum", "DescribeQuorum", cluster_state.fetch_quorum, ()),
+    ("log directories", "DescribeLogDirs", brokers.fetch_log_dirs, ()),
+    ("ACLs", "DescribeAcls", security.fetch_acls, ()),
+    ("users", "DescribeUserScramCredentials", security.fetch_scram_users, ()),
+    ("quotas", "DescribeClientQuotas", security.fetch_quotas, ()),
+    ("reassignments", "ListPartitionReassignments", cluster_state.fetch_reassignments, ()),
+    ("topic settings", "DescribeConfigs", topic_replicas.fetch_configs, ("topics",)),
+    ("second look", "Metadata", topic_replicas.recheck_health, ("topics",)),
+    ("producers", "DescribeProducers", producer_ids.fetch_counts, ("topics",)),
+    ("members", "DescribeGroups", group_lag.fetch_members, ("groups",)),
+    ("offsets", "OffsetFetch", group_lag.fetch_offsets, ("groups", "topics")),
+)
+"""What is to be learned, by which request, how, and after what."""
+
+
+class _Reading:
+    """One pass over everything that can be asked; `pieces` is what was learned so far."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        deadline: float,
+        call_seconds: float,
+        probe: bool,
+        pool: ThreadPoolExecutor,
+    ) -> None:
+        self.pieces: list[Snapshot] = []
+        self._settings = settings
+        self._deadline = deadline
+        self._call_seconds = call_seconds
+        self._probe = probe
+        self._pool = pool
+        self._reader: Reader | None = None
+
+    def close(self) -> None:
+        if self._reader is not None:
+            self._reader.close()
+
+    def begin(self) -> dict[Future[Any], str]:
+        """Connect, and start all tasks; raises UnreachableCluster."""
+        settings = self._settings
+        left = self._deadline - time.monotonic()
+        seconds = min(left, self._call_seconds, connection.SECONDS)
+        try:
+            reached = connection.connect(settings, seconds)
+        except connection.ConnectionProblem as problem:
+            message = repeated_secrets.in_error(problem.message, settings)
+            if len(message) > _LONGEST:
+                message = f"{message[:_LONGEST]}…"
+            raise UnreachableCluster(message, remedy=problem.remedy) from None
+        brokers = [Broker(number, *place) for number, place in reached.brokers.items()]
+        self.pieces.append(Snapshot(brokers=tuple(brokers), refusals=tuple(_unreached(reached))))
+        call = "Connect"
+        try:
+            settings = replace(settings, bootstrap=(str(reached.first),))
+            reader = Reader(settings, self._deadline, self._call_seconds, reached.reachable)
+            self._reader, call = reader, "DescribeCluster"
+            cluster = storable(cluster_state.describe(reader))
+        except Exception as error:
+            self.pieces.append(Snapshot(refusals=(refusal(call, "cluster", error),)))
+            if call == "Connect":
+                return {}
+            cluster = self.pieces[0]
+        fenced = [each.id for each in cluster.brokers or () if each.fenced]
+        refusals = (
+            Refusal("Connect", f"broker {number}", "unavailable", "the broker is fenced")
+            for number in fenced
+        )
+        self.pieces.append(replace(cluster, refusals=tuple(refusals)))
+        serving = tuple(  # each once, and where it was reached: the answer may name other hosts
+            replace(each, host=place.host, port=place.port)
+            for number, each in {each.id: each for each in cluster.brokers or ()}.items()
+            if number not in fenced and (place := reached.reachable.get(number))
+        )
+        reader.brokers = {each.id: reached.reachable[each.id] for each in serving}
+        return self._ask(reader, replace(cluster, brokers=serving, refusals=()))
+
+    def _ask(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
+        """All tasks, by what is to be learned; those that do not need each other run at once."""
+        tasks: dict[str, Future[Snapshot]] = {}
+        probing = (("listeners", "Probe", self._probed, ("brokers",)),) if self._probe else ()
+        for task, call, fetch, before in (*_TASKS, *probing):
+            prerequisites = [tasks[each] for each in before]
+            tasks[task] = self._pool.submit(
+                self._learn, call, fetch, reader, cluster, prerequisites
+            )
+        return {future: task for task, future in tasks.items()}
+
+    def _learn(
+        self,
+        call: str,
+        fetch: Fetch,
+        reader: Reader,
+        cluster: Snapshot,
+        prerequisites: Iterable[Future[Snapshot]],
+    ) -> Snapshot:
+        """Run one task and keep each piece that it gives; the last one is returned.
+
+        What it did not foresee costs its own facts, never the others'.
+        """
+        inputs = [each.result() for each in prerequisites]
+        piece = Snapshot()
+        try:
+            learned = fetch(reader, cluster, *inputs)
+            for piece in (learned,) if isinstance(learned, Snapshot) else learned:
+                self.pieces.append(storable(piece))
+        except Exception as error:
+            piece = Snapshot(refusals=(refusal(call, "cluster", error),))
+            self.pieces.append(piece)
+        return piece
+
+    def _probed(self, reader: Reader, cluster: Snapshot, configured: Snapshot) -> Snapshot:
+        """Try what the brokers' settings say of their listeners."""
+        configs = {broker.id: broker.configs for broker in configured.brokers or ()}
+        listening = tuple(
+            replace(each, configs=configs.get(each.id))
+            for each in cluster.brokers or ()
+            if reader.brokers[each.id] not in reader.of_other_clusters
+        )
+        seconds = min(probing.SECONDS, self._call_seconds, reader.seconds_left)
+        return probing.probe(listening, self._settings, seconds)
+
+
+def _unreached(reached: connection.ReachableBrokers) -> Iterator[Refusal]:
+    for number, problem in reached.unreachable.items():
+        yield Refusal("Connect", f"broker {number}", problem.kind, problem.message)
+    if reached.omitted:
+        reason = f"at most {len(reached.brokers)} brokers are contacted"
+        scope = f"{reached.omitted} more brokers"
+        yield Refusal("Connect", scope, "unavailable", reason, count=reached.omitted)
+
+
+_PARTS = {"brokers": "id", "topics": "name", "groups": "id"}
+"""The fields whose members may come piece by piece, and what these are known by."""
+_fields = cache(fields)  # it reads all annotations of a class each time
+
+
+def joined(pieces: Iterable[Snapshot]) -> Snapshot:
+    """All that the pieces know, brokers by id, topics and groups by name."""
+    whole: dict[str, Any] = {}
+    parts: dict[str, dict[Any, Any]] = {}
+    refusals: set[Refusal] = set()
+    for piece in pieces:
+        changes = _known(piece)
+        refusals.update(changes.pop("refusals", ()))
+        for name in _PARTS.keys() & changes.keys():
+            members = parts.setdefault(name, {})
+            for part in changes.pop(name):
+                key = getattr(part, _PARTS[name])
+                members[key] = replace(members[key], **_known(part)) if key in members else part
+        whole |= changes
+    for name, members in parts.items():
+        whole[name] = tuple(members[key] for key in sorted(members))
+    ordered = sorted(refusals, key=lambda each: (each.scope, each.call, each.error))
+    return Snapshot(**whole, refusals=tuple(ordered))
+
+
+def _known(piece: Plain) -> dict[str, Any]:
+    """The fields of `piece` that are not as they are by default."""
+    return {
+        field.name: value
+        for field in _fields(type(piece))
+        if (value := getattr(piece, field.name)) != field.default
+    }

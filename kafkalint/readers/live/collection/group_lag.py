@@ -1,0 +1,268 @@
+"""Consumer groups: their members and their lag.
+
+The broker that lists a group is its coordinator and is queried for it, many groups at a time.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from time import sleep
+from typing import Any
+
+import kafka.protocol.admin as messages
+from kafka.protocol.consumer import (
+    ConsumerProtocolAssignment,
+    ListOffsetsRequest,
+    OffsetFetchRequest,
+)
+
+from kafkalint.readers.live.collection import consumer_protocol, of_each_broker
+from kafkalint.readers.live.read_only_client import Reader
+from kafkalint.readers.live.refused_calls import check, combined_refusal, refusal
+from kafkalint.readers.live.snapshot import Broker, Group, Member, Offset, Refusal, Snapshot, Topic
+
+AT_ONCE = 100
+LOADING_SECONDS = 2
+_LOADING = "COORDINATOR_LOAD_IN_PROGRESS"
+"""What a broker says that has just taken over groups from one that is gone."""
+LATEST, EARLIEST, NEWEST = -1, -2, -3
+"""What Kafka takes for a time: the end of a partition, its start, and its latest timestamp."""
+_WITH_NEWEST = 7
+_COMMITTING = ("consumer", "streams", "")
+
+Key = tuple[str, int]
+"""A partition: its topic and its number."""
+Batch = tuple[Sequence[Group], Any]
+"""Groups of one coordinator, and what it is asked about them."""
+
+
+def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
+    """Every group that may be seen."""
+
+    def read(broker: Broker, answer: Any) -> Snapshot:
+        check(answer.error_code)
+        groups = (
+            Group(
+                group.group_id,
+                _words(str(getattr(group, "group_state", None) or "")),
+                str(getattr(group, "group_type", None) or "").lower(),
+                group.protocol_type or "",
+                coordinator=broker.id,
+            )
+            for group in answer.groups
+        )
+        return Snapshot(groups=tuple(groups))
+
+    def ask() -> tuple[list[Snapshot], tuple[Refusal, ...]]:
+        request = messages.ListGroupsRequest()
+        return of_each_broker(reader, cluster.brokers or (), "ListGroups", lambda _: request, read)
+
+    lists, refusals = ask()
+    if any(each.error == _LOADING for each in refusals) and reader.seconds_left > LOADING_SECONDS:
+        sleep(LOADING_SECONDS)
+        lists, refusals = ask()
+    groups = tuple({group.id: group for each in lists for group in each.groups or ()}.values())
+    # None at those that answered does not mean that there are none.
+    return Snapshot(groups=groups if groups or not refusals else None, refusals=refusals)
+
+
+def _words(state: str) -> str:
+    """ "PREPARING_REBALANCE" of "PreparingRebalance"."""
+    spaced = "".join(f"_{letter}" if letter.isupper() else letter for letter in state)
+    return spaced.lstrip("_").upper()
+
+
+def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
+    """The members of consumers: Kafka has a request for each of their protocols."""
+    groups = listing.groups or ()
+    classic = [group for group in groups if group.type in ("classic", "")]
+    yield _about(
+        reader,
+        "DescribeGroups",
+        _batches(classic, lambda names: messages.DescribeGroupsRequest(groups=names)),
+        lambda name, answer: Group(
+            name,
+            _words(answer.group_state or ""),
+            protocol_type=answer.protocol_type or "",
+            protocol=answer.protocol_data or "",
+            members=tuple(_member(each, answer.protocol_type) for each in answer.members),
+        ),
+    )
+    yield _about(
+        reader,
+        "ConsumerGroupDescribe",
+        _batches(
+            [group for group in groups if group.type == "consumer"], consumer_protocol.request
+        ),
+        lambda name, answer: Group(
+            name,
+            _words(answer.group_state),
+            "consumer",
+            protocol=answer.assignor_name,
+            members=tuple(map(consumer_protocol.member, answer.members)),
+        ),
+    )
+
+
+def _batches(groups: Iterable[Group], request: Callable[[list[str]], Any]) -> Iterator[Batch]:
+    """The groups, at most so many at a time, each batch of one coordinator."""
+    of: dict[int | None, list[Group]] = {}
+    for group in groups:
+        of.setdefault(group.coordinator, []).append(group)
+    for together in of.values():
+        for at in range(0, len(together), AT_ONCE):
+            batch = together[at : at + AT_ONCE]
+            yield batch, request([group.id for group in batch])
+
+
+def _about(
+    reader: Reader, call: str, batches: Iterable[Batch], read: Callable[[str, Any], Group]
+) -> Snapshot:
+    """What `read` makes of the answer about each group."""
+    batches = [*batches]
+    answers = reader.fetch_all([(batch[0].coordinator, request) for batch, request in batches])
+    failed: list[tuple[str, BaseException]] = []
+    groups = []
+    for (batch, _), answer in zip(batches, answers, strict=True):
+        if isinstance(answer, BaseException):
+            failed += [(f"group {group.id}", answer) for group in batch]
+            continue
+        for each in getattr(answer, "groups", None) or [answer]:
+            name = getattr(each, "group_id", None) or batch[0].id
+            try:
+                check(each.error_code, getattr(each, "error_message", None))
+                groups.append(read(name, each))
+            except Exception as error:
+                failed.append((f"group {name}", error))
+    refusals = combined_refusal(call, f"{len(failed)} groups", failed)
+    return Snapshot(groups=tuple(groups) or None, refusals=tuple(refusals))
+
+
+def _member(answer: Any, protocol_type: str) -> Member:
+    return Member(
+        answer.member_id,
+        answer.client_id,
+        answer.client_host,
+        getattr(answer, "group_instance_id", None),
+        _assignment(answer.member_assignment) if protocol_type == "consumer" else {},
+    )
+
+
+def _assignment(data: bytes) -> dict[str, tuple[int, ...]]:
+    """What a consumer is to read; nothing where its own code wrote something else."""
+    try:
+        decoded = ConsumerProtocolAssignment.decode(data) if data else None
+        partitions = decoded.assigned_partitions if decoded else ()
+        return {each.topic: tuple(each.partitions) for each in partitions}
+    except Exception:
+        return {}
+
+
+def fetch_offsets(
+    reader: Reader, cluster: Snapshot, listing: Snapshot, placed: Snapshot
+) -> Snapshot:
+    """How far each group is, and where the partitions begin and end that it reads."""
+    groups, topics = listing.groups or (), placed.topics
+    committing = [g for g in groups if g.protocol_type in _COMMITTING and g.type != "share"]
+    requests = [*_offset_requests(committing, reader.speaks("OffsetFetch", 8))]
+    committed = _about(reader, "OffsetFetch", requests, _committed)
+    if topics is None or not committed.groups:
+        return committed
+    wanted = {(o.topic, o.partition) for group in committed.groups for o in group.offsets or ()}
+    times = (LATEST, EARLIEST, NEWEST)[: 3 if reader.speaks("ListOffsets", _WITH_NEWEST) else 2]
+    records, refusals = _records_at(times, reader, wanted, topics)
+
+    def located(offset: Offset) -> Offset:
+        end, start, last = (
+            records.get((time, offset.topic, offset.partition))
+            for time in (LATEST, EARLIEST, NEWEST)
+        )
+        if not end:
+            return offset
+        return Offset(
+            offset.topic,
+            offset.partition,
+            offset.committed,
+            end.offset,
+            max(0, end.offset - offset.committed),
+            start.offset if start else None,
+            last.timestamp if last and last.timestamp >= 0 else None,
+        )
+
+    own = [Group(g.id, offsets=tuple(map(located, g.offsets or ()))) for g in committed.groups]
+    return Snapshot(groups=tuple(own), refusals=(*committed.refusals, *refusals))
+
+
+def _offset_requests(groups: Sequence[Group], together: bool) -> Iterator[Batch]:
+    """One request for many groups since Kafka 3.0, before that one for each."""
+    if together:
+        one = OffsetFetchRequest.OffsetFetchRequestGroup
+        yield from _batches(
+            groups,
+            lambda names: OffsetFetchRequest(
+                groups=[one(group_id=name, topics=None) for name in names],
+                min_version=8,
+                max_version=8,
+            ),
+        )
+    else:
+        for group in groups:
+            request = OffsetFetchRequest(
+                group_id=group.id, topics=None, min_version=2, max_version=7
+            )
+            yield [group], request
+
+
+def _committed(name: str, answer: Any) -> Group:
+    offsets = [
+        Offset(topic.name, partition.partition_index, partition.committed_offset)
+        for topic in answer.topics
+        for partition in topic.partitions
+        if not partition.error_code and partition.committed_offset >= 0
+    ]
+    return Group(name, offsets=tuple(offsets))
+
+
+def _records_at(
+    times: Sequence[int], reader: Reader, wanted: Collection[Key], topics: Sequence[Topic]
+) -> tuple[dict[tuple[int, str, int], Any], tuple[Refusal, ...]]:
+    """The records of partitions at each time, from their leaders; those without one have none."""
+    at: dict[int, dict[str, list[int]]] = {}
+    for topic in topics:
+        for partition in topic.partitions:
+            if partition.leader >= 0 and (topic.name, partition.id) in wanted:
+                at.setdefault(partition.leader, {}).setdefault(topic.name, []).append(partition.id)
+    queries = [(time, leader) for time in times for leader in at]
+    answers = reader.fetch_all([(leader, _request(at[leader], time)) for time, leader in queries])
+    refusals = []
+    records: dict[tuple[int, str, int], Any] = {}
+    for (time, leader), answer in zip(queries, answers, strict=True):
+        if isinstance(answer, BaseException):
+            if time == LATEST:
+                refusals.append(refusal("ListOffsets", f"broker {leader}", answer))
+            continue
+        for topic_answer in answer.topics:
+            for each in topic_answer.partitions:
+                if not each.error_code:  # its leader moved meanwhile, or it may not be seen
+                    records[time, topic_answer.name, each.partition_index] = each
+    return records, tuple(refusals)
+
+
+def _request(of: dict[str, list[int]], time: int) -> Any:
+    topic = ListOffsetsRequest.ListOffsetsTopic
+    partition = topic.ListOffsetsPartition
+    return ListOffsetsRequest(
+        replica_id=-1,
+        isolation_level=0,
+        topics=[
+            topic(
+                name=name,
+                partitions=[
+                    partition(partition_index=number, current_leader_epoch=-1, timestamp=time)
+                    for number in numbers
+                ],
+            )
+            for name, numbers in of.items()
+        ],
+        min_version=_WITH_NEWEST if time == NEWEST else 1,
+    )

@@ -1,0 +1,98 @@
+"""ACLs, SCRAM users and client quotas."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import kafka.errors as kafka_errors
+import kafka.protocol.admin as messages
+from kafka.admin import (
+    ACLOperation,
+    ACLPermissionType,
+    ACLResourcePatternType,
+    ResourceType,
+    ScramMechanism,
+)
+
+from kafkalint.readers.live.read_only_client import Reader, called
+from kafkalint.readers.live.refused_calls import ApiError, check, refusal
+from kafkalint.readers.live.snapshot import (
+    Acl,
+    Quota,
+    QuotaEntity,
+    ScramCredential,
+    ScramUser,
+    Snapshot,
+)
+
+ANY = 1
+
+
+def fetch_acls(reader: Reader, cluster: Snapshot) -> Snapshot:
+    """Every ACL; where the brokers have no authorizer there are none, and that is recorded."""
+    request = messages.DescribeAclsRequest(
+        resource_type_filter=ANY,
+        resource_name_filter=None,
+        pattern_type_filter=ANY,
+        principal_filter=None,
+        host_filter=None,
+        operation=ANY,
+        permission_type=ANY,
+    )
+    answer = reader.fetch(request)
+    error = kafka_errors.for_code(answer.error_code)
+    if issubclass(error, kafka_errors.SecurityDisabledError):
+        return Snapshot(acls=(), authorizer=False)
+    if issubclass(error, kafka_errors.ClusterAuthorizationFailedError):
+        failed = refusal("DescribeAcls", "cluster", ApiError(answer.error_code))
+        return Snapshot(authorizer=True, refusals=(failed,))
+    check(answer.error_code, answer.error_message)
+    acls = [_acl(resource, each) for resource in answer.resources for each in resource.acls]
+    return Snapshot(acls=tuple(acls), authorizer=True)
+
+
+def _acl(resource: Any, answer: Any) -> Acl:
+    return Acl(
+        called(ResourceType, resource.resource_type),
+        resource.resource_name,
+        called(ACLResourcePatternType, getattr(resource, "pattern_type", 3)),
+        answer.principal,
+        answer.host,
+        called(ACLOperation, answer.operation),
+        called(ACLPermissionType, answer.permission_type),
+    )
+
+
+def fetch_scram_users(reader: Reader, cluster: Snapshot) -> Snapshot:
+    """The users with SCRAM credentials, and their mechanisms; never the credentials."""
+    # Empty means all, as null does; but at null, Kafka 4.4 never answers who may not ask.
+    answer = reader.fetch(messages.DescribeUserScramCredentialsRequest(users=[]))
+    check(answer.error_code, answer.error_message)
+    users = [
+        ScramUser(
+            result.user,
+            tuple(
+                ScramCredential(
+                    called(ScramMechanism, each.mechanism).replace("_", "-"), each.iterations
+                )
+                for each in result.credential_infos
+            ),
+        )
+        for result in answer.results
+        if not result.error_code
+    ]
+    return Snapshot(scram_users=tuple(users))
+
+
+def fetch_quotas(reader: Reader, cluster: Snapshot) -> Snapshot:
+    """Every client quota."""
+    answer = reader.fetch(messages.DescribeClientQuotasRequest(components=[], strict=False))
+    check(answer.error_code, answer.error_message)
+    quotas = [
+        Quota(
+            tuple(QuotaEntity(each.entity_type, each.entity_name) for each in entry.entity),
+            {each.key: each.value for each in entry.values},
+        )
+        for entry in answer.entries or ()
+    ]
+    return Snapshot(quotas=tuple(quotas))

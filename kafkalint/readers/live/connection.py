@@ -1,0 +1,322 @@
+"""Whether the cluster is reachable, and if not, why, within about a second.
+
+Each address is tried step by step: its name, the port, TLS, Kafka's protocol, logging in, the
+first question. Where a step fails in a way that more than one mistake explains, the address is
+asked again in the way that tells them apart.
+"""
+
+from __future__ import annotations
+
+import ssl
+from collections.abc import Mapping, Sequence
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
+from itertools import islice
+from typing import NamedTuple
+
+from kafkalint.readers.live.client import kafka_clients
+from kafkalint.readers.live.client.bearer_tokens import TokenProblem
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.client.contacts import MAX_BROKERS, is_link_local
+from kafkalint.readers.live.client.scram import ServerNotTrusted
+from kafkalint.readers.live.client.single_connection import (
+    Address,
+    BrokerConnection,
+    ClosedError,
+    InvalidResponseError,
+    SaslRefusedError,
+    reach,
+)
+from kafkalint.readers.live.connection_problems import (
+    ConnectionProblem,
+    of_certificate,
+    of_silence,
+    of_socket,
+)
+from kafkalint.readers.live.probing.probed_listener import is_encrypted, offered_mechanisms
+
+SECONDS = 3.0
+METADATA = 3
+MAX_NAME = 253  # characters of a host in DNS
+UNSUPPORTED_MECHANISM, ILLEGAL_STATE = 33, 34
+_BY_STRENGTH = ("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512")
+_WANTS_CERTIFICATE = (
+    "certificate required",
+    "bad certificate",
+    "certificate unknown",
+    "handshake failure",
+)
+
+__all__ = ["ConnectionProblem", "ReachableBrokers", "connect"]
+
+
+class ReachableBrokers(NamedTuple):
+    """The brokers that the one at `first` names, and why some of them cannot be reached.
+
+    `omitted` is how many more it names than are contacted.
+    """
+
+    first: Address
+    brokers: Mapping[int, Address]
+    unreachable: Mapping[int, ConnectionProblem]
+    omitted: int = 0
+
+    @property
+    def reachable(self) -> Mapping[int, Address]:
+        """The brokers that may be asked."""
+        return {n: each for n, each in self.brokers.items() if n not in self.unreachable}
+
+
+def connect(settings: Settings, seconds: float = SECONDS) -> ReachableBrokers:
+    """Talk to the first broker that answers; raises ConnectionProblem where none does."""
+    addresses = [Address.of(text) for text in settings.bootstrap]
+    problems: dict[Address, ConnectionProblem] = {}
+    pool = ThreadPoolExecutor(len(addresses))
+    try:
+        going = {pool.submit(_talk, settings, each, seconds): each for each in addresses}
+        while going:
+            finished, _ = wait(going, return_when=FIRST_COMPLETED)
+            for future in finished:
+                address = going.pop(future)
+                try:
+                    return _reached(settings, address, future.result(), seconds)
+                except ConnectionProblem as problem:
+                    problems[address] = problem
+    finally:
+        pool.shutdown(wait=False, cancel_futures=True)
+    raise _together([problems[address] for address in addresses])
+
+
+def _together(problems: Sequence[ConnectionProblem]) -> ConnectionProblem:
+    if len(problems) == 1:
+        return problems[0]
+    remedies = dict.fromkeys(problem.remedy for problem in problems if problem.remedy)
+    together = ConnectionProblem("could not connect to any broker:", "\n  ".join(remedies))
+    together.message += "".join(f"\n  {problem.message}" for problem in problems)
+    return together
+
+
+def _reached(
+    settings: Settings, first: Address, named: Mapping[int, Address], seconds: float
+) -> ReachableBrokers:
+    """Try what the brokers advertise; raises ConnectionProblem where nothing of it is there."""
+    if not named:
+        return ReachableBrokers(first, named, {})
+    brokers = dict(islice(named.items(), MAX_BROKERS))
+    may_be_link_local = is_link_local(first, seconds)
+
+    def problem(address: Address) -> ConnectionProblem | None:
+        if not may_be_link_local and is_link_local(address, seconds):
+            return ConnectionProblem(f"{address} is a link-local address: not contacted")
+        return None if address == first else _problem(settings, address, seconds)
+
+    pool = ThreadPoolExecutor(len(brokers))
+    tried = {number: pool.submit(problem, address) for number, address in brokers.items()}
+    done = wait(tried.values(), 1.5 * seconds).done  # of several steps, rarely two are slow
+    pool.shutdown(wait=False, cancel_futures=True)
+    late = TimeoutError()
+    problems = {
+        number: trial.result() if trial in done else of_socket(brokers[number], late)
+        for number, trial in tried.items()
+    }
+    unreachable = {number: each for number, each in problems.items() if each}
+    if len(unreachable) == len(brokers):
+        reasons = "; ".join(
+            f"broker {number}: {each.message}" for number, each in unreachable.items()
+        )
+        raise ConnectionProblem(
+            f"the bootstrap broker answers, but the advertised addresses cannot be reached: "
+            f"{reasons}",
+            "Check advertised.listeners, and run kafkalint on a machine where clients run.",
+        )
+    return ReachableBrokers(first, brokers, unreachable, len(named) - len(brokers))
+
+
+def _problem(settings: Settings, address: Address, seconds: float) -> ConnectionProblem | None:
+    """Why a broker is not asked: nothing takes connections there, or what does never answers."""
+    try:
+        reach(address, seconds).close()
+    except OSError as problem:
+        return of_socket(address, problem)
+    try:
+        with BrokerConnection(address, seconds, kafka_clients.context_for(settings)) as wire:
+            wire.learn_versions()
+    except TimeoutError:
+        return of_silence(address)
+    except (OSError, ClosedError, InvalidResponseError):
+        pass  # the requests that fail there tell more
+    return None
+
+
+def _talk(settings: Settings, address: Address, seconds: float) -> Mapping[int, Address]:
+    """The brokers that the one at `address` reports; raises ConnectionProblem."""
+    try:
+        reach(address, seconds).close()  # what fails from here on is not the way there
+    except OSError as problem:
+        raise of_socket(address, problem) from None
+    try:
+        return _Conversation(settings, address, seconds).hold()
+    except TimeoutError:
+        raise of_silence(address) from None
+    except OSError as problem:
+        raise of_socket(address, problem) from None
+    except TokenProblem as problem:
+        raise ConnectionProblem(
+            f"{address}: could not get a token: {problem}",
+            "Check sasl.oauthbearer.token.endpoint.url and its credentials.",
+        ) from None
+    except ConnectionProblem:
+        raise
+    except Exception:  # what decodes an answer fails in any way where that is not one
+        raise ConnectionProblem(f"{address} does not speak the Kafka protocol") from None
+
+
+def _advice_about(mechanism: str, offered: Sequence[str]) -> str:
+    """What to do about a mechanism that is not on offer; never to take a weaker one.
+
+    The offer may come from an attacker who would like the password to be sent.
+    """
+    weaker = _BY_STRENGTH[: _BY_STRENGTH.index(mechanism) + 1] if mechanism in _BY_STRENGTH else ()
+    stronger = [each for each in _BY_STRENGTH if weaker and each in offered and each not in weaker]
+    if stronger:
+        return f"Set sasl.mechanism={stronger[-1]}, with credentials for it."
+    return f"Check the address, and use the port of a listener that accepts {mechanism}."
+
+
+class _Conversation:
+    """The steps with one broker; each failure is reported with its own cause."""
+
+    def __init__(self, settings: Settings, address: Address, seconds: float) -> None:
+        self.settings = settings
+        self.address = address
+        self.seconds = seconds
+        self._briefly = min(1.0, seconds)
+
+    def hold(self) -> Mapping[int, Address]:
+        with self._open() as wire:
+            self._learn_versions(wire)
+            if self.settings.sasl:
+                self._log_in(wire)
+            return self._fetch_brokers(wire)
+
+    def _open(self) -> BrokerConnection:
+        if not self.settings.is_encrypted:
+            return BrokerConnection(self.address, self.seconds)
+        try:
+            return BrokerConnection(
+                self.address, self.seconds, kafka_clients.ssl_context(self.settings.tls)
+            )
+        except ssl.SSLCertVerificationError as problem:
+            raise of_certificate(self.address, self.seconds, problem) from None
+        except (ssl.SSLError, ConnectionError, TimeoutError) as problem:
+            if is_encrypted(self.address, self._briefly, False) is False:
+                raise ConnectionProblem(
+                    f"{self.address} answers in plaintext, but the client expects TLS",
+                    "Use the port of a listener with TLS. If this port should use TLS, check "
+                    "that the broker is what answers there.",
+                ) from None
+            if isinstance(problem, TimeoutError):
+                raise
+            raise self._no_tls(problem) from None
+
+    def _no_tls(self, problem: Exception) -> ConnectionProblem:
+        reason = (getattr(problem, "reason", None) or str(problem)).replace("_", " ").lower()
+        if any(alert in reason for alert in _WANTS_CERTIFICATE):
+            return self._wants_certificate()
+        return ConnectionProblem(
+            f"{self.address}: TLS handshake failed: {reason}",
+            "Check that the listener enables TLS 1.2 or 1.3 (ssl.enabled.protocols, "
+            "ssl.cipher.suites).",
+        )
+
+    def _wants_certificate(self) -> ConnectionProblem:
+        if self.settings.tls.certificates:
+            return ConnectionProblem(
+                f"{self.address} rejects the client certificate",
+                "It must be valid and signed by a CA in the broker's truststore.",
+            )
+        return ConnectionProblem(
+            f"{self.address} requires a client certificate (ssl.client.auth=required)",
+            "Set ssl.keystore.location, with ssl.keystore.password.",
+        )
+
+    def _learn_versions(self, wire: BrokerConnection) -> None:
+        try:
+            versions = wire.learn_versions()
+        except ssl.SSLError as problem:  # TLS 1.3 tells only now what it thinks of a client
+            raise self._no_tls(problem) from None
+        except (ClosedError, InvalidResponseError, ConnectionError, TimeoutError) as problem:
+            if not self.settings.is_encrypted and is_encrypted(self.address, self._briefly, True):
+                protocol = "SASL_SSL" if self.settings.sasl else "SSL (or SASL_SSL)"
+                raise ConnectionProblem(
+                    f"{self.address} expects TLS, but the client connected in plaintext",
+                    f"Set security.protocol={protocol}.",
+                ) from None
+            if isinstance(problem, TimeoutError):
+                raise
+            if self.settings.is_encrypted and isinstance(problem, (ClosedError, ConnectionError)):
+                raise self._wants_certificate() from None
+            raise ConnectionProblem(
+                f"{self.address} is not a Kafka broker",
+                "Check the port: brokers often use 9092 or 9093.",
+            ) from None
+        if METADATA not in versions:
+            raise ConnectionProblem(
+                f"{self.address} is a controller listener, which does not serve topic metadata",
+                "Use the address of a broker.",
+            )
+
+    def _log_in(self, wire: BrokerConnection) -> None:
+        sasl = self.settings.sasl
+        assert sasl is not None
+        try:
+            wire.log_in(self.settings)
+        except SaslRefusedError as refused:
+            raise self._not_let_in(refused, sasl.mechanism) from None
+        except ServerNotTrusted as problem:
+            raise ConnectionProblem(
+                f"{self.address}: {sasl.mechanism} login aborted: {problem.text}",
+                "Check that this is your broker's address, and connect with TLS: another server "
+                "may be impersonating it.",
+            ) from None
+        except (ClosedError, ConnectionError):
+            raise ConnectionProblem(
+                f"{self.address} closes the connection when the {sasl.mechanism} login starts",
+                "Check that the listener on this port uses SASL, and that the user has "
+                "credentials.",
+            ) from None
+
+    def _not_let_in(self, refused: SaslRefusedError, mechanism: str) -> ConnectionProblem:
+        offered = ", ".join(refused.mechanisms)
+        if refused.code == UNSUPPORTED_MECHANISM and refused.mechanisms:
+            return ConnectionProblem(
+                f"{self.address} does not accept {mechanism}; it offers {offered}",
+                _advice_about(mechanism, refused.mechanisms),
+            )
+        if refused.code in (UNSUPPORTED_MECHANISM, ILLEGAL_STATE):
+            return ConnectionProblem(
+                f"the listener at {self.address} does not use SASL",
+                "Use the port of a listener with SASL.",
+            )
+        details = f": {refused.message}" if refused.message else ""
+        return ConnectionProblem(
+            f"{self.address} rejects the login ({mechanism}){details}",
+            "Check the user name and the password or token, and that the user has credentials "
+            "for this mechanism.",
+        )
+
+    def _fetch_brokers(self, wire: BrokerConnection) -> Mapping[int, Address]:
+        try:
+            answer = wire.describe()
+        except (ClosedError, ConnectionError):
+            offered = offered_mechanisms(self.address, self.settings.is_encrypted, self.seconds)
+            if not self.settings.sasl and offered:
+                port = "" if self.settings.is_encrypted else ", and use the port of a TLS listener"
+                raise ConnectionProblem(
+                    f"{self.address} requires a login, by {', '.join(offered)}",
+                    "Set security.protocol=SASL_SSL, sasl.mechanism and sasl.jaas.config" + port,
+                ) from None
+            raise ConnectionProblem(
+                f"{self.address} closes the connection on the first request"
+            ) from None
+        brokers = {each.node_id: Address(each.host or "", each.port) for each in answer.brokers}
+        return {number: each for number, each in brokers.items() if 0 < len(each.host) <= MAX_NAME}

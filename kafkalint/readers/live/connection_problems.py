@@ -1,0 +1,100 @@
+"""Why connections fail, in words, with what to try."""
+
+from __future__ import annotations
+
+import errno
+import ssl
+
+from kafkalint.core.visible import visible
+from kafkalint.readers.live.client.single_connection import Address, UnresolvedError
+from kafkalint.readers.live.probing import offered_tls
+
+EXPIRED, NOT_YET_VALID = 10, 9
+WRONG_NAME = (62, 63, 64)
+_UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.ENETDOWN, errno.EHOSTDOWN)
+
+
+class ConnectionProblem(Exception):
+    """Why no broker is reachable, and what to try; `kind` is as in `snapshot.Refusal`.
+
+    The message is one line: what a server says must not look like advice below it.
+    """
+
+    def __init__(self, message: str, remedy: str = "", kind: str = "error") -> None:
+        super().__init__(message)
+        self.message = visible(message)
+        self.remedy = remedy
+        self.kind = kind
+
+
+def of_socket(address: Address, problem: OSError) -> ConnectionProblem:
+    """Why no connection came about."""
+    if isinstance(problem, UnresolvedError):
+        return ConnectionProblem(
+            f"cannot resolve {address.host} ({problem})",
+            "Check the spelling, and that DNS on this machine knows the name.",
+        )
+    if isinstance(problem, ConnectionRefusedError):
+        return ConnectionProblem(
+            f"{address} refuses connections: nothing listens on this port",
+            "Check the port, and that the broker is running and listens on this address.",
+            "unavailable",
+        )
+    if isinstance(problem, TimeoutError):
+        return ConnectionProblem(
+            f"{address}: connection timed out",
+            "Check the address, firewalls and security groups.",
+            "timeout",
+        )
+    if problem.errno in _UNREACHABLE:
+        return ConnectionProblem(
+            f"cannot reach {address}: {problem.strerror}",
+            "Check routes and VPN on this machine.",
+        )
+    reason = problem.strerror or str(problem) or type(problem).__name__
+    return ConnectionProblem(f"cannot connect to {address}: {reason}")
+
+
+def of_silence(address: Address) -> ConnectionProblem:
+    """Someone takes connections and says nothing."""
+    return ConnectionProblem(
+        f"{address} accepts connections but does not answer",
+        "Check the broker's log: it may hang or be overloaded, or another program may use this "
+        "port.",
+        "timeout",
+    )
+
+
+def of_certificate(
+    address: Address, seconds: float, problem: ssl.SSLCertVerificationError
+) -> ConnectionProblem:
+    """Why a listener's certificate is not accepted."""
+    code = problem.verify_code
+    certificate = next(iter(offered_tls.chain(address, seconds) or ()), None)
+    if code in WRONG_NAME or "ostname mismatch" in str(problem):
+        names = (
+            f": it is valid for {', '.join(certificate.names or (certificate.subject,))}"
+            if certificate
+            else ""
+        )
+        return ConnectionProblem(
+            f"the certificate of {address} is not valid for {address.host}{names}",
+            f"Check that {address} is your broker: another server may be impersonating it. If it "
+            f"is, reissue its certificate for {address.host}.",
+        )
+    if code == EXPIRED:
+        ended = f" on {certificate.not_after[:10]}" if certificate else ""
+        return ConnectionProblem(
+            f"the certificate of {address}, or one in its chain, has expired{ended}",
+            "Renew it. If it should still be valid, check this machine's clock.",
+        )
+    if code == NOT_YET_VALID:
+        return ConnectionProblem(
+            f"the certificate of {address} is not valid yet", "Check this machine's clock."
+        )
+    issuer = f", signed by {certificate.issuer}," if certificate else ""
+    return ConnectionProblem(
+        f"the certificate of {address}{issuer} is not trusted: {problem.verify_message}",
+        "Add the certificate of your CA to ssl.truststore.location (PEM, PKCS12 or JKS) or "
+        "ssl.ca.location. Get it from the CA's operators, not from this connection.",
+    )

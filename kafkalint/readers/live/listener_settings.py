@@ -1,0 +1,32 @@
+"""What a running broker's settings say of listeners."""
+
+from __future__ import annotations
+
+from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints
+from kafkalint.readers.live.snapshot import Broker
+
+
+def setting(broker: Broker, key: str) -> str:
+    """The text of a setting, "" where the broker does not show it."""
+    config = (broker.configs or {}).get(key)
+    return (config.value or "") if config else ""
+
+
+def advertised(broker: Broker) -> tuple[Endpoint, ...]:
+    """The listeners that the broker tells others, or else has."""
+    return endpoints(setting(broker, "advertised.listeners") or setting(broker, "listeners"))
+
+
+def protocols(broker: Broker) -> dict[str, str]:
+    """The protocols of listeners by their names."""
+    pairs = (
+        entry.strip().partition(":")
+        for entry in setting(broker, "listener.security.protocol.map").split(",")
+    )
+    return {name.upper(): protocol.strip().upper() for name, _, protocol in pairs if protocol}
+
+
+def of_controllers(broker: Broker) -> list[str]:
+    """The names of the listeners that only controllers have."""
+    names = setting(broker, "controller.listener.names").split(",")
+    return [name.strip().upper() for name in names if name.strip()]

@@ -1,0 +1,65 @@
+"""A snapshot of a running cluster as the model that files are read into.
+
+    snapshot ─▶ settings   what DescribeConfigs says, as written values and defaults
+             ─▶ nodes      brokers, those that are down, and controllers
+             ─▶ topics     topics with where their replicas are, groups, ACLs
+             ─▶ cloud      who runs it, where a cloud does, and what that one guarantees
+             ─▶ wire       quorum, endpoints, ports: what a cluster tells by running
+
+A value's origin has no file: its logical place is "broker 1 · log.retention.ms".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from kafkalint.core.crashes import notice, skip_crash
+from kafkalint.core.notices import Notice
+from kafkalint.core.values import known
+from kafkalint.model import Cluster
+from kafkalint.readers.live.model import cloud, running_state, topics
+from kafkalint.readers.live.model import nodes as live_nodes
+from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.snapshot import Snapshot
+
+
+def readable_cluster(snapshot: Snapshot, notices: list[Notice]) -> Cluster:
+    """`cluster`, without the fields of `snapshot` that kafkalint crashes at: as if not read."""
+
+    def of(names: Sequence[str]) -> Cluster:
+        return cluster(Snapshot(**{name: getattr(snapshot, name) for name in names}))
+
+    def leave_out(error: BaseException, name: str) -> None:
+        notices.append(notice(error, f"reading the cluster's {name.replace('_', ' ')}"))
+
+    nothing = Cluster("the cluster", place("the cluster"), id="the cluster", platform="live")
+    return skip_crash(of, snapshot.__struct_fields__, nothing, leave_out)
+
+
+def cluster(snapshot: Snapshot) -> Cluster:
+    """The cluster that `snapshot` is of. What it does not know is unknown, and says why."""
+    name = snapshot.cluster_id or ",".join(snapshot.bootstrap) or "the cluster"
+    anchor = place(f"cluster {name}")
+    shown = snapshot.acls is not None or snapshot.authorizer is False
+    refused = running_state.refusal(snapshot, "DescribeAcls") or "ACLs were not read"
+    members, service = live_nodes.nodes(snapshot), cloud.service(snapshot)
+    members = tuple(cloud.with_platform_settings(service, node, snapshot) for node in members)
+    return Cluster(
+        name,
+        anchor,
+        id=name,
+        platform=service or "live",
+        files=(snapshot.config_file,) if snapshot.config_file else (),
+        nodes=members,
+        declared_topics=topics.topics(snapshot),
+        unknown_nodes_reason="" if snapshot.brokers is not None else "the brokers were not read",
+        unknown_topics_reason=topics.unknown_nodes_reason(snapshot),
+        acls=topics.acls(snapshot),
+        unknown_acls_reason="" if shown else refused,
+        unknown_alerts_reason="alerts cannot be read from a cluster",
+        quotas=dict(running_state.quotas(snapshot)),
+        consumer_groups=topics.groups(snapshot),
+        managed=cloud.managed(service, members, anchor),
+        running=running_state.running(snapshot, anchor),
+        metadata={"cluster.id": known(snapshot.cluster_id, anchor)} if snapshot.cluster_id else {},
+    )

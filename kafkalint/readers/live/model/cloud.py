@@ -1,0 +1,84 @@
+"""Clouds that run a cluster, told by the names of its brokers, and what they guarantee.
+
+Names: MSK's bootstrap brokers are below kafka.REGION.amazonaws.com, those of MSK Serverless
+below kafka-serverless.REGION.amazonaws.com, Confluent Cloud's below confluent.cloud, Aiven's
+below aivencloud.com.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.knowledge import platforms
+from kafkalint.model import Managed, Node
+from kafkalint.readers.live.model.nodes import reached
+from kafkalint.readers.live.snapshot import Snapshot
+
+_CLOUDS = (
+    ("msk-serverless", regex(r"\.kafka-serverless\.[a-z0-9-]+\.amazonaws\.com(\.cn)?$")),
+    ("msk", regex(r"\.kafka\.[a-z0-9-]+\.amazonaws\.com(\.cn)?$")),
+    ("confluent-cloud", regex(r"\.confluent\.cloud$")),
+    ("aiven", regex(r"\.aivencloud\.com$")),
+)
+_RETICENT = {
+    "confluent-cloud": "Confluent Cloud shows only some broker settings",
+    "msk-serverless": "MSK Serverless does not show broker settings",
+}
+"""Clouds whose brokers leave out of DescribeConfigs what they keep to themselves."""
+
+
+def service(snapshot: Snapshot) -> str:
+    """The cloud that runs it ("msk", "confluent-cloud"…); "" where the names suggest none."""
+    hosts = [broker.host.lower().rstrip(".") for broker in snapshot.brokers or ()]
+    hosts = hosts or [address.rpartition(":")[0].lower() for address in snapshot.bootstrap]
+    for name, pattern in _CLOUDS:
+        if hosts and all(pattern.search(host) for host in hosts):
+            return name
+    return ""
+
+
+def managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
+    """What is known of how it is run: its brokers say nothing of how it was ordered."""
+    if not name:
+        return None
+    hint = (
+        "only the AWS API shows it: --msk NAME"
+        if name.startswith("msk")
+        else "the brokers do not show it"
+    )
+    open_: Value[Any] = unknown(hint, here)
+    decides = name in _RETICENT  # by itself, how many brokers there are and where
+    ordered: dict[str, Any] = dict.fromkeys(_ORDERED, open_)
+    return Managed(
+        name,
+        unknown_credentials_reason=hint,
+        brokers=absent(here) if decides else known(len([*nodes]), here),
+        zones=absent(here) if decides else open_,
+        **ordered,
+    )
+
+
+_ORDERED = (
+    *("tier", "availability", "encryption_key", "public", "configuration", "monitoring_level"),
+    *("open_monitoring", "logs_delivered", "storage_size", "storage_autoscaling"),
+    *("tiered_storage", "deletion_protection"),
+)
+"""What was ordered from a cloud, of which the brokers say nothing."""
+
+
+def with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
+    """Return the node with the documented settings of a cloud whose brokers do not report them."""
+    why, platform = _RETICENT.get(name), platforms.platform(name)
+    if why is None or platform is None:
+        return node
+    documented = platforms.settings(platform, absent(), absent(), node.anchor)
+    node = replace(node, settings={**documented, **node.settings}, partial=why)
+    number = node.settings.get("node.id", absent()).or_else(None)
+    for broker in snapshot.brokers or ():
+        if str(broker.id) == number:
+            return replace(node, explicit_listeners=(reached(node, broker, snapshot, why),))
+    return node

@@ -1,0 +1,287 @@
+"""Brokers that are there, those that partitions or registrations still name, and controllers."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.record import replace
+from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.model import Directory, Listener, Node
+from kafkalint.readers.live import listener_settings
+from kafkalint.readers.live.model import running_state
+from kafkalint.readers.live.model import settings as live_settings
+from kafkalint.readers.live.model.release import release
+from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.snapshot import Broker, Config, LogDir, QuorumMember, Snapshot
+
+_TWINS = ("node.id", "broker.id")
+ON_LOOPBACK = "it is reached on loopback, possibly through a tunnel"
+
+
+def nodes(snapshot: Snapshot) -> tuple[Node, ...]:
+    """Every node that any response mentions, brokers first, by id."""
+    brokers = {broker.id: _broker(broker, snapshot) for broker in snapshot.brokers or ()}
+    for number in sorted(_named(snapshot) - brokers.keys()):
+        brokers[number] = _lost_broker(number, snapshot)
+    for member in snapshot.quorum.voters if snapshot.quorum else ():
+        if member.id not in brokers:
+            brokers[member.id] = _controller(member, snapshot)
+    return tuple(brokers.values())
+
+
+def _named(snapshot: Snapshot) -> set[int]:
+    """The brokers that hold replicas."""
+    return {
+        number
+        for topic in snapshot.topics or ()
+        for partition in topic.partitions
+        for number in partition.replicas
+    }
+
+
+def _broker(broker: Broker, snapshot: Snapshot) -> Node:
+    name = f"broker {broker.id}"
+    anchor = place(name)
+    is_gone = broker.fenced or broker.id in running_state.abandoned(snapshot)
+    up = Value(not is_gone or _came_back(broker.id, snapshot), (anchor,))
+    settings = {"broker.rack": _rack(broker), "node.id": Value(str(broker.id), (anchor,))}
+    if snapshot.quorum is None:
+        settings["broker.id"] = settings["node.id"]
+    if broker.configs is None:
+        return _reticent(broker, snapshot, settings, up)
+    configs = _without_twin(broker.configs)
+    version = release(name, configs, _newest_level(snapshot))
+    speaker = f"Kafka {version.data}" if version.is_known else "Kafka"
+    node = Node(
+        name,
+        anchor,
+        settings=live_settings.written(name, configs),
+        version=version,
+        host=_host(broker, snapshot),
+        is_up=up,
+        defaults=live_settings.Defaults(name, speaker, configs),
+        overridden_settings=live_settings.overridden_settings(name, configs),
+        changed=live_settings.changed(configs),
+    )
+    if "broker.rack" not in configs and broker.rack:
+        node.settings["broker.rack"] = settings["broker.rack"]
+    if not any(key in configs for key in _TWINS):
+        node.settings["node.id"] = settings["node.id"]
+    return _with_directories(node, broker)
+
+
+def _newest_level(snapshot: Snapshot) -> int:
+    """The newest metadata.version that the brokers support; 0 where none reports it."""
+    feature = (snapshot.features or {}).get("metadata.version")
+    return feature.supported[1] if feature and feature.supported else 0
+
+
+def _without_twin(configs: dict[str, Config]) -> dict[str, Config]:
+    """node.id and broker.id as one of them: Kafka fills in the other one itself."""
+    first, second = (configs.get(key) for key in _TWINS)
+    if first is None or second is None or first.value != second.value:
+        return configs
+    roles = configs.get("process.roles")
+    surplus = "broker.id" if roles is not None and roles.value else "node.id"
+    return {key: config for key, config in configs.items() if key != surplus}
+
+
+def _reticent(
+    broker: Broker, snapshot: Snapshot, settings: dict[str, Value[str]], up: Value[bool]
+) -> Node:
+    """A broker that does not show its settings: what metadata and the connection reveal."""
+    name = f"broker {broker.id}"
+    unconnected = running_state.unconnected(snapshot).get(broker.id, "")
+    why = unconnected or running_state.refusal(snapshot, "DescribeConfigs", name)
+    why = why or "its settings were not read"
+    if broker.fenced:
+        why = "it is not serving requests, so its settings cannot be read"
+    node = Node(
+        name, place(name), partial=why, host=_host(broker, snapshot), is_up=up, defaults=settings
+    )
+    own = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
+    node.settings.update(own)
+    heard = () if unconnected else (reached(node, broker, snapshot, why),)
+    node = replace(
+        node, explicit_listeners=(*heard, _listener("(unknown)", node, why)) if up.data else ()
+    )
+    return _with_directories(node, broker)
+
+
+def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
+    """What a node is: a broker, and a voter where the quorum has it."""
+    quorum = snapshot.quorum
+    listed = running_state.listed_voters(snapshot)
+    voters = [member.id for member in quorum.voters] if quorum else [*listed]
+    if not voters:
+        return {}
+    text = "broker,controller" if number in voters else "broker"
+    return {"process.roles": Value(text, (place(f"broker {number}"),))}
+
+
+def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
+    """A listener of which no more than `known_fields` is known; `why` says why."""
+    fields = ("protocol", "host", "port", "advertised_host", "advertised_port")
+    roles = ("is_controller", "is_inter_broker", "is_client")
+    values: dict[str, Value[Any]] = dict.fromkeys((*fields, *roles), unknown(why, node.anchor))
+    values |= {field: known(data, node.anchor) for field, data in known_fields.items()}
+    return Listener(name, node.anchor, node=node, **values)
+
+
+def reached(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listener:
+    """The listener that kafkalint connected to; `why` says why the rest of it is not known."""
+    spoken = snapshot.security_protocol
+    return _listener(
+        f"{broker.host}:{broker.port}",  # what the broker calls it is not known
+        node,
+        why,
+        advertised_host=broker.host,
+        advertised_port=broker.port,
+        is_controller=False,
+        is_client=True,
+        **({"protocol": spoken} if spoken else {}),
+    )
+
+
+def _rack(broker: Broker) -> Value[str]:
+    origin = place(f"broker {broker.id}", "broker.rack")
+    return Value(broker.rack, (origin,)) if broker.rack else absent(origin)
+
+
+def _host(broker: Broker, snapshot: Snapshot) -> Value[str]:
+    """The machine, by the address under which brokers know each other.
+
+    The advertised address may be a load balancer's, so it identifies a machine only where
+    no two brokers share it.
+    """
+    origin = place(f"broker {broker.id}", "advertised.listeners")
+    own = _between_brokers(broker)
+    shared = Counter(other.host for other in snapshot.brokers or ())
+    host = own or broker.host
+    if is_loopback(host):
+        return unknown(ON_LOOPBACK, origin)
+    if not own and shared[host] > 1:
+        return unknown("several brokers have this address, as behind a load balancer", origin)
+    return known(host, origin) if host else unknown("its address is unknown", origin)
+
+
+def _between_brokers(broker: Broker) -> str:
+    """The host that the broker tells other brokers; "" where its settings do not say."""
+    wanted = listener_settings.setting(broker, "inter.broker.listener.name")
+    wanted = wanted or listener_settings.setting(broker, "security.inter.broker.protocol")
+    for name, host, _ in listener_settings.advertised(broker):
+        if name == wanted.upper():
+            return "" if host in ("", "0.0.0.0", "[::]") else host
+    return ""
+
+
+def _with_directories(node: Node, broker: Broker) -> Node:
+    if broker.log_dirs is None:
+        return node
+    return replace(
+        node, explicit_directories=tuple(_directory(node, seen) for seen in broker.log_dirs)
+    )
+
+
+def _directory(node: Node, seen: LogDir) -> Directory:
+    origin = place(node.name, seen.path)
+    return Directory(
+        seen.path,
+        origin,
+        node=node,
+        path=Value(seen.path, (origin,)),
+        is_offline=Value(bool(seen.error), (origin,)),
+        total=_size(seen.total, seen.path, node),
+        usable=_size(seen.usable, seen.path, node),
+        sizes=seen.sizes,
+    )
+
+
+def _size(number: int | None, path: str, node: Node) -> Value[int]:
+    origin = place(node.name, path)
+    if number is None or number < 0:
+        return unknown("the broker does not report the size of its disks", origin)
+    return Value(number, (origin,))
+
+
+def _lost_broker(number: int, snapshot: Snapshot) -> Node:
+    """A broker that only partitions name: it is down (or its ID was retired)."""
+    name = f"broker {number}"
+    anchor = place(name)
+    up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
+    if snapshot.brokers is None:
+        up = unknown("the brokers were not read", anchor)
+    why = "the broker is down" if up.or_else(True) is False else "its settings were not read"
+    node = Node(name, anchor, partial=why, is_up=up)
+    node.settings["node.id"] = Value(str(number), (anchor,))
+    node.settings["process.roles"] = Value("broker", (anchor,))
+    if up.or_else(True) is False:
+        node = replace(node, explicit_listeners=())  # nothing listens there
+    return node
+
+
+def _came_back(number: int, snapshot: Snapshot) -> bool:
+    """At the second look it was in sync with others again, as after a restart."""
+    look = snapshot.second_look
+    if look is None:
+        return False
+    # Without a leader, the last in-sync replica stays in the ISR although it is gone.
+    return any(number in seen.isr and seen.leader != -1 for seen in look.partitions)
+
+
+def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
+    """A voter that is no broker: clients cannot ask it, but brokers say how they reach it."""
+    name = f"controller {member.id}"
+    anchor = place(name)
+    node = Node(
+        name,
+        anchor,
+        partial="clients cannot read a controller's settings",
+        host=_controller_host(member, snapshot, name),
+        is_up=running_state.is_up(member, snapshot, anchor),
+        version=unknown("controllers do not report their version", anchor),
+    )
+    node.settings["node.id"] = Value(str(member.id), (anchor,))
+    node.settings["process.roles"] = Value("controller", (anchor,))
+    return replace(node, explicit_listeners=tuple(_controller_listeners(node, member, snapshot)))
+
+
+def _controller_host(member: QuorumMember, snapshot: Snapshot, name: str) -> Value[str]:
+    address = running_state.address(member, snapshot)
+    if address is None:
+        return unknown("its address is unknown", place(name))
+    if is_loopback(address[0]):
+        return unknown(ON_LOOPBACK, place(name))
+    return known(address[0], place(name))
+
+
+def _controller_listeners(
+    node: Node, member: QuorumMember, snapshot: Snapshot
+) -> Iterator[Listener]:
+    """The listener over which brokers speak to it, with the protocol that they use."""
+    for broker in snapshot.brokers or ():
+        names = listener_settings.of_controllers(broker)
+        if not names:
+            continue
+        name = names[0]
+        address = running_state.address(member, snapshot)
+        listener = _listener(
+            name,
+            node,
+            node.partial,
+            is_controller=True,
+            is_inter_broker=False,
+            is_client=False,
+            **({"port": address[1]} if address else {}),
+        )
+        nowhere = absent(node.anchor)
+        origin = place(f"broker {broker.id}", "listener.security.protocol.map")
+        mapped = listener_settings.protocols(broker).get(name)
+        protocol: Value[str] = unknown("the protocol of the controllers is unknown", origin)
+        if mapped:
+            protocol = Value(mapped, (origin,), Provenance.DERIVED)
+        yield replace(listener, protocol=protocol, advertised_host=nowhere, advertised_port=nowhere)
+        return

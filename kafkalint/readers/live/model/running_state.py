@@ -1,0 +1,263 @@
+"""What a cluster tells by running: its quorum, features, users, and what its ports answer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import datetime
+from typing import TypeVar
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.core.visible import visible
+from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Running
+from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
+from kafkalint.model.facts.quorum.voters import VOTER
+from kafkalint.readers.live import listener_settings
+from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.snapshot import Certificate as SeenCertificate
+from kafkalint.readers.live.snapshot import OpenPort as SeenPort
+from kafkalint.readers.live.snapshot import Probe, QuorumMember, Refusal, Snapshot
+
+T = TypeVar("T")
+
+NOWHERE = Origin("", None)
+_BROKER = regex(r"broker (-?\d{1,10})")
+
+SNAPSHOTS = (".json", ".yaml")
+"""What a snapshot is kept in, which stands for the client's settings where there are none."""
+
+
+def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> str:
+    """Why `call` gave nothing for `scope`, in words; "" where nothing says that."""
+    for refused in snapshot.refusals:
+        if refused.call == call and (
+            refused.scope in (scope, "cluster") or _counts(refused, scope)
+        ):
+            return f"{refused.call} {refused.outcome}"
+    return ""
+
+
+def _counts(refused: Refusal, scope: str) -> bool:
+    """Its scope is "3 brokers" where "broker 1" is asked about."""
+    kind = scope.partition(" ")[0]
+    return refused.scope.endswith(f"{kind}s")
+
+
+def unconnected(snapshot: Snapshot) -> dict[int, str]:
+    """The unreachable brokers, and why."""
+    return {
+        int(broker[1]): refused.error
+        for refused in snapshot.refusals
+        if refused.call == "Connect" and (broker := _BROKER.fullmatch(refused.scope))
+    }
+
+
+def has_controller(snapshot: Snapshot, here: Origin = NOWHERE) -> Value[bool]:
+    """Whether one answers: brokers have to ask it for the quorum and for reassignments."""
+    if snapshot.quorum is not None or snapshot.reassignments is not None:
+        return known(True, here)
+    silent = {refused.call for refused in snapshot.refusals if refused.kind == "timeout"}
+    if silent.issuperset(("DescribeQuorum", "ListPartitionReassignments")):
+        return known(False, here)
+    return _reported(snapshot, None, "DescribeQuorum", here)
+
+
+def abandoned(snapshot: Snapshot) -> frozenset[int]:
+    """Brokers that refuse connections while no controller is there to take them off the list."""
+    if has_controller(snapshot).or_else(True):
+        return frozenset()
+    refusing = {refused.scope for refused in snapshot.refusals if refused.kind == "unavailable"}
+    return frozenset(n for n in unconnected(snapshot) if f"broker {n}" in refusing)
+
+
+def running(snapshot: Snapshot, here: Origin) -> Running:
+    """What a cluster tells by running, said of the place `here`."""
+    return Running(
+        taken_at=timestamp(snapshot.taken_at),
+        authorizer=_authorizer(snapshot, here),
+        scram_users=_reported(
+            snapshot,
+            None if snapshot.scram_users is None else tuple(u.name for u in snapshot.scram_users),
+            "DescribeUserScramCredentials",
+            here,
+        ),
+        has_quotas=_reported(snapshot, snapshot.quotas, "DescribeClientQuotas", here).map(bool),
+        features={
+            name: Feature(feature.finalized, *(feature.supported or (None, None)))
+            for name, feature in (snapshot.features or {}).items()
+        },
+        has_quorum=snapshot.quorum is not None,
+        has_controller=has_controller(snapshot, here),
+        moving=_reported(
+            snapshot,
+            None if snapshot.reassignments is None else len(snapshot.reassignments),
+            "ListPartitionReassignments",
+            here,
+        ),
+        members=_members(snapshot),
+        endpoints=tuple(_endpoint(probe) for probe in snapshot.probes or ()),
+        ports=tuple(_port(port) for port in snapshot.open_ports or ()),
+        principal=f"User:{snapshot.principal}" if snapshot.principal else "",
+        protocol=snapshot.security_protocol,
+        bootstrap=snapshot.bootstrap,
+        command_config="" if snapshot.config_file.endswith(SNAPSHOTS) else snapshot.config_file,
+        operations=unknown("the permissions of this user were not read", here)
+        if snapshot.authorized_operations is None
+        else known(tuple(name.lower() for name in snapshot.authorized_operations), here),
+    )
+
+
+def quotas(snapshot: Snapshot) -> Iterator[tuple[str, Value[float]]]:
+    """The quotas of clients in bytes a second."""
+    for quota in snapshot.quotas or ():
+        whose = ", ".join(f"{each.type} {each.name or '<default>'}" for each in quota.entity)
+        for key, limit in quota.values.items():
+            if key.endswith("_byte_rate"):
+                yield f"{key} of {whose}", known(limit, place(f"quota {whose} · {key}"))
+
+
+def _authorizer(snapshot: Snapshot, here: Origin) -> Value[bool]:
+    if snapshot.acls is not None and snapshot.authorizer is None:
+        return known(True, here)
+    return _reported(snapshot, snapshot.authorizer, "DescribeAcls", here)
+
+
+def _reported(snapshot: Snapshot, data: T | None, call: str, here: Origin) -> Value[T]:
+    if data is None:
+        return unknown(refusal(snapshot, call) or f"{call} was not requested", here)
+    return known(data, here)
+
+
+def _members(snapshot: Snapshot) -> tuple[Member, ...]:
+    quorum = snapshot.quorum
+    if quorum is None:
+        return ()
+    seen = (*quorum.voters, *quorum.observers)
+    now = _leaders_clock(snapshot)
+    voters = {member.id for member in quorum.voters}
+    return tuple(_member(m, snapshot, m.id in voters, now) for m in seen)
+
+
+def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Member:
+    """`now` is the leader's clock in milliseconds, 0 where it tells no times."""
+    leads = snapshot.quorum is not None and seen.id == snapshot.quorum.leader
+    anchor = place(f"{'voter' if votes else 'observer'} {seen.id}")
+    listens_at = address(seen, snapshot)
+    return Member(
+        str(seen.id),
+        anchor,
+        id=seen.id,
+        is_voter=votes,
+        is_leader=leads,
+        lag=absent(anchor) if seen.lag is None else known(seen.lag, anchor),
+        silent=_seconds_since(seen.last_fetch_ms, now, leads, anchor),
+        behind=_seconds_since(seen.last_caught_up_ms, now, leads, anchor),
+        host=known(listens_at[0], anchor)
+        if listens_at
+        else unknown("its address is unknown", anchor),
+        port=known(listens_at[1], anchor)
+        if listens_at
+        else unknown("its address is unknown", anchor),
+    )
+
+
+def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[bool]:
+    """Whether a voter takes part; unknown where the version of Kafka does not report it."""
+    leads = snapshot.quorum is not None and member.id == snapshot.quorum.leader
+    silent = _seconds_since(member.last_fetch_ms, _leaders_clock(snapshot), leads, anchor)
+    if silent.is_absent:
+        return known(False, anchor)
+    return silent.map(lambda seconds: seconds <= SILENT_SECONDS)
+
+
+def _leaders_clock(snapshot: Snapshot) -> int:
+    """Milliseconds since 1970; 0 where it tells no times."""
+    quorum = snapshot.quorum
+    seen = (*quorum.voters, *quorum.observers) if quorum else ()
+    return max((member.last_fetch_ms or 0 for member in seen), default=0)
+
+
+def _seconds_since(then: int | None, now: int, leads: bool, anchor: Origin) -> Value[float]:
+    if leads:
+        return known(0.0, anchor)
+    if not now:
+        return unknown("this version of Kafka does not report when a voter last fetched", anchor)
+    if not then or then < 0:
+        return absent(anchor)
+    return known(max(0.0, (now - then) / 1000), anchor)
+
+
+def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
+    """Where a voter listens: by the quorum itself, else by the brokers' list of voters."""
+    for endpoint in member.endpoints:
+        return endpoint.host, endpoint.port
+    return listed_voters(snapshot).get(member.id)
+
+
+def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
+    """The voters that a broker's settings list, and where they listen."""
+    for broker in snapshot.brokers or ():
+        listed = listener_settings.setting(broker, "controller.quorum.voters")
+        entries = map(VOTER.match, listed.split(","))
+        if voters := {int(e[1]): (e[2].strip("[]"), int(e[3])) for e in entries if e}:
+            return voters
+    return {}
+
+
+def _endpoint(probe: Probe) -> Endpoint:
+    name = f"{probe.host}:{probe.port}"
+    anchor = place(f"broker {probe.broker}", probe.listener or name)
+    chain = None if probe.chain is None else tuple(_certificate(seen) for seen in probe.chain)
+
+    def or_absent(data: T | None) -> Value[T]:
+        return absent(anchor) if data is None else Value(data, (anchor,))
+
+    return Endpoint(
+        name,
+        anchor,
+        broker=probe.broker,
+        listener=visible(probe.listener or name),
+        protocol=or_absent(probe.protocol),
+        is_reachable=or_absent(probe.reachable),
+        error=probe.error,
+        serves_anonymous=or_absent(probe.accepts_unauthenticated),
+        client_certificate=or_absent(probe.client_certificate),
+        mechanisms=or_absent(probe.sasl_mechanisms),
+        tls_versions=or_absent(probe.tls_versions),
+        ciphers=or_absent(probe.ciphers),
+        chain=or_absent(chain),
+        trust_error=probe.trust_error,
+        matches_host=or_absent(probe.hostname_matches),
+        anonymous_operations=or_absent(
+            probe.anonymous_operations
+            and tuple(name.lower() for name in probe.anonymous_operations)
+        ),
+    )
+
+
+def _certificate(seen: SeenCertificate) -> Certificate:
+    return Certificate(
+        seen.subject,
+        seen.issuer,
+        seen.names,
+        timestamp(seen.not_before),
+        timestamp(seen.not_after),
+        seen.key,
+        seen.signature,
+        seen.self_signed,
+    )
+
+
+def timestamp(text: str) -> float | None:
+    """Seconds since 1970 of a time in ISO 8601; None for what is none."""
+    try:
+        return datetime.fromisoformat(text).timestamp()
+    except ValueError:
+        return None
+
+
+def _port(seen: SeenPort) -> OpenPort:
+    name = f"{seen.host}:{seen.port}"
+    anchor = place(name)
+    answers = absent(anchor) if seen.answers is None else Value(seen.answers, (anchor,))
+    return OpenPort(name, anchor, service=seen.service, answers=answers, detail=seen.detail)

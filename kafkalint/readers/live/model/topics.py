@@ -1,0 +1,210 @@
+"""Topics with where their replicas are and how they are, consumer groups, and ACLs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+from typing import Any
+
+from kafkalint.core.record import replace
+from kafkalint.core.values import Origin, Value, absent, known, unknown
+from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
+from kafkalint.readers.live.model import running_state
+from kafkalint.readers.live.model import settings as live_settings
+from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.snapshot import Acl as SeenAcl
+from kafkalint.readers.live.snapshot import Group, Offset, PartitionHealth, Reassignment, Snapshot
+from kafkalint.readers.live.snapshot import Partition as SeenPartition
+from kafkalint.readers.live.snapshot import Topic as SeenTopic
+
+INTERNAL = frozenset({"__consumer_offsets", "__transaction_state", "__share_group_state"})
+TOPIC_CALLS = ("DescribeTopicPartitions", "Metadata")
+Key = tuple[str, int]
+
+
+def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
+    """Every topic, with its partitions as they were at the last look."""
+    moves = {(move.topic, move.partition): move for move in snapshot.reassignments or ()}
+    second = snapshot.second_look
+    again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
+    looked_twice = second is not None
+    newest = _newest(snapshot)
+    gone, result = running_state.abandoned(snapshot), []
+    for seen in snapshot.topics or ():
+        topic = _topic(seen, snapshot, moves, again, looked_twice)
+        if topic.name in newest:
+            topic = replace(topic, newest=known(newest[topic.name], topic.anchor))
+        if gone:
+            topic = replace(topic, placement=topic.placement.map(partial(_without, gone)))
+        result.append(topic)
+    return tuple(result)
+
+
+def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partition, ...]:
+    """Partitions as they are without brokers that no controller takes off their lists."""
+    return tuple(
+        part._replace(
+            leader=-1 if part.leader in gone else part.leader,
+            in_sync=tuple(n for n in part.in_sync if n not in gone),
+            offline=tuple(n for n in part.replicas if n in gone or n in part.offline),
+            is_stuck=not gone.isdisjoint(part.in_sync),
+        )
+        for part in parts
+    )
+
+
+def unknown_nodes_reason(snapshot: Snapshot) -> str:
+    """Why there may be more topics; "" where these are all."""
+    refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
+    if (reason := next(filter(None, refusals), "")) or snapshot.topics is not None:
+        return reason
+    return "the topics were not read"
+
+
+def _topic(
+    seen: SeenTopic,
+    snapshot: Snapshot,
+    moves: dict[Key, Reassignment],
+    again: dict[Key, PartitionHealth],
+    looked_twice: bool,
+) -> Topic:
+    owner = f"topic {seen.name}"
+    anchor = place(owner)
+    parts = tuple(
+        [
+            _partition(
+                part, moves.get((seen.name, part.id)), again.get((seen.name, part.id)), looked_twice
+            )
+            for part in seen.partitions
+        ]
+    )
+    rf = min([len(set(part.replicas).difference(part.removing)) for part in parts], default=0)
+    configs = seen.configs
+    return Topic(
+        seen.name,
+        anchor,
+        partitions=known(len(parts), anchor) if parts else _unseen(snapshot, owner),
+        replicas=known(rf, anchor) if parts else _unseen(snapshot, owner),
+        settings=live_settings.values(owner, live_settings.of_topic(configs or {})),
+        kind="internal" if seen.name in INTERNAL else "declared",
+        placement=Value(parts, (anchor,)) if parts else _unseen(snapshot, owner),
+        producer_ids=absent() if seen.producer_ids is None else known(seen.producer_ids, anchor),
+        defaults=live_settings.Defaults(owner, "Kafka", configs) if configs is not None else None,
+    )
+
+
+def _unseen(snapshot: Snapshot, owner: str) -> Value[Any]:
+    refusals = (running_state.refusal(snapshot, call, owner) for call in TOPIC_CALLS)
+    reason = next(filter(None, refusals), "its partitions were not read")
+    return unknown(reason, place(owner))
+
+
+def _partition(
+    seen: SeenPartition,
+    move: Reassignment | None,
+    later: PartitionHealth | None,
+    looked_twice: bool,
+) -> Partition:
+    """As it was at the second look; settled where its health was the same at the first."""
+    adding = move.adding if move else ()
+    awaited = {*seen.replicas}.difference(adding)
+    unwell = (seen.leader == -1, not awaited.issubset(seen.isr))
+    leader, isr = (later.leader, later.isr) if later else (seen.leader, seen.isr)
+    then = (leader == -1, not awaited.issubset(isr)) if later else (False, False)
+    return Partition(
+        seen.id,
+        leader,
+        seen.replicas,
+        isr,
+        eligible=seen.elr or (),
+        offline=seen.offline,
+        reassigning=move is not None,
+        settled=unwell == then or not looked_twice,
+        adding=adding,
+        removing=move.removing if move else (),
+    )
+
+
+def groups(snapshot: Snapshot) -> tuple[ConsumerGroup, ...]:
+    """The groups that read: Connect's workers and such have no offsets and are none."""
+    return tuple(_group(group) for group in snapshot.groups or () if _reads(group))
+
+
+def _reads(group: Group) -> bool:
+    return group.protocol_type in ("", "consumer", "share", "streams") or bool(group.offsets)
+
+
+def _group(group: Group) -> ConsumerGroup:
+    anchor = place(f"group {group.id}")
+
+    def or_unknown(data: Any, what: str) -> Value[Any]:
+        return unknown(f"{what} not read", anchor) if data is None else known(data, anchor)
+
+    offsets = group.offsets or ()
+    return ConsumerGroup(
+        group.id,
+        anchor,
+        state=or_unknown(group.state.lower() or None, "its state was"),
+        protocol=or_unknown(group.type.lower() or None, "its type was"),
+        members=or_unknown(
+            None if group.members is None else len(group.members), "its members were"
+        ),
+        lag=_sums(anchor, [(o.topic, o.lag) for o in offsets]),
+        written=_sums(anchor, [(o.topic, o.end) for o in offsets]),
+        near_start=_sums(anchor, [(o.topic, o.lag) for o in offsets if _is_near_start(o)]),
+    )
+
+
+def _is_near_start(offset: Offset) -> bool:
+    """Whether the next records to be deleted are ones that the group has not read."""
+    if offset.end is None or not offset.start or offset.committed >= offset.end:
+        return False
+    return (offset.committed - offset.start) * 4 < offset.end - offset.start
+
+
+def _newest(snapshot: Snapshot) -> dict[str, float]:
+    """The latest timestamps in the topics that groups read."""
+    newest: dict[str, float] = {}
+    for group in snapshot.groups or ():
+        for offset in group.offsets or ():
+            if offset.newest_ms is not None:
+                seconds = offset.newest_ms / 1000
+                newest[offset.topic] = max(seconds, newest.get(offset.topic, 0.0))
+    return newest
+
+
+def _sums(anchor: Origin, numbers: Iterable[tuple[str, int | None]]) -> dict[str, Value[int]]:
+    """Records by topic; unknown where the end of one partition is."""
+    sums: dict[str, Value[int]] = {}
+    for topic, number in sorted(numbers, key=lambda pair: pair[0]):
+        before = sums.get(topic, known(0, anchor))
+        if number is None or before.is_unknown:
+            sums[topic] = unknown("the end offset of a partition is unknown", anchor)
+        else:
+            sums[topic] = known(before.data + max(number, 0), anchor)
+    return sums
+
+
+def acls(snapshot: Snapshot) -> tuple[Acl, ...]:
+    return tuple(_acl(seen) for seen in snapshot.acls or ())
+
+
+def _acl(seen: SeenAcl) -> Acl:
+    words = {
+        "principal": seen.principal,
+        "permission": seen.permission.lower(),
+        "operation": seen.operation.lower(),
+        "resource_type": seen.resource_type.lower(),
+        "resource_name": seen.resource_name,
+        "pattern": seen.pattern_type.lower(),
+        "host": seen.host,
+    }
+    prefix = "prefix " if words["pattern"] == "prefixed" else ""
+    name = (
+        f"{words['permission']} {seen.principal} {words['operation']} "
+        f"{words['resource_type']} {prefix}{seen.resource_name}"
+    )
+    if seen.host != "*":
+        name += f" from {seen.host}"
+    anchor = place(f"ACL {name}")
+    return Acl(name, anchor, **{key: known(text, anchor) for key, text in words.items()})

@@ -1,0 +1,67 @@
+"""What listeners answer, tried from where the audit runs.
+
+The brokers' settings name the addresses, of which only those on the brokers' own hosts are
+tried (`contacts`). Probes change nothing and show no credentials, not even a certificate.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.client.contacts import MAX_PORTS, probeable
+from kafkalint.readers.live.client.single_connection import Address
+from kafkalint.readers.live.snapshot import Broker, OpenPort, Probe, Refusal, Snapshot
+
+SECONDS = 3.0
+THREADS = 16
+NAMED = 3  # addresses in a notice
+
+
+def probe(brokers: Sequence[Broker], settings: Settings, seconds: float) -> Snapshot:
+    """What the listeners and operators' ports of `brokers` answer; each step within `seconds`."""
+    from kafkalint.readers.live.probing import operator_ports, probed_listener, targets
+
+    listeners = targets.listeners(brokers, settings.protocol)
+    zookeepers = targets.zookeepers(brokers)
+    jmx = targets.jmx(listeners)
+    addresses = [
+        *(target.address for target in listeners),
+        *zookeepers,
+        *(address for _, address in jmx),
+    ]
+    hosts = [Address(broker.host, broker.port) for broker in brokers]
+    allowed = probeable(addresses, Address.of(settings.bootstrap[0]), hosts, seconds)
+    with ThreadPoolExecutor(THREADS) as pool:
+        probes = [
+            pool.submit(probed_listener.probe, target, settings, seconds)
+            for target in listeners
+            if target.address in allowed
+        ]
+        others = [
+            pool.submit(operator_ports.zookeeper, each, seconds)
+            for each in zookeepers
+            if each in allowed
+        ]
+        others += [
+            pool.submit(operator_ports.jmx, broker, each, seconds)
+            for broker, each in jmx
+            if each in allowed
+        ]
+        tried: list[Probe] = [future.result() for future in probes]
+        answered: list[OpenPort] = [future.result() for future in others]
+    named = (*(target.address for target in listeners), *zookeepers)
+    left_out = [address for address in dict.fromkeys(named) if address not in allowed]
+    return Snapshot(
+        probes=tuple(tried), open_ports=tuple(answered), refusals=tuple(_refusals(left_out))
+    )
+
+
+def _refusals(left_out: Sequence[Address]) -> Iterator[Refusal]:
+    if left_out:
+        named = ", ".join(map(str, left_out[:NAMED]))
+        more = f" and {len(left_out) - NAMED} more" if len(left_out) > NAMED else ""
+        reason = f"only broker hosts are probed, up to {MAX_PORTS} ports each"
+        text = f"not probed: {named}{more} ({reason})"
+        yield Refusal("Probe", "cluster", "limit", text, count=len(left_out))

@@ -1,0 +1,145 @@
+"""One listener, asked who it is and whom it serves."""
+
+from __future__ import annotations
+
+import ssl
+from typing import NamedTuple
+
+from kafka.protocol.admin import DescribeClusterRequest
+from kafka.protocol.metadata import MetadataRequest
+from msgspec.structs import replace
+
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.client.single_connection import (
+    Address,
+    BrokerConnection,
+    ClosedError,
+    InvalidResponseError,
+    reach,
+    trusting_context,
+)
+from kafkalint.readers.live.collection.cluster_state import operation_names
+from kafkalint.readers.live.connection_problems import of_socket
+from kafkalint.readers.live.probing import offered_tls
+from kafkalint.readers.live.probing.targets import Target
+from kafkalint.readers.live.snapshot import Probe
+
+_ENCRYPTED = frozenset({"SSL", "SASL_SSL"})
+_SASL = frozenset({"SASL_PLAINTEXT", "SASL_SSL"})
+_UNKNOWN_MECHANISM = 33
+_SILENCE = (TimeoutError, ClosedError, InvalidResponseError, ssl.SSLError, OSError)
+
+
+def probe(target: Target, settings: Settings, seconds: float) -> Probe:
+    """What the listener answers; raises nothing."""
+    result = Probe(target.broker, target.address.host, target.address.port, target.listener)
+    try:
+        reach(target.address, seconds).close()
+    except OSError as problem:
+        return replace(result, reachable=False, error=of_socket(target.address, problem).message)
+    result = replace(result, reachable=True)
+    encrypted = is_encrypted(target.address, seconds, target.protocol in _ENCRYPTED)
+    if encrypted is None:
+        return replace(result, error="it speaks neither the Kafka protocol nor TLS")
+    if encrypted:
+        result = _with_encryption(result, target.address, settings, seconds)
+    return _with_login(result, target, encrypted, seconds)
+
+
+def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | None:
+    """Whether TLS is spoken there, tried first if expected; None for neither that nor Kafka."""
+    for encrypted in (is_expected, not is_expected):
+        context = trusting_context() if encrypted else None
+        try:
+            with BrokerConnection(address, seconds, context) as wire:
+                wire.learn_versions()
+            return encrypted
+        except ssl.SSLError as problem:
+            if encrypted and "alert" in str(problem).lower():
+                return True  # it says in TLS what it wants, such as a certificate
+        except _SILENCE:
+            continue
+    return None
+
+
+def _with_encryption(result: Probe, address: Address, settings: Settings, seconds: float) -> Probe:
+    taken = offered_tls.accepted(address, seconds)
+    trust = offered_tls.trust(address, settings, seconds)
+    return replace(
+        result,
+        tls_versions=taken.versions,
+        ciphers=taken.ciphers,
+        chain=offered_tls.chain(address, seconds),
+        trusted=trust.trusted,
+        trust_error=trust.error,
+        hostname_matches=trust.matches_host,
+    )
+
+
+def _with_login(result: Probe, target: Target, encrypted: bool, seconds: float) -> Probe:
+    """Whom it serves that shows nothing: no certificate, no name, no password."""
+    mechanisms = offered_mechanisms(target.address, encrypted, seconds)
+    if mechanisms is not None:
+        protocol = "SASL_SSL" if encrypted else "SASL_PLAINTEXT"
+        result = replace(result, protocol=protocol, sasl_mechanisms=mechanisms)
+        return replace(result, accepts_unauthenticated=False)
+    protocol = "SSL" if encrypted else "PLAINTEXT"
+    if target.protocol in _SASL:
+        return replace(result, protocol=target.protocol)
+    service = _serves(target.address, encrypted, seconds)
+    return replace(
+        result,
+        protocol=protocol,
+        accepts_unauthenticated=service.serves_anonymous,
+        client_certificate="required" if service.wants_certificate else None,
+        anonymous_operations=service.operations,
+    )
+
+
+def offered_mechanisms(address: Address, encrypted: bool, seconds: float) -> tuple[str, ...] | None:
+    """Those on offer, where the listener wants a login; None where it does not."""
+    try:
+        with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
+            wire.learn_versions()
+            code, offered = wire.offered_mechanisms()
+    except _SILENCE:
+        return None
+    return offered if code == _UNKNOWN_MECHANISM and offered else None
+
+
+class _Service(NamedTuple):
+    """Whether an anonymous client is served or needs a certificate, and what it may do."""
+
+    serves_anonymous: bool | None
+    wants_certificate: bool = False
+    operations: tuple[str, ...] | None = None
+
+
+def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
+    """The outcome of a real request from an anonymous client."""
+    try:
+        with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
+            known = wire.learn_versions()
+            wire.fetch(MetadataRequest(topics=[], allow_auto_topic_creation=False))
+            return _Service(True, operations=_operations(wire, known))
+    except ssl.SSLError as problem:
+        wants = "certificate" in str(problem).lower() or "handshake failure" in str(problem).lower()
+        return _Service(False, True) if wants else _Service(None)
+    except (ClosedError, ConnectionResetError, BrokenPipeError):
+        return _Service(False)
+    except _SILENCE:
+        return _Service(None)
+
+
+def _operations(
+    wire: BrokerConnection, known: dict[int, tuple[int, int]]
+) -> tuple[str, ...] | None:
+    """The cluster operations allowed anonymously; None if not reported (before Kafka 2.8)."""
+    request = DescribeClusterRequest(include_cluster_authorized_operations=True)
+    if request.API_KEY not in known:
+        return None
+    try:
+        answer = wire.fetch(request)
+    except _SILENCE:
+        return None
+    return None if answer.error_code else operation_names(answer.authorized_operations)

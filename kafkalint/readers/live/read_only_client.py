@@ -1,0 +1,238 @@
+"""Asks a cluster, and can do nothing but ask.
+
+Only requests that are named here leave this module: each of them reads. (FindCoordinator is
+not among them, as a broker creates `__consumer_offsets` to answer it: the broker that lists a group
+is its coordinator.)
+"""
+
+from __future__ import annotations
+
+import time
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import suppress
+from copy import copy
+from enum import IntEnum
+from itertools import count
+from threading import Semaphore
+from typing import Any
+
+import kafka.errors as kafka_errors
+from kafka.admin import ACLOperation
+from kafka.protocol.api_key import ApiKey
+from kafka.protocol.broker_version_data import BrokerVersionData
+
+from kafkalint.readers.live.client import kafka_clients
+from kafkalint.readers.live.client.connection_settings import Settings
+from kafkalint.readers.live.client.single_connection import (
+    Address,
+    BrokerConnection,
+    ClosedError,
+    InvalidResponseError,
+)
+
+READING = frozenset(
+    {
+        "ApiVersions",
+        "ConsumerGroupDescribe",
+        "DescribeAcls",
+        "DescribeClientQuotas",
+        "DescribeCluster",
+        "DescribeConfigs",
+        "DescribeGroups",
+        "DescribeLogDirs",
+        "DescribeProducers",
+        "DescribeQuorum",
+        "DescribeTopicPartitions",
+        "DescribeUserScramCredentials",
+        "ListGroups",
+        "ListOffsets",
+        "ListPartitionReassignments",
+        "Metadata",
+        "OffsetFetch",
+    }
+)
+AT_ONCE = 2  # requests that one broker is asked at the same time: one answers while one is read
+THREADS = 32
+GIVE_UP = 2  # requests of a kind that a broker leaves without an answer, until it is not asked more
+TRIED = 3  # brokers, for what any of them knows
+MEDIATORS = 2  # brokers that are asked for what the controller knows
+MAX_BYTES = 128 << 20  # that are read of a cluster: a million partitions take less
+
+
+class Reader:
+    """Asks brokers, each answer under a timeout; safe to use from several threads.
+
+    Making one connects to the first address of `settings`, and raises what that does. Beside
+    it only `brokers` are contacted, whatever the metadata names.
+    """
+
+    def __init__(
+        self,
+        settings: Settings,
+        deadline: float,
+        call_seconds: float,
+        brokers: Mapping[int, Address],
+    ) -> None:
+        self._settings = settings
+        self._deadline = deadline
+        self._call_seconds = call_seconds
+        self.brokers = brokers
+        self.of_other_clusters: set[Address] = set()
+        self._first = Address.of(settings.bootstrap[0])
+        self._idle: defaultdict[Address, list[BrokerConnection]] = defaultdict(list)
+        self._rooms = {each: Semaphore(AT_ONCE) for each in (self._first, *brokers.values())}
+        self._silences: Counter[tuple[Address, str]] = Counter()
+        self._size = 0
+        self._is_closed = False
+        self._cluster_id: str | None = None
+        wire = self._connected(self._first)
+        self._versions = wire.versions
+        self._idle[self._first].append(wire)
+
+    def close(self) -> None:
+        """End all connections, those that still wait for an answer as soon as they have it."""
+        self._is_closed = True
+        for idle in [*self._idle.values()]:
+            while idle:
+                idle.pop().close()
+
+    @property
+    def seconds_left(self) -> float:
+        """How long everything together may still take."""
+        return max(0.05, self._deadline - time.monotonic())
+
+    @property
+    def _seconds_for_a_call(self) -> float:
+        return min(self._call_seconds, self.seconds_left)
+
+    def speaks(self, name: str, version: int = 0) -> bool:
+        """Whether the cluster knows a request, in that version or a later one."""
+        return any(
+            called(ApiKey, key) == name and newest >= version
+            for key, (_, newest) in self._versions.items()
+        )
+
+    def fetch(self, request: Any, broker: int | None = None) -> Any:
+        """The answer of `broker`, or of any; raises what is wrong with it."""
+        answer = self._answer(broker, request)
+        if isinstance(answer, BaseException):
+            raise answer
+        return answer
+
+    def fetch_all(self, requests: Sequence[tuple[int | None, Any]]) -> list[Any]:
+        """The answers in order, an exception where there is none; brokers are asked at once."""
+        if not requests:
+            return []
+        targets = {broker for broker, _ in requests}
+        at_once = AT_ONCE * len(self.brokers if None in targets else targets)
+        with ThreadPoolExecutor(min(THREADS, max(1, at_once))) as pool:
+            return list(pool.map(self._answer, *zip(*requests, strict=True), count()))
+
+    def fetch_of_controller(self, request: Any) -> Any:
+        """The answer of the controller, by way of brokers; raises what is wrong with it.
+
+        A broker waits for a controller that is gone, so several are asked at once.
+        """
+        if not self.speaks(_name_of(request)):
+            raise kafka_errors.UnsupportedVersionError
+        error: BaseException = kafka_errors.NodeNotReadyError()
+        pool = ThreadPoolExecutor(MEDIATORS)
+        try:
+            addresses = self._addresses(None)[:MEDIATORS]
+            futures = [pool.submit(self._fetch_at, address, request) for address in addresses]
+            for finished in as_completed(futures):
+                if (problem := finished.exception()) is None:
+                    return finished.result()
+                error = problem
+        finally:
+            pool.shutdown(wait=False, cancel_futures=True)
+        raise error
+
+    def _addresses(self, broker: int | None, turn: int = 0) -> list[Address]:
+        """Where `broker` is; where any will do, some, from the one on whose `turn` it is."""
+        if broker is not None:
+            return [self.brokers[broker]] if broker in self.brokers else []
+        known = list(dict.fromkeys((self._first, *self.brokers.values())))
+        return [known[(turn + more) % len(known)] for more in range(min(TRIED, len(known)))]
+
+    def _answer(self, broker: int | None, request: Any, turn: int = 0) -> Any:
+        """The answer, or what is wrong with it; where any broker will do, others are tried."""
+        name = _name_of(request)
+        error: Exception = kafka_errors.NodeNotReadyError()
+        for address in self._addresses(broker, turn):
+            if self._silences[address, name] >= GIVE_UP:
+                error = TimeoutError()
+                continue
+            if not self._rooms[address].acquire(timeout=self.seconds_left):
+                return TimeoutError()
+            try:
+                return self._fetch_at(address, request)
+            except kafka_errors.IncompatibleBrokerVersion as problem:
+                return problem
+            except TimeoutError as problem:
+                self._silences[address, name] += 1
+                error = problem
+            except Exception as problem:  # garbage on the wire makes any kind of them
+                error = problem
+            finally:
+                self._rooms[address].release()
+        return error
+
+    def _fetch_at(self, address: Address, request: Any) -> Any:
+        if _name_of(request) not in READING:
+            raise ValueError(f"{_name_of(request)} is not a read-only request")
+        with suppress(IndexError, ClosedError, ConnectionError):  # it may have ended meanwhile
+            return self._exchange(self._idle[address].pop(), request)
+        return self._exchange(self._connected(address), request)
+
+    def _connected(self, address: Address) -> BrokerConnection:
+        settings, seconds = self._settings, self._seconds_for_a_call
+        context = kafka_clients.context_for(settings)
+        wire = BrokerConnection(address, seconds, context, settings.client_id)
+        try:
+            wire.learn_versions()
+            if settings.sasl:
+                wire.log_in(settings)
+            cluster_id = getattr(wire.describe(), "cluster_id", None)
+            if address == self._first:
+                self._cluster_id = cluster_id
+            elif cluster_id != self._cluster_id:  # a hostile broker may name those of others
+                self.of_other_clusters.add(address)
+                raise InvalidResponseError("from a broker of another cluster")
+        except BaseException:
+            wire.close()
+            raise
+        return wire
+
+    def _exchange(self, wire: BrokerConnection, request: Any) -> Any:
+        """The answer to a request; the connection is kept for others if all went well."""
+        request = copy(request)
+        try:
+            request.API_VERSION = BrokerVersionData((0,), wire.versions).api_version(request)
+            wire.allow(self._seconds_for_a_call)
+            before = wire.size
+            answer = wire.fetch(request)
+            self._size += wire.size - before
+            if self._size > MAX_BYTES:
+                raise InvalidResponseError(f"the cluster describes more than {MAX_BYTES >> 20} MiB")
+        except BaseException:
+            wire.close()
+            raise
+        self._idle[wire.address].append(wire)
+        if self._is_closed:
+            self.close()
+        return answer
+
+
+def _name_of(request: Any) -> str:
+    return type(request).__name__.removesuffix("Request")
+
+
+def called(kind: type[IntEnum], number: int) -> str:
+    """Kafka's name for a number of its protocol; the number where it has come since."""
+    try:
+        return kind(number).name
+    except ValueError:
+        return "TWO_PHASE_COMMIT" if (kind, number) == (ACLOperation, 15) else str(number)

@@ -1,0 +1,392 @@
+"""All that was read of a running cluster, as plain data that can be kept and judged again.
+
+`None` always means that a fact is not known: its call was refused, is not in that version of Kafka,
+or took too long; `Snapshot.refusals` says which. Names of enumerations are Kafka's own ("TOPIC").
+Times are milliseconds since 1970, or ISO 8601 in UTC. Secrets are never in a snapshot.
+"""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+import msgspec
+
+from kafkalint.knowledge.secrets.detection import LONGEST
+
+VERSION = 1
+Text = Annotated[str, msgspec.Meta(max_length=LONGEST)]
+
+
+class Plain(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknown_fields=False):
+    """Fixed plain data; in JSON what is as it is by default is left out."""
+
+
+class Synonym(Plain, frozen=True):
+    """One of the places that a setting can come from, as DescribeConfigs lists them."""
+
+    name: Text
+    value: Text | None
+    source: Text
+
+
+class Config(Plain, frozen=True):
+    """The value that a setting has in a running broker, for a topic or a group.
+
+    `value` is None where Kafka has none and where it is `sensitive`. `source` is
+    "DYNAMIC_TOPIC_CONFIG", "DYNAMIC_BROKER_CONFIG" (of one broker),
+    "DYNAMIC_DEFAULT_BROKER_CONFIG" (of all brokers), "STATIC_BROKER_CONFIG" (the broker's own
+    file), "DEFAULT_CONFIG" or "GROUP_CONFIG". `synonyms` are all places that say something,
+    the one that counts first; empty where only Kafka's default does.
+    """
+
+    value: Text | None
+    source: Text = "DEFAULT_CONFIG"
+    sensitive: bool = False
+    read_only: bool = False
+    synonyms: tuple[Synonym, ...] = ()
+
+
+class LogDir(Plain, frozen=True):
+    """A log directory; sizes in bytes, those of the disk None before Kafka 3.3.
+
+    `error` is Kafka's name of what is wrong, `size` that of all replicas; `sizes` has the largest
+    and those of Kafka's own topics, by folder ("orders-0").
+    """
+
+    path: Text
+    error: Text = ""
+    total: int | None = None
+    usable: int | None = None
+    size: int | None = None
+    replicas: int | None = None
+    sizes: dict[Text, int] = {}
+
+
+class Broker(Plain, frozen=True):
+    """A broker that is registered; `fenced` brokers serve nothing (None before Kafka 4.0).
+
+    `api_versions` holds, by the name of each API, the oldest and the newest version that it
+    speaks. `configs` are its own view; `logger_levels` is not read.
+    """
+
+    id: int
+    host: Text = ""
+    port: int = 0
+    rack: Text | None = None
+    fenced: bool | None = None
+    configs: dict[Text, Config] | None = None
+    log_dirs: tuple[LogDir, ...] | None = None
+    api_versions: dict[Text, tuple[int, int]] | None = None
+
+
+class Endpoint(Plain, frozen=True):
+    """Where a controller listens."""
+
+    listener: Text
+    host: Text
+    port: int
+
+
+class QuorumMember(Plain, frozen=True):
+    """A voter or an observer of the metadata quorum.
+
+    `log_end_offset` is -1 where the leader has not heard of it; `lag` is the leader's end less
+    it. The times are when it last fetched, and when it last had all; None where never or where
+    the version of Kafka does not report them.
+    """
+
+    id: int
+    directory_id: Text = ""
+    log_end_offset: int = -1
+    lag: int | None = None
+    last_fetch_ms: int | None = None
+    last_caught_up_ms: int | None = None
+    endpoints: tuple[Endpoint, ...] = ()
+
+
+class Quorum(Plain, frozen=True):
+    """The KRaft metadata quorum, as its leader sees it; None in a snapshot with ZooKeeper."""
+
+    leader: int
+    epoch: int
+    high_watermark: int
+    voters: tuple[QuorumMember, ...]
+    observers: tuple[QuorumMember, ...] = ()
+
+
+class Feature(Plain, frozen=True):
+    """A feature of the cluster ("metadata.version", "kraft.version"): levels, oldest and newest.
+
+    `finalized` is the level that all nodes work at, None where the feature is not in use.
+    """
+
+    finalized: int | None = None
+    supported: tuple[int, int] | None = None
+
+
+class Partition(Plain, frozen=True):
+    """A partition; `leader` is -1 where it has none.
+
+    `replicas` are in the order of preference. `elr` are the eligible leader replicas and
+    `last_known_elr` those before, None where the cluster does not keep them. `offline` are the
+    replicas whose broker or log directory does not serve.
+    """
+
+    id: int
+    leader: int
+    replicas: tuple[int, ...]
+    isr: tuple[int, ...]
+    elr: tuple[int, ...] | None = None
+    last_known_elr: tuple[int, ...] | None = None
+    offline: tuple[int, ...] = ()
+
+
+class Topic(Plain, frozen=True):
+    """A topic; `configs` holds every topic-level key, with the source of its value.
+
+    `readable`: the audit's user has Read on it. Only then is `producer_ids` known, the number of
+    idempotent and transactional producers whose state its leaders keep.
+    """
+
+    name: Text
+    id: Text = ""
+    internal: bool = False
+    partitions: tuple[Partition, ...] = ()
+    configs: dict[Text, Config] | None = None
+    readable: bool = False
+    producer_ids: int | None = None
+
+
+class Member(Plain, frozen=True):
+    """A member of a group; `assignment` holds partitions by topic."""
+
+    id: Text
+    client_id: Text = ""
+    host: Text = ""
+    instance_id: Text | None = None
+    assignment: dict[Text, tuple[int, ...]] = {}
+
+
+class Offset(Plain, frozen=True):
+    """How far a group is in a partition.
+
+    `committed` is the next record it will read, `end` the offset after the partition's last
+    record (None where it is not known), `lag` what lies between. `start` is the oldest record
+    that is left, `newest_ms` the latest timestamp of any.
+    """
+
+    topic: Text
+    partition: int
+    committed: int
+    end: int | None = None
+    lag: int | None = None
+    start: int | None = None
+    newest_ms: int | None = None
+
+
+class Group(Plain, frozen=True):
+    """A group: `type` "classic", "consumer", "share" or "streams", "" where not told.
+
+    `state` as Kafka says ("STABLE", "EMPTY", "DEAD", "PREPARING_REBALANCE"…), "" where not
+    told; `protocol_type` is "consumer" for consumers, "connect" for Connect's workers.
+    """
+
+    id: Text
+    state: Text = ""
+    type: Text = ""
+    protocol_type: Text = ""
+    protocol: Text = ""
+    coordinator: int | None = None
+    members: tuple[Member, ...] | None = None
+    offsets: tuple[Offset, ...] | None = None
+
+
+class Acl(Plain, frozen=True):
+    """An access control entry."""
+
+    resource_type: Text  # "TOPIC", "GROUP", "CLUSTER", "TRANSACTIONAL_ID", "USER"…
+    resource_name: Text
+    pattern_type: Text  # "LITERAL", "PREFIXED"
+    principal: Text  # "User:alice"
+    host: Text  # "*"
+    operation: Text  # "READ", "ALL"…
+    permission: Text  # "ALLOW", "DENY"
+
+
+class ScramCredential(Plain, frozen=True):
+    """That a user has a SCRAM credential, without the credential."""
+
+    mechanism: Text  # "SCRAM-SHA-512"
+    iterations: int
+
+
+class ScramUser(Plain, frozen=True):
+    """A user with SCRAM credentials that the cluster keeps."""
+
+    name: Text
+    credentials: tuple[ScramCredential, ...] = ()
+
+
+class QuotaEntity(Plain, frozen=True):
+    """Whom a quota is for: `type` "user", "client-id" or "ip"; `name` None for the default."""
+
+    type: Text
+    name: Text | None
+
+
+class Quota(Plain, frozen=True):
+    """Client quotas: `values` by key ("producer_byte_rate": bytes a second)."""
+
+    entity: tuple[QuotaEntity, ...]
+    values: dict[Text, float]
+
+
+class Reassignment(Plain, frozen=True):
+    """A partition whose replicas are being moved."""
+
+    topic: Text
+    partition: int
+    replicas: tuple[int, ...]
+    adding: tuple[int, ...] = ()
+    removing: tuple[int, ...] = ()
+
+
+class PartitionHealth(Plain, frozen=True):
+    """How a partition was at a second look."""
+
+    topic: Text
+    partition: int
+    leader: int
+    isr: tuple[int, ...]
+
+
+class HealthRecheck(Plain, frozen=True):
+    """A second, short sample of the health of partitions, `seconds` after the first.
+
+    It holds those partitions that had no leader or not all replicas in sync at the first or at
+    the second look; all others were healthy both times. A fault both here and in `Snapshot.topics`
+    lasts; what differs is a moment.
+    """
+
+    seconds: float
+    partitions: tuple[PartitionHealth, ...] = ()
+
+
+class Certificate(Plain, frozen=True):
+    """A certificate that a listener shows; `names` are its DNS names and IP addresses."""
+
+    subject: Text
+    issuer: Text
+    names: tuple[Text, ...] = ()
+    not_before: Text = ""  # ISO 8601, UTC
+    not_after: Text = ""
+    key: Text = ""  # "RSA 2048", "EC secp256r1"
+    signature: Text = ""  # "sha256"
+    self_signed: bool = False
+
+
+class Probe(Plain, frozen=True):
+    """What a listener answers from where the audit runs. None: not tried or not to be told.
+
+    `protocol` is what is spoken there ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").
+    `accepts_unauthenticated`: a client without any credentials is served, and may do to the
+    cluster what `anonymous_operations` names ("ALTER", "CREATE"…). `chain` begins with
+    the listener's own certificate; `trusted` and `hostname_matches` are as a client sees it
+    that uses what this audit was told to trust.
+    """
+
+    broker: int
+    host: Text
+    port: int
+    listener: Text = ""
+    reachable: bool | None = None
+    error: Text = ""
+    protocol: Text | None = None
+    accepts_unauthenticated: bool | None = None
+    client_certificate: Text | None = None  # "none", "requested", "required"
+    sasl_mechanisms: tuple[Text, ...] | None = None
+    tls_versions: tuple[Text, ...] | None = None  # accepted ones: "TLSv1.2", "TLSv1.3"
+    ciphers: tuple[Text, ...] | None = None  # accepted ones among those tried
+    chain: tuple[Certificate, ...] | None = None
+    trusted: bool | None = None
+    trust_error: Text = ""
+    hostname_matches: bool | None = None
+    anonymous_operations: tuple[Text, ...] | None = None
+
+
+class OpenPort(Plain, frozen=True):
+    """An administrative port open without authentication: `service` "zookeeper" or "jmx"."""
+
+    host: Text
+    port: int
+    service: Text
+    broker: int | None = None
+    answers: bool | None = None
+    detail: Text = ""
+
+
+class Refusal(Plain, frozen=True):
+    """A call that gave nothing, and with it the facts of `scope`.
+
+    `call` is the name of Kafka's request ("DescribeConfigs"), or "Connect". `scope` is
+    "cluster", "broker 1", "topic orders", "group billing"; `count` is how many of that kind it
+    stands for. `kind`: "permission" (`needs` names the operation and the resource),
+    "version" (`needs` names Kafka's version), "timeout", "unavailable", "error", or "limit"
+    for what was not contacted.
+    """
+
+    call: Text
+    scope: Text
+    kind: Text
+    error: Text
+    needs: Text = ""
+    count: int = 1
+
+    @property
+    def outcome(self) -> str:
+        """What became of the call: "timed out", "needs Kafka 2.6"."""
+        if self.kind == "permission":
+            return f"was refused{f': it needs {self.needs}' if self.needs else ''}"
+        if self.kind == "version":
+            return f"needs {self.needs or 'a newer Kafka'}"
+        if self.kind == "timeout":
+            return "timed out"
+        return f"failed{f': {self.error}' if self.error else ''}"
+
+
+class Snapshot(Plain, frozen=True):
+    """A cluster at a moment.
+
+    `bootstrap` are the addresses that were given, `config_file` the file that findings point at:
+    the one with the client's settings as it was named, else the one this was kept in, or "".
+    `complete` is false where collecting ended before its end. `authorized_operations` are what
+    the one who looked may do to the cluster.
+    `broker_defaults` are the dynamic settings that hold for all brokers.
+    """
+
+    version: int = VERSION
+    tool: Text = ""
+    taken_at: Text = ""
+    complete: bool = False
+    bootstrap: tuple[Text, ...] = ()
+    config_file: Text = ""
+    security_protocol: Text = ""
+    principal: Text = ""
+    cluster_id: Text | None = None
+    controller_id: int | None = None
+    authorized_operations: tuple[Text, ...] | None = None
+    features: dict[Text, Feature] | None = None
+    brokers: tuple[Broker, ...] | None = None
+    broker_defaults: dict[Text, Config] | None = None
+    quorum: Quorum | None = None
+    topics: tuple[Topic, ...] | None = None
+    second_look: HealthRecheck | None = None
+    groups: tuple[Group, ...] | None = None
+    acls: tuple[Acl, ...] | None = None
+    authorizer: bool | None = None  # false: the brokers have none, so that there are no ACLs
+    scram_users: tuple[ScramUser, ...] | None = None
+    quotas: tuple[Quota, ...] | None = None
+    reassignments: tuple[Reassignment, ...] | None = None
+    probes: tuple[Probe, ...] | None = None
+    open_ports: tuple[OpenPort, ...] | None = None
+    refusals: tuple[Refusal, ...] = ()

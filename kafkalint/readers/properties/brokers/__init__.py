@@ -1,0 +1,22 @@
+"""A broker's or controller's own property file: server.properties and its kin."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+from kafkalint.readers.properties.brokers.files import may_be_broker
+
+NAME = "server.properties"
+claims = may_be_broker
+
+
+def refusal(content: bytes) -> tuple[str, str]:
+    """What to say of a broker's file that is no text; Kafka may read it in spite of that."""
+    from kafkalint.readers.properties.brokers.files import looks_like_broker
+    from kafkalint.syntax.text import Text
+
+    if not looks_like_broker(Text("", content.decode("latin-1"))):
+        return "", ""
+    return "unreadable", "has broker settings, but is not text: remove its control characters"
+
+
+read = reader("kafkalint.readers.properties.brokers.clusters")

@@ -1,0 +1,220 @@
+"""What one property file says of its node's place: id, roles, quorum, machine."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Sequence
+from functools import cached_property
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, known, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Node
+from kafkalint.readers.properties.brokers.host_files import HostFiles
+from kafkalint.readers.properties.brokers.unpacked_release import release_of
+from kafkalint.readers.properties.file_grouping import Member, numbered_as, shape
+from kafkalint.syntax.placeholders import placeholder, split_list
+
+_ANYWHERE = frozenset({"", "0.0.0.0", "::", "[::]"})
+_OWN = regex(
+    r"(?:broker|node)\.id$|broker\.rack$|(?:advertised\.)?(?:listeners|host\.name|port)$"
+    r"|log\.dirs?$|zookeeper\.connect$|controller\.quorum\."
+)
+"""What nodes of one cluster may differ in."""
+_ENDPOINT = regex(r"\s*([^:/,]+)://(\[[^\]]*\]|[^:,]*)(?::|$)")
+_VOTER = regex(r"\s*(\d{1,10})@(\[[^\]]+\]|[^:@]+):\d+\s*")
+
+
+class BrokerFile(Member):
+    """The file of a broker or a controller."""
+
+    @cached_property
+    def id(self) -> str:
+        """The literal node or broker id, "" where there is none.
+
+        The default of a template's variable is none: every node has another.
+        """
+        value = self.file.settings.get("node.id") or self.file.settings.get("broker.id")
+        if value is None or value.provenance is not Provenance.EXPLICIT:
+            return ""
+        text = value.data
+        return str(int(text)) if text.isdecimal() and text.isascii() and len(text) < 12 else ""
+
+    @cached_property
+    def kind(self) -> bool:
+        """Whether one process has both roles."""
+        roles = {role.strip() for role in self.file.text("process.roles").split(",")}
+        return roles >= {"broker", "controller"}
+
+    @cached_property
+    def peers(self) -> tuple[str, ...]:
+        return self._literal_list("controller.quorum.voters")
+
+    @cached_property
+    def bootstrap(self) -> tuple[str, ...]:
+        return self._literal_list("controller.quorum.bootstrap.servers")
+
+    @cached_property
+    def zookeeper(self) -> tuple[str, ...]:
+        """The addresses of zookeeper.connect, sorted, the chroot last."""
+        text = self.file.text("zookeeper.connect")
+        if not text or placeholder(text):
+            return ()
+        hosts, slash, chroot = text.partition("/")
+        return (*_entries(hosts), slash + chroot.strip("/ "))
+
+    @property
+    def place(self) -> tuple[str, str]:
+        listens = ("advertised.listeners", "listeners", "port", "host.name")
+        own = " ".join(filter(None, map(self.file.text, listens)))
+        return own, self.file.text("log.dirs") or self.file.text("log.dir")
+
+    def _literal_list(self, key: str) -> tuple[str, ...]:
+        text = self.file.text(key)
+        return () if not text or placeholder(text) else _entries(text)
+
+    def links(self) -> Iterator[Hashable]:
+        """What another file of the same cluster has in common with this one.
+
+        A list of several voters is the same nowhere else. One address may be the same by chance
+        (localhost, an example): it counts among files that lie beside each other.
+        """
+        cluster_id = self.file.text("cluster.id")
+        if cluster_id:
+            yield ("cluster.id", cluster_id)
+        if len(self.peers) > 1:
+            yield ("voters", self.peers)
+            for voter in self.peers:  # one list may have a typing error
+                if not is_loopback(voter.partition("@")[2].rpartition(":")[0]):
+                    yield ("voter", voter, "folder", self.folder)
+                    yield ("voter", voter, "numbered", shape(self.path))
+        if not self.id:
+            return
+        numbers = numbered_as(self.path, self.id)
+        if numbers and any(map(_is_telling, (self.peers, self.zookeeper))):
+            yield ("alike", numbers, self._shared)
+        for kind, addresses in (
+            ("voters", self.peers),
+            ("bootstrap", self.bootstrap),
+            ("zookeeper", self.zookeeper),
+        ):
+            if addresses:
+                yield (kind, addresses, "folder", self.folder)
+                yield (kind, addresses, "numbered", shape(self.path))
+                if _is_telling(addresses):
+                    yield (kind, addresses, "beside", self.folder.rpartition("/")[0], self.name)
+                    if numbers:
+                        yield (kind, "of brokers", numbers, *map(_without_number, addresses))
+
+    @property
+    def _shared(self) -> frozenset[tuple[str, str]]:
+        """What all nodes of a cluster have in common; the quorum may be a mistake."""
+        settings = self.file.settings
+        return frozenset((key, self.file.text(key)) for key in settings if not _OWN.match(key))
+
+    def node(self, name: str, beside: HostFiles) -> Node:
+        """The node that this file configures."""
+        release = self._release(beside.release(self.folder))
+        return Node(
+            name=name,
+            anchor=self.file.anchor,
+            settings=dict(self.file.settings),
+            replaced=self.file.replaced,
+            version=release.map(versions.minor),
+            patch_release=release,
+            partial=self.file.partial,
+            open_keys=None if self._is_completed_elsewhere else self.file.open_keys,
+            host=self._host(),
+            replicas=self._replicas(),
+            jvm_options=beside.jvm_options(self.folder),
+            memory_limit=beside.memory_limit(self.folder),
+            restart=beside.restart(self.folder),
+            certificates=beside.certificates(self.file.settings, self.folder),
+            client_logins=beside.client_logins(self.folder),
+            files=(self.path,),
+        )
+
+    @property
+    def _is_completed_elsewhere(self) -> bool:
+        """Whether Kafka refuses to start with this alone: any key may be added then, as the id."""
+        settings = self.file.settings
+        return "process.roles" in settings and not settings.keys() & {"node.id", "broker.id"}
+
+    def _release(self, started: Value[str]) -> Value[str]:
+        """That of the role, or of the folder that Kafka was unpacked to or is `started` from.
+
+        A role with a template for ZooKeeper and Kafka 4 has another one in use.
+        """
+        if self.file.release.is_absent:
+            unpacked = release_of(known(self.path, self.file.anchor))
+            return started if unpacked.is_absent else unpacked
+        is_for_zookeeper = self.file.text("zookeeper.connect") and "process.roles" not in (
+            self.file.settings
+        )
+        is_new = versions.at_least(self.file.release, "4.0").or_else(False)
+        return absent() if is_for_zookeeper and is_new else self.file.release
+
+    def _replicas(self) -> Value[int]:
+        """One, unless the file is filled in for one node after another."""
+        key = "node.id" if "node.id" in self.file.settings else "broker.id"
+        value = self.file.settings.get(key)
+        if self.id or not (self.file.is_rendered or (value and not _is_literal(value))):
+            return absent(self.file.anchor)
+        return unknown("this template is rendered for each node", self.file.anchor)
+
+    def _host(self) -> Value[str]:
+        """The machine: as the voters name it, or as it advertises itself to the brokers."""
+        for host, value in self._addresses():
+            unresolved = placeholder(host)
+            if unresolved is not None:
+                return unknown(f"{unresolved} has no value in these files", *value.origins)
+            if host.lower() not in _ANYWHERE:
+                return Value(host.strip("[]").lower(), value.origins, Provenance.DERIVED)
+        return absent(self.file.anchor)
+
+    def _addresses(self) -> Iterator[tuple[str, Value[str]]]:
+        voters = self.file.settings.get("controller.quorum.voters")
+        matches = (_VOTER.fullmatch(entry) for entry in self.peers)
+        hosts = {str(int(match[1])): match[2] for match in matches if match}
+        everywhere_local = len(hosts) > 1 and all(map(is_loopback, hosts.values()))
+        own = hosts.get(self.id)
+        if voters is not None and own and (everywhere_local or not is_loopback(own)):
+            yield ("localhost" if everywhere_local else own), voters
+        for key in ("advertised.listeners", "listeners"):
+            if host := self._agreed_host(self.file.text(key)):
+                yield host, self.file.settings[key]
+        for key in ("advertised.host.name", "host.name"):
+            if (host := self.file.text(key)) and not is_loopback(host):
+                yield host, self.file.settings[key]
+
+    def _agreed_host(self, text: str) -> str:
+        """The host of the inter-broker listener, or of all listeners where they agree."""
+        points = {
+            match[1].strip().upper(): match[2].strip()
+            for entry in split_list(text)
+            if (match := _ENDPOINT.match(entry)) and not is_loopback(match[2])
+        }
+        internal = self.file.text("inter.broker.listener.name").upper()
+        if internal in points:
+            return points[internal]
+        hosts = set(points.values()) - _ANYWHERE
+        return hosts.pop() if len(hosts) == 1 else ""
+
+
+def _without_number(address: str) -> str:
+    """An address without the number of the server: `zk-4.example.net:2181` as that of zk-1."""
+    host, dot, domain = address.partition(".")
+    return shape(host) + dot + domain
+
+
+def _is_telling(addresses: Sequence[str]) -> bool:
+    hosts = [address for address in addresses if ":" in address]
+    return len(hosts) > 1 and not all(is_loopback(address.rpartition(":")[0]) for address in hosts)
+
+
+def _entries(text: str) -> tuple[str, ...]:
+    return tuple(sorted({entry.strip() for entry in text.split(",") if entry.strip()}))
+
+
+def _is_literal(value: Value[str]) -> bool:
+    return value.is_known and placeholder(value.data) is None

@@ -1,0 +1,103 @@
+"""Property files to clusters: which of them are nodes of one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.model import Cluster, Node, RelatedService
+from kafkalint.readers.interface import Reading, SourceFile, Workspace
+from kafkalint.readers.properties import file_grouping
+from kafkalint.readers.properties.brokers import files as server_properties_files
+from kafkalint.readers.properties.brokers.broker_file import BrokerFile
+from kafkalint.readers.properties.brokers.host_files import HostFiles
+from kafkalint.readers.properties.brokers.nearby_zookeeper import NearbyZooKeeper
+from kafkalint.readers.properties.clients import program_files
+from kafkalint.readers.properties.settings import read_settings
+
+MAX_NODES = 500
+"""Nodes of one cluster; the rules take milliseconds for each."""
+
+
+def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+    """Every broker and controller that `files` configure, those of one cluster together."""
+    reading = Reading()
+    members: list[BrokerFile] = []
+    for file in files:
+        content = file.text.content.encode(errors="replace")
+        if server_properties_files.may_be_broker(file.path, content):
+            members += broker_files(file, workspace, reading.notices)
+    surroundings = NearbyZooKeeper(members, workspace)
+    host = HostFiles(workspace)
+    for group in file_grouping.grouped(members):
+        if len(group) > MAX_NODES:
+            message = f"only the first {MAX_NODES} nodes of its cluster are checked"
+            reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
+            del group[MAX_NODES:]
+        ensemble = surroundings.local_zookeeper(group)
+        programs = [*program_files.services((member.folder for member in group), workspace)]
+        reading.clusters.append(cluster(group, ensemble, host, programs))
+        reading.consumed.update(path for node in ensemble for path in node.files)
+        reading.consumed.update(program.anchor.path for program in programs)
+        beside = reading.clusters[-1].related_services
+        reading.consumed.update(x.anchor.path for x in beside if "application.id" in x.settings)
+    reading.consumed.update(host.units())
+    return reading
+
+
+def broker_files(
+    file: SourceFile, workspace: Workspace, notices: list[Notice]
+) -> Iterator[BrokerFile]:
+    """The file as a broker's; none, perhaps with a notice, where its settings are no broker's."""
+    text = file.text
+    try:
+        settings = read_settings(text, workspace)
+    except InputError as problem:
+        if server_properties_files.looks_like_broker(text):
+            notices.append(Notice("unreadable", file.path, problem.line, problem.message))
+        return
+    if server_properties_files.is_whole_template(settings, text):
+        message = (
+            "a template generates all of its settings from variables that are not in these files"
+        )
+        notices.append(Notice("unresolved", file.path, 1, message))
+        return
+    verdict = server_properties_files.judge(settings)
+    if verdict.reason:
+        notices.append(Notice("skipped", file.path, 0, verdict.reason))
+    if verdict.is_broker:
+        yield BrokerFile(settings)
+
+
+def cluster(
+    members: Sequence[BrokerFile],
+    others: Sequence[Node],
+    host: HostFiles,
+    programs: Iterable[RelatedService] = (),
+) -> Cluster:
+    """The cluster of `members`, and `others` (its ZooKeeper servers)."""
+    name, names = file_grouping.names(members)
+    nodes = [each.node(own, host) for each, own in zip(members, names, strict=True)]
+    folders = [member.folder for member in members]
+    beside, topics = (*host.services(folders), *programs), host.topics(folders)
+    files = (*sorted(x.path for x in members), *(path for other in others for path in other.files))
+    return Cluster(
+        name=name.removeprefix("#"),
+        anchor=nodes[0].anchor,
+        id=name,
+        nodes=(*nodes, *others),
+        declared_topics=topics,
+        related_services=beside,
+        unknown_nodes_reason=_unknown_nodes_reason(members),
+        files=(*files, *(each.anchor.path for each in (*beside, *topics))),
+    )
+
+
+def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> str:
+    """These files never say that there are no more nodes; what follows is for the facts."""
+    if len(members) > 1:
+        return f"these {len(members)} files may not be all nodes of the cluster"
+    if members[0].file.is_rendered:
+        return "the template is rendered for an unknown number of nodes"
+    return "one server.properties describes only one node of the cluster"

@@ -1,0 +1,379 @@
+"""Files beside a broker's own: of its machine (systemd, sysctl, fstab), Log4j, Ansible, clients.
+
+Each becomes a related service whose settings are the lines that matter, so that rules judge them
+and fixes write them as they do for any program.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from posixpath import basename, dirname, join, normpath
+from typing import NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, all_origins, unknown
+from kafkalint.knowledge import certificates, login_files
+from kafkalint.model import RelatedService, Topic
+from kafkalint.model.host_setup import HostSetup
+from kafkalint.readers.containers import topic_jobs
+from kafkalint.readers.interface import Workspace, readable
+from kafkalint.readers.properties.brokers.file_cleaners import cleanup_jobs
+from kafkalint.readers.properties.brokers.unpacked_release import release_of
+from kafkalint.readers.properties.file import explicit
+from kafkalint.readers.properties.settings import read_settings
+from kafkalint.syntax import properties, yaml
+from kafkalint.syntax.placeholders import literal
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Lines, Text
+from kafkalint.syntax.tree_node import Node, Scalar, Sequence
+
+ROLE = "host"
+
+_NEAR = (
+    *(".", "..", "sysctl.d", "systemd", "limits.d", "kafka.service.d", "default", "sysconfig"),
+    *("../sysctl.d", "../systemd", "../limits.d", "logrotate.d", "../logrotate.d"),
+    *("cron.d", "../cron.d", "cron.daily", "../cron.daily", "tmpfiles.d", "../tmpfiles.d"),
+)
+_OF_MACHINE = (
+    *("etc", "etc/sysctl.d", "etc/systemd/system", "etc/security", "etc/security/limits.d"),
+    *("etc/logrotate.d", "etc/cron.d", "etc/cron.daily", "etc/tmpfiles.d"),
+)
+"""Where a copy of a machine's file system has them, whatever folder is Kafka's."""
+_OF_ROLES = ("../files", "../templates", "../tasks")
+_OF_PLAYS = ("../handlers", "../../..", "../../../playbooks")
+"""Where else a role of Ansible has such files: a broker's own is a template."""
+_OF_CERTIFICATES = (".", "certs", "ssl", "../files", "../certs", "../ssl")
+_UNIT = regex(r"\.service(?:\.j2)?$")
+_STARTS_KAFKA = regex(r"kafka-server-start|kafka\.Kafka\b")
+_STARTS_CLIENT = regex(r"(?m)^ExecStart=\S*kafka[-_]exporter\b")
+_HOST = regex(
+    r"\.(?:service|mount)(?:\.j2)?$|(?:sysctl|sysctl\.d/|limits|kafka)[^/]*\.conf(?:\.j2)?$"
+    r"|(?:^|/)(?:tasks/[^/]+\.ya?ml|fstab|kafka\.service\.d/[^/]+\.conf)$"
+    r"|(?:mirror[-_.]?maker|mm2)[^/]*\.properties(?:\.j2)?$|logrotate"
+)
+_CLEANER = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$|tasks/[^/]+\.ya?ml$")
+"""What may delete old files."""
+_ENVIRONMENT = regex(r"(?:^|/)(?:(?:default|sysconfig)/kafka[^/]*|kafka[-_.]env(?:\.sh)?)$")
+"""What systemd or a shell reads before it starts Kafka."""
+_CLIENT = regex(r"(?:^|[/_.-])(?:producer|streams?)[^/]*\.properties(?:\.j2)?$")
+_LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
+_PLAYBOOK = regex(r"(?:^|/)(?:handlers/[^/]+|[\w.-]*(?:site|play|kafka|broker)[\w.-]*)\.ya?ml$")
+_DESCRIBING = (_HOST, _CLIENT, _ENVIRONMENT, _LOGGING, _PLAYBOOK)
+_BROKERS = regex(r"(?i)kafka|broker")
+_RESTARTED = regex(r"\bstate\s{0,9}[:=]\s{0,9}[\"']?restarted")
+"""What Ansible does to the hosts of a play, all at once unless it says `serial`."""
+_LOG4J2 = regex(r"log4j2\.ya?ml")
+_PATTERN = regex(r"appender\.([\w-]+)\.filePattern")
+_KEYS = regex(
+    r"LimitNOFILE|TimeoutStopSec|StandardOutput|ExecStart|ExecStop|KillSignal|TimeoutStartSec|Type|RemainAfterExit|vm\..+|fs\.file-max|log4j\..+"
+    r"|.+->.+\.enabled|.+\.bootstrap\.servers|.+\.max\.request\.size"
+    r"|(?:.+->.+\.)?(?:replication\.policy\.class|topics)"
+)
+_CLIENT_KEYS = regex(r"ssl\..+store\.location|acks|application\.id|replication\.factor")
+_LIMITS = {"max.request.size", "transaction.timeout.ms"}
+_JVM_OPTIONS = regex(r"KAFKA_\w*OPTS=")
+_MAY_SET_HEAP = regex(
+    r"(?i)heap|xmx|EnvironmentFile|Environment=\W{0,3}\{|\{%|ExecStart=\S{0,99}/(?:ba)?sh "
+)
+_MAY_LIMIT_LOGS = regex(r"(?i)log4j|logrotate|cron|tmpfiles|-delete\b")
+_UNPACKS = regex(r"(?i)unarchive:[^#]{0,400}?kafka")
+"""A task that installs Kafka's own archive, with the Log4j configuration in it."""
+_OPEN_FILES = regex(r"(?m)^[^#\s]\S*[ \t]+(?:hard|-)[ \t]+nofile[ \t]+(?P<number>\w+)")
+"""A line of limits.conf; Java raises a soft limit by itself."""
+_MEMORY = regex(
+    r"(?m)^Memory(?:Max|Limit)[ \t]*=[ \t]*(?P<size>(?P<number>\d{1,15})(?P<unit>[KMGT]?))\s*$"
+)
+_MOUNT = regex(r"(?m)^[^#\s]\S*[ \t]+(?P<folder>/\S*)[ \t]+(?P<type>\w[\w.]*)[ \t]")
+"""A line of fstab."""
+_UNITS = {unit: 1024**power for power, unit in enumerate(("", "K", "M", "G", "T"))}
+_OF_KERNEL = regex(r"vm\.\w+|fs\.file-max")
+_MAPS = "vm.max_map_count"
+
+
+class _HostFile(NamedTuple):
+    """What one such file says: all but `settings` and `setup` is that of a systemd unit."""
+
+    settings: Mapping[str, Value[str]]
+    jvm_options: tuple[Value[str], ...] = ()
+    memory_limit: Value[int] = absent()
+    restart: Value[str] = absent()
+    release: Value[str] = absent()
+    is_unit: bool = False
+    setup: HostSetup = HostSetup()
+
+
+class HostFiles:
+    """What lies beside the brokers' files, each read once."""
+
+    def __init__(self, workspace: Workspace) -> None:
+        self._workspace = workspace
+        self._read: dict[str, _HostFile] = {}
+
+    def services(self, folders: Iterable[str]) -> tuple[RelatedService, ...]:
+        """Those for the nodes that are configured in `folders`."""
+        paths = {path: folder for folder in folders for path in self._paths(folder)}
+        files = (
+            (path, self._file(path).settings, self._setup(path, folder))
+            for path, folder in paths.items()
+        )
+        return tuple(
+            RelatedService(
+                basename(path),
+                origins[0],
+                role=ROLE,
+                host_setup=setup,
+                settings=dict(settings),
+                certificates=self.certificates(settings, dirname(path)),
+            )
+            for path, settings, setup in files
+            if (origins := all_origins(settings.values()) or setup.origins)
+        )
+
+    def _setup(self, path: str, folder: str) -> HostSetup:
+        setup = self._file(path).setup
+        if setup.default_log4j and self._mention(folder, _MAY_LIMIT_LOGS):
+            return replace(setup, default_log4j=None)
+        return setup
+
+    def topics(self, folders: Iterable[str]) -> tuple[Topic, ...]:
+        """The topics that scripts beside the brokers' files create or change."""
+        places = {normpath(join(folder, near)) for folder in folders for near in (".", "..")}
+        paths = [path for place in sorted(places) for path in self._workspace.list(place)]
+        scripts = (readable(self._workspace, path) for path in paths if path.endswith(".sh"))
+        return tuple(
+            topic for script in scripts if script for topic in topic_jobs.of_script(script)
+        )
+
+    def jvm_options(self, folder: str) -> tuple[Value[str], ...]:
+        """The Java options that a systemd unit gives to the nodes configured in `folder`."""
+        files = [self._file(path) for path in self._paths(folder)]
+        options = tuple(option for file in files for option in file.jvm_options)
+        started = next((file.settings.get("ExecStart") for file in files if file.is_unit), None)
+        if started is None or self._mention(folder, _MAY_SET_HEAP):
+            return options
+        reason = "kafka-server-start.sh starts Java with -Xmx1G"
+        return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
+
+    def _mention(self, folder: str, words: re.Pattern[str]) -> bool:
+        """Whether a file near `folder` has such words, in its name or its text."""
+        texts = (readable(self._workspace, path) for path in self._paths(folder))
+        return any(words.search(f"{text.path} {text.content}") for text in texts if text)
+
+    def client_logins(self, folder: str) -> tuple[Value[str], ...]:
+        """Those of the clients that are configured in `folder`."""
+        return login_files.read(
+            self._workspace.list(folder), lambda path: readable(self._workspace, path)
+        )
+
+    def memory_limit(self, folder: str) -> Value[int]:
+        """The memory that a systemd unit leaves to the nodes configured in `folder`."""
+        limits = (self._file(path).memory_limit for path in self._paths(folder))
+        return next((limit for limit in limits if limit.is_known), absent())
+
+    def restart(self, folder: str) -> Value[str]:
+        """When systemd restarts the nodes configured in `folder`: "on-failure"."""
+        policies = (self._file(path).restart for path in self._paths(folder))
+        return next((policy for policy in policies if not policy.is_absent), absent())
+
+    def release(self, folder: str) -> Value[str]:
+        """The release that systemd starts for the nodes configured in `folder`."""
+        releases = (self._file(path).release for path in self._paths(folder))
+        return next((release for release in releases if not release.is_absent), absent())
+
+    def units(self) -> set[str]:
+        """The systemd units of Kafka that were read."""
+        return {path for path, file in self._read.items() if file.is_unit}
+
+    def certificates(
+        self, settings: Mapping[str, Value[str]], folder: str
+    ) -> dict[str, Value[float]]:
+        """When the certificates in `folder` expire that a node's settings name."""
+
+        def read(path: str) -> Text | None:
+            near = basename(path) if path.startswith("/") else path
+            places = (normpath(join(folder, place, near)) for place in _OF_CERTIFICATES)
+            return next(filter(None, (readable(self._workspace, x) for x in places)), None)
+
+        return certificates.expiries(settings, read)
+
+    def _paths(self, folder: str) -> Iterator[str]:
+        yield from filter(_LOGGING.search, self._workspace.list(folder))
+        for place in (normpath(join(folder, near)) for near in ("..", *_OF_ROLES)):
+            for path in filter(_LOGGING.search, self._workspace.list(place)):
+                text = readable(self._workspace, path)
+                if place != folder and text is not None and "kafka" in text.content:
+                    yield path
+        is_role = folder.endswith(("templates", "files"))
+        of_role = (*_OF_ROLES, *_OF_PLAYS) if is_role else ()
+        places = [join(folder, place) for place in (*_NEAR, *of_role)]
+        above = folder
+        while above != dirname(above):
+            above = dirname(above)
+            places += [join(above, place) for place in _OF_MACHINE]
+        for place in dict.fromkeys(map(normpath, places)):
+            for path in self._workspace.list(place):
+                if any(kind.search(path) for kind in (*_DESCRIBING, _CLEANER)):
+                    yield path
+
+    def _file(self, path: str) -> _HostFile:
+        if path not in self._read:
+            file, text = _HostFile({}), readable(self._workspace, path)
+            if text is not None and any(kind.search(path) for kind in _DESCRIBING):
+                with suppress(InputError):
+                    file = self._parsed(text)
+            if text is not None and _CLEANER.search(path):
+                jobs = tuple(cleanup_jobs(text))
+                file = file._replace(setup=replace(file.setup, cleanup_jobs=jobs))
+            self._read[path] = file
+        return self._read[path]
+
+    def _parsed(self, text: Text) -> _HostFile:
+        if "logrotate" in text.path:
+            return _HostFile({}, setup=HostSetup(logrotate=Lines(text).origin(0, 0)))
+        if _LOG4J2.search(text.path):
+            appenders = dict(_appenders(yaml.mappings(text)))
+            return _HostFile({}, setup=HostSetup(rolling_files=appenders))
+        if text.path.endswith((".yml", ".yaml")):
+            return _ansible_file(text)
+        is_unit = _UNIT.search(text.path) is not None
+        if is_unit and not _STARTS_KAFKA.search(text.content):
+            client = _STARTS_CLIENT.search(text.content)
+            place = (Lines(text).origin(*client.span()),) if client else ()
+            return _HostFile({"ExecStart": Value(client[0], place)} if client else {})
+        if line := _OPEN_FILES.search(text.content):
+            limit = Value(line["number"], (Lines(text).origin(*line.span("number")),))
+            return _HostFile({"LimitNOFILE": limit})
+        if _ENVIRONMENT.search(text.path):
+            return _HostFile({}, tuple(map(explicit, filter(_is_option, properties.read(text)))))
+        if text.path.endswith("fstab"):
+            return _HostFile({}, setup=HostSetup(dict(_mounts(text))))
+        settings = read_settings(text, self._workspace).settings
+        if "log4j2" in text.path:
+            appenders = dict(_appenders_of_properties(settings))
+            return _HostFile({}, setup=HostSetup(rolling_files=appenders))
+        if _CLIENT.search(text.path):
+            return _HostFile(_of_client(settings))
+        if where := settings.get("Where"):
+            return _HostFile({}, setup=HostSetup({where.data or "": settings.get("Type", where)}))
+        options = [
+            explicit(entry)
+            for entry in (properties.read(text) if is_unit else ())
+            if entry.key == "Environment" and _JVM_OPTIONS.search(entry.value)
+        ]
+        wanted = {key: value for key, value in settings.items() if _KEYS.fullmatch(key)}
+        if not is_unit:
+            return _HostFile(wanted)
+        started = next(
+            (settings[key] for key in ("ExecStart", "Type") if key in settings), absent()
+        )
+        by_default = Value(
+            "no", started.origins, Provenance.PLATFORM, "systemd defaults to Restart=no"
+        )
+        restart = settings.get("Restart", by_default if started.origins else absent())
+        release = release_of(settings.get("ExecStart", absent()))
+        return _HostFile(wanted, tuple(options), _memory_limit(text), restart, release, is_unit)
+
+
+def _is_option(line: Property) -> bool:
+    """Whether a shell's line sets options of Kafka's Java, with `export` or without."""
+    return _JVM_OPTIONS.match(line.value if line.key == "export" else f"{line.key}=") is not None
+
+
+def _memory_limit(unit: Text) -> Value[int]:
+    line = _MEMORY.search(unit.content)
+    if line is None:
+        return absent()
+    place = Lines(unit).origin(*line.span("size"))
+    return Value(int(line["number"]) * _UNITS[line["unit"]], (place,))
+
+
+def _mounts(fstab: Text) -> Iterator[tuple[str, Value[str]]]:
+    for line in _MOUNT.finditer(fstab.content):
+        place = Lines(fstab).origin(*line.span("type"))
+        yield line["folder"], Value(line["type"], (place,))
+
+
+def _of_client(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
+    """What matters of a program's settings; nothing of Kafka's samples, which use this machine."""
+    servers = next((v for key, v in settings.items() if key.endswith("bootstrap.servers")), None)
+    first = (servers.or_else("") or "").partition(",")[0] if servers else ""
+    if not first or is_loopback(first.rpartition("/")[2].rpartition(":")[0]):
+        return {}
+    own = {key: value for key, value in settings.items() if _CLIENT_KEYS.fullmatch(key)}
+    return own | {f"producer.{key}": settings[key] for key in _LIMITS & settings.keys()}
+
+
+def _ansible_file(text: Text) -> _HostFile:
+    nodes, lines = list(yaml.nodes(text)), Lines(text)
+    settings = dict(_of_tasks(nodes))
+    if (at := text.content.find(_MAPS)) >= 0 and _MAPS not in settings:
+        settings[_MAPS] = unknown("a task sets it", lines.origin(at, at))
+    restarts = (
+        lines.origin(*match.span())
+        for match in _RESTARTED.finditer(text.content)
+        if "kafka" in text.content[max(0, match.start() - 200) : match.start()].lower()
+    )
+    task = _UNPACKS.search(text.content)
+    setup = HostSetup(
+        file_systems={
+            node.word("path") or node.word("name"): literal(kind)
+            for node in nodes
+            if (kind := _written(node, "fstype"))
+        },
+        parallel_hosts=tuple(_parallel_hosts(nodes)),
+        restart_task=None if "throttle:" in text.content else next(restarts, None),
+        default_log4j=lines.origin(task.start(), task.start() + len("unarchive")) if task else None,
+    )
+    return _HostFile(settings, setup=setup)
+
+
+def _of_tasks(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
+    """The arguments of Ansible's modules `sysctl` and `pam_limits`."""
+    for node in nodes:
+        name, value = node.word("name") or node.word("key"), _written(node, "value")
+        if value and _OF_KERNEL.fullmatch(name):
+            yield name, literal(value)
+        if value and "nofile" in (name, node.word("limit_item")):
+            yield "LimitNOFILE", literal(value)
+        if value := _written(node, _MAPS):
+            yield _MAPS, literal(value)
+
+
+def _parallel_hosts(nodes: Iterable[Node]) -> Iterator[Value[str]]:
+    for node in nodes:
+        is_play = node.get("serial") is None and (node.get("roles") or node.get("tasks"))
+        if is_play and _BROKERS.search(node.word("hosts")) and (hosts := _written(node, "hosts")):
+            yield hosts
+
+
+def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
+    """The names of the files that Log4j 2 keeps, by appender; not of those that it also deletes."""
+    for root in roots:
+        written = root.get("Configuration", "Appenders", "RollingFile")
+        for appender in written if isinstance(written, Sequence) else filter(None, (written,)):
+            pattern = _written(appender, "filePattern")
+            if pattern and appender.get("DefaultRolloverStrategy", "Delete") is None:
+                yield appender.word("name"), pattern
+
+
+def _appenders_of_properties(
+    settings: Mapping[str, Value[str]],
+) -> Iterator[tuple[str, Value[str]]]:
+    """The same of a property file."""
+    deletes = [key for key, value in settings.items() if value.data == "Delete"]
+    deleting = {key.removeprefix("appender.").partition(".")[0] for key in deletes}
+    for key, pattern in settings.items():
+        if (match := _PATTERN.fullmatch(key)) and match[1] not in deleting:
+            yield match[1], pattern
+
+
+def _written(node: Node, key: str) -> Value[str] | None:
+    """The text at a key, which stands at the place of both."""
+    entry = node.entry(key)
+    text = entry.value if entry else None
+    return Value(text.text, (entry.origin,)) if entry and isinstance(text, Scalar) else None

@@ -1,0 +1,24 @@
+"""The Kafka release that a folder is called after: /opt/kafka_2.13-3.9.1."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, absent
+from kafkalint.knowledge import images
+
+_UNPACKED = regex(
+    r"(?:\A|/)(?:kafka_\d\.\d+-(?P<kafka>\d+\.\d+[\d.]*)|confluent-(?P<confluent>\d+\.\d+[\d.]*))/"
+)
+"""A folder that is called like the archive of a release."""
+
+
+def release_of(path: Value[str]) -> Value[str]:
+    """The release in the folders of a path or a command; absent if none is called after one."""
+    unpacked = _UNPACKED.search(path.or_else("") or "")
+    if unpacked is None:
+        return absent()
+    image = images.recognise("confluentinc/cp-kafka")
+    release = unpacked["kafka"] or (
+        images.kafka_release(image, unpacked["confluent"]) if image else None
+    )
+    return Value(release, path.origins) if release else absent()

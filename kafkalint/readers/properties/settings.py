@@ -1,0 +1,79 @@
+"""Property files to settings: what each key says, and what cannot be known of it.
+
+Shared by all that is configured with Java's properties: brokers, controllers, ZooKeeper.
+"""
+
+from __future__ import annotations
+
+import re
+
+from kafkalint.core.errors import LimitExceeded, UnreadableError
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.properties.control_statements import is_template, other_language
+from kafkalint.readers.properties.file import (
+    SED_MARK,
+    PropertyFile,
+    explicit,
+    has_placeholder_in_key,
+)
+from kafkalint.readers.properties.templates import read_template
+from kafkalint.syntax import properties
+from kafkalint.syntax.properties import Property
+from kafkalint.syntax.text import Text
+
+MAX_LENGTH = 50_000
+"""Ten times the longest property file met, comments apart."""
+_TEMPLATES = regex(r"(?i)(?:^|/)templates/|\.(?:j2|jinja2?|tmpl|tpl|template|gotmpl)$")
+"""Names of templates: in any other file, a tag within a comment is part of the comment."""
+_COMMENTS = regex(r"(?:^|(?<=[\r\n]))[ \t\f]*[#!][^\r\n]*")
+
+
+def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
+    """The settings in `text`.
+
+    Raises SyntaxProblem where Java refuses the file, LimitExceeded where it is no longer
+    a plausible hand-written file, UnreadableError for templates whose conditions are not read.
+    """
+    properties.check_mark(text)  # which a template passes on
+    if len(text.content) > MAX_LENGTH and len(_COMMENTS.sub("", text.content)) > MAX_LENGTH:
+        message = f"longer than {MAX_LENGTH:,} characters"
+        raise LimitExceeded(message, path=text.path)
+    if line := other_language(text.content):
+        message = (
+            "ERB, FreeMarker and Mustache templates, and those that give Jinja other delimiters, "
+            "are not read: check the rendered file"
+        )
+        raise UnreadableError(message, path=text.path, line=text.line + line - 1)
+    if SED_MARK in text.content:
+        text = _with_sed_marks_open(text)
+    template = text
+    if _TEMPLATES.search(text.path) is None:
+        template = text._replace(content=_COMMENTS.sub("#", text.content))
+    file = PropertyFile(text.path, text.origin(1, 1, 1, 1), is_template(template.content))
+    entries = read_template(template, workspace, file) if file.is_rendered else _plain(text, file)
+    if entries:
+        file.anchor = entries[0].origin
+    return file
+
+
+def _plain(text: Text, file: PropertyFile) -> list[Property]:
+    entries = properties.read(text)
+    for entry in entries:
+        if has_placeholder_in_key(entry):
+            file.admit_more(entry.line, entry.key)
+        else:
+            value, before = explicit(entry), file.settings.get(entry.key)
+            if before is not None and before.is_replaced_by(value):
+                file.replaced[entry.key] = before
+            file.settings[entry.key] = value
+    return entries
+
+
+def _with_sed_marks_open(text: Text) -> Text:
+    """Settings that a script uncomments: `#init#broker.id=#init#` sets broker.id to something.
+
+    Their values are never known, as the script may not exist.
+    """
+    marked = rf"(?m)^([ \t]*){SED_MARK}([\w.][^\r\n]*)"
+    return text._replace(content=re.sub(marked, rf"\1      \2{SED_MARK}", text.content))

@@ -1,0 +1,146 @@
+"""A zoo.cfg as a ZooKeeper server: its keys, its id, and the ensemble it names."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator
+from functools import cached_property
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, unknown
+from kafkalint.model import Node
+from kafkalint.readers.interface import Workspace, readable
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.readers.properties.file_grouping import Member, shape
+from kafkalint.readers.properties.settings import read_settings
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.text import Text
+
+_SERVER = regex(r"server\.\d+")
+_MEMBERSHIP = ("server.", "group", "weight", "version")
+_OF_IMAGES = ("admin.",)
+_EVERYWHERE = ("0.0.0.0", "::")
+_HOST = regex(r"\s*(\[[^\]]*\]|[^:;\s]*)")
+
+
+class Server(Member):
+    """The file of a server of ZooKeeper."""
+
+    def __init__(self, file: PropertyFile, extra_files: tuple[str, ...] = ()) -> None:
+        super().__init__(file)
+        self.files = (file.path, *extra_files)
+
+    @cached_property
+    def id(self) -> str:
+        """The content of myid, where it stands beside; "" elsewhere."""
+        return self.file.text("myid")
+
+    @property
+    def kind(self) -> str:
+        return self.name
+
+    @cached_property
+    def peers(self) -> dict[str, str]:
+        """The `server.N` lines, by key; empty for a server that runs alone."""
+        keys = [key for key in self.file.settings if _SERVER.fullmatch(key)]
+        return {key: self.file.text(key).strip() for key in sorted(keys)}
+
+    @property
+    def place(self) -> tuple[str, str]:
+        return self.file.text("clientPort"), self.file.text("dataDir")
+
+    def links(self) -> Iterator[Hashable]:
+        """A list of several servers is the same nowhere else, unless they are all on localhost."""
+        members = tuple(self.peers.items())
+        if len(members) < 2 or not all(text for _, text in members):
+            return
+        if self.id and not all(is_loopback(_host_of(text)) for _, text in members):
+            yield members
+        if any(_host_of(text) in _EVERYWHERE for _, text in members):  # what it calls itself
+            yield from (
+                (member, "numbered", shape(self.path))
+                for member in members
+                if _host_of(member[1]) not in _EVERYWHERE
+            )
+        yield (members, "folder", self.folder)
+        yield (members, "numbered", shape(self.path))
+
+    def node(self, name: str) -> Node:
+        """The node that this file configures."""
+        return Node(
+            name=name,
+            anchor=self.file.anchor,
+            software="zookeeper",
+            settings=dict(self.file.settings),
+            partial=self.file.partial,
+            open_keys=self.file.open_keys,
+            host=self._host(),
+            replicas=self._replicas(),
+            files=self.files,
+        )
+
+    def _replicas(self) -> Value[int]:
+        if self.file.is_rendered and not self.id:
+            return unknown("this template is rendered for each server", self.file.anchor)
+        return absent(self.file.anchor)
+
+    def _host(self) -> Value[str]:
+        value = self.file.settings.get(f"server.{self.id}")
+        host = _host_of(value.data) if value is not None and value.is_known else ""
+        if value is None or not host or is_loopback(host) or placeholder(host):
+            return absent(self.file.anchor)
+        return Value(host, value.origins, Provenance.DERIVED)
+
+
+def _host_of(server: str) -> str:
+    """The host in `host:2888:3888:participant;2181`."""
+    match = _HOST.match(server)
+    return match[1].strip("[]").lower() if match else ""
+
+
+def read_server(text: Text, workspace: Workspace) -> Server:
+    """The server that `text` configures, with its myid and dynamic file where they are beside.
+
+    Raises SyntaxProblem where ZooKeeper refuses the file.
+    """
+    file = read_settings(text, workspace)
+    folder = file.path.rpartition("/")[0]
+    _read_id(file, folder, workspace)
+    if not file.partial and f"{folder}/Dockerfile".lstrip("/") in workspace.list(folder):
+        file.partial = "the image with this file may set it"
+        file.prefixes += _OF_IMAGES
+    dynamic = file.text("dynamicConfigFile")
+    if not dynamic:
+        return Server(file)
+    beside = readable(workspace, f"{folder}/{_last(dynamic)}".lstrip("/"))
+    if beside is None:  # it has no other keys (QuorumPeerConfig)
+        file.partial = file.partial or f"its dynamicConfigFile {dynamic} is not in these files"
+        file.prefixes += _MEMBERSHIP
+        return Server(file)
+    members = read_settings(beside, workspace)
+    file.settings = {**members.settings, **file.settings}
+    if not file.partial:
+        file.partial, file.prefixes, file.is_open = (
+            members.partial,
+            members.prefixes,
+            members.is_open,
+        )
+    return Server(file, (beside.path,))
+
+
+def _read_id(file: PropertyFile, folder: str, workspace: Workspace) -> None:
+    """Add the setting "myid" that ZooKeeper reads from a file in dataDir."""
+    data = _last(file.text("dataDir"))
+    for name in dict.fromkeys(("myid", f"{data}/myid", "data/myid")):
+        text = readable(workspace, f"{folder}/{name}".lstrip("/"))
+        digits = text.content.strip() if text else ""
+        if text is not None and digits.isascii() and digits.isdecimal() and len(digits) < 12:
+            origin = text.origin(1, 1, 1, len(digits) + 1)._replace(logical="myid")
+            file.settings["myid"] = Value(digits, (origin,))
+            return
+
+
+def _last(path: str) -> str:
+    """The last part of a path on the server; "" for what is no name here."""
+    name = path.replace("\\", "/").rstrip("/").rsplit("/", 1)[-1]
+    return "" if name in (".", "..") or placeholder(name) or "\0" in name else name

@@ -1,0 +1,453 @@
+"""The way out: what a report says of a deployment, without its secrets and safe to show."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import is_dataclass
+from functools import cache
+from itertools import groupby
+from operator import itemgetter
+from typing import Any
+
+from kafkalint.core import processor_time
+from kafkalint.core.errors import TimeExceeded
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import Record, replace
+from kafkalint.core.regex import regex
+from kafkalint.core.values import HIDDEN, MASK, Origin, Span, Value
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Assessment
+from kafkalint.engine.findings import Finding, Report, Undecided
+from kafkalint.knowledge import jaas
+from kafkalint.knowledge.secrets import lines as secret_lines
+from kafkalint.knowledge.secrets.detection import (
+    CREDENTIALS,
+    OF_URL,
+    is_distinct,
+    is_sensitive,
+    random_words,
+    resembles_sensitive,
+)
+from kafkalint.model import Cluster, Variable
+from kafkalint.syntax.text import split_lines
+
+_KEY = regex(r'(?<![\w.-])([\w.-]{1,200})( {1,9}= {0,9}|=|: ?|\\?": ?)')
+_VALUE = regex(r""""[^"\n]*"|'[^'\n]*'|[^\s"']\S*""")
+_REFERENCE = regex(
+    r"""["']?(?:[‹…]|\{\{|\{\w+\}|<[^<>]*>|%\w+%|%\{|\.\.\.|/[\w.-]+/|(?:var|local|data)\."""
+    r"|\${1,2}(?:[{(‹]|(?:[A-Z\d_]++|[a-z_]++)\b))"
+)
+_OF_HIDDEN_KEY = regex(rf"({HIDDEN}[\w.-]{{0,200}}+=)[^\s‹]\S*")
+_MASKED = regex(f"{MASK}+")
+_WORD = regex(r"\w{4,}")
+_JOINED = regex(r"\w[\w-]{3,}")
+_PIECE = regex(r"""[^\s"',;{}\[\]\\]{3,}""")
+_SEPARATOR = regex(r"[:=]\s*")
+_COMMAND = regex(r"\bkafka-[a-z-]{1,40}\.sh .*")
+_PASTED = regex(r"(?m)^([ \t]*+(?:\$ )?)kafka-[a-z-]{1,40}\.sh .*")
+"""A line that is a command."""
+_EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
+_PROMPT = regex(r"\s*+(?:→ )?\$ ")
+_NOTHING = r"\A(?!)"  # which is not tried at every character
+_SHORTEST_KEY = 64  # characters of an encoded key, where its path should be
+_LONGEST = 10_000  # characters of a message
+
+
+CLASS = regex(r"(?:[a-z]\w*\.)+[A-Z]\w*;?")
+_PATH = regex(r"\.{0,2}(?:/[a-z\d_.-]+)+/?")
+_NAME_AND_VALUE = regex(r"([\w.-]++)[\s:=]+(.+)")
+_ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
+_LEAVES = frozenset({str, bool, int, type(None), Origin})
+"""What most fields of the model hold, and no secret is in."""
+
+
+class Redaction:
+    """Hides the secrets of some entities, and `others`: texts with what is shown instead.
+
+    `content` gives the text of a file that was read, and `contents` are those of all files: a
+    message may repeat a part of a URL in them, which shows no longer that it holds a password.
+    """
+
+    def __init__(
+        self,
+        entities: Iterable[Record],
+        others: Mapping[str, str],
+        content: Callable[[str], str | None] = lambda path: None,
+        contents: Sequence[str] = (),
+    ) -> None:
+        self._content = content
+        url_passwords = {each for text in contents if "@" in text for each in OF_URL.findall(text)}
+        passwords = "|".join(
+            re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
+        )
+        self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
+        self.hide = cache(self._hide)  # many findings have one advice, and every format asks
+        self.source = cache(self._limited_source)
+        self._line = cache(self._lone_line)
+        self._lines_of: dict[str, list[tuple[str, str]]] = {}
+        self._fragments: dict[str, list[str]] = {}
+        self._spans: dict[str, list[Span]] = {}
+        names = {
+            text: name
+            for whole, name in others.items()
+            for text in (*whole.splitlines(), whole, *(_values(whole) if name == HIDDEN else ()))
+            if is_distinct(text)
+        }
+        misplaced = (each for text in contents for each in secret_lines.misplaced(text))
+        self._replacements = names | dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
+        records = []
+        for item in records_and_secrets(entities):
+            if not isinstance(item, Value):
+                records.append(item)
+                continue
+            for path, span, _ in item.origins:
+                if span is not None:
+                    self._spans.setdefault(path, []).append(span)
+            self._replacements |= {
+                text: HIDDEN
+                for whole in secret_texts(item.data)
+                for line in _with_lines(whole)
+                for secret in (line, line.upper(), line.lower())  # as names of listeners, and roles
+                if is_distinct(secret)
+                for text in (secret, visible(secret), " ".join(secret.split()), repr(secret)[1:-1])
+            }
+        self._names = {text: name for text, name in names.items() if name != HIDDEN}
+        self._supplied = _any_of(self._names)
+        self._replacements |= {
+            self._named(text): HIDDEN for text in self._replacements.keys() - self._names
+        }
+        self._secrets = _any_of(self._replacements)
+        self._records = records
+        for record in records:
+            if isinstance(record, Cluster):  # others keep their names until they are judged
+                self._hide_name(record)
+
+    def _hide_name(self, record: Record) -> None:
+        """A secret may be what something is called."""
+        for field in ("name", "id"):
+            text = vars(record).get(field)
+            if isinstance(text, str) and self._secrets.search(text):
+                # In place, so that no reference to the record can still show the secret.
+                object.__setattr__(record, field, self._without_secrets(text))
+
+    def _without_secrets(self, text: str) -> str:
+        """`text` without the secrets that can be told from other words."""
+        return self._secrets.sub(lambda match: self._replacements[match[0]], self._named(text))
+
+    def _named(self, text: str) -> str:
+        """`text` with names for what the user supplied.
+
+        This comes first: a file could declare a secret that overlaps the beginning of such a value.
+        """
+        return self._supplied.sub(lambda match: self._names[match[0]], text)
+
+    def _hide(self, text: str) -> str:
+        """`text` without known secrets, what keys of secrets are set to, and credentials.
+
+        A command is shown whole or not at all: hiding a part could take a quote with it.
+        """
+        shown = self._url_passwords.sub(HIDDEN, self._without_secrets(text))
+        shown = _without_assigned(_OF_HIDDEN_KEY.sub(rf"\1{HIDDEN}", shown))
+        shown = CREDENTIALS.sub(_hide_credential, shown)
+        shown = secret_lines.COMMENT.sub(lambda comment: _without_random(comment[0]), shown)
+        if shown == text:
+            return text
+        if prompt := _PROMPT.match(text):
+            return f"{prompt[0]}{HIDDEN}"
+        whole = {*text.split("\n")}
+        return _PASTED.sub(lambda line: line[0] if line[0] in whole else line[1] + HIDDEN, shown)
+
+    def text(self, text: str) -> str:
+        """A sentence or an advice without any secret, in characters that can be seen."""
+        return visible(self.hide(text), keep="\n\t")
+
+    def _sentence(self, text: str) -> str:
+        """The same, cut to a readable length: a command can have a megabyte."""
+        if len(text) > _LONGEST:
+            text = self._url_passwords.sub(HIDDEN, self._without_secrets(text))[:_LONGEST] + "…"
+        return self.text(text)
+
+    def line(self, path: str, text: str) -> str:
+        """A line of the file `path`, as it is or edited, without any secret."""
+        masked = self._source("", text)  # first, as a fragment may be a part of a secret's key
+        for piece in self._secret_fragments(path):
+            masked = masked.replace(piece, MASK * len(piece))
+        return self.text(_MASKED.sub(HIDDEN, masked))
+
+    def _lone_line(self, text: str) -> str:
+        return self.text(_MASKED.sub(HIDDEN, self._source("", text)))
+
+    def _secret_fragments(self, path: str) -> list[str]:
+        """What a file has of secrets on lines that do not show by themselves that they hold one."""
+        if path not in self._fragments:
+            pieces = {
+                piece
+                for line, shown in self._lines(path)
+                if MASK in shown and self._line(line) != self.text(_MASKED.sub(HIDDEN, shown))
+                for match in _MASKED.finditer(shown)
+                for piece in _PIECE.findall(line[match.start() : match.end()])
+            }
+            self._fragments[path] = sorted(pieces, key=len, reverse=True)
+        return self._fragments[path]
+
+    def _limited_source(self, path: str, text: str) -> str:
+        """The content of a file with MASK for every character of a secret, and "\\n" for breaks.
+
+        All of it is masked where looking for secrets takes too much processor time.
+        """
+        try:
+            with processor_time.limited():
+                return self._source(path, text)
+        except TimeExceeded:
+            return "\n".join(MASK * len(line) for line in split_lines(text))
+
+    def _source(self, path: str, text: str) -> str:
+        lines = split_lines(self._secrets.sub(lambda match: _masked(match[0]), text))
+        written = split_lines(text)  # a known secret may be a part of another one's key
+        places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
+        for number, on_line in groupby(sorted(places), itemgetter(0)):
+            line, out, at = lines[number], [], 0
+            for _, start, end in on_line:
+                out += [line[at:start], MASK * (end - max(start, at))]
+                at = max(at, end)
+            lines[number] = "".join([*out, line[at:]])
+        return "\n".join(lines)
+
+    def _sensitive_places(self, path: str, lines: list[str]) -> Iterator[secret_lines.Place]:
+        """Where the sensitive values of the model stand."""
+        for span in self._spans.get(path, ()):
+            for number in range(span.line, min(span.end_line, len(lines)) + 1):
+                start, end = _columns(span, number, lines[number - 1])
+                if start < end:
+                    yield number - 1, start, end
+
+    def report(self, report: Report) -> Report:
+        """All that leaves with a report."""
+        for record in self._records:
+            self._hide_name(record)
+        return replace(
+            report,
+            hide=self.hide,
+            hide_line=cache(self.line),
+            hide_finding=self._finding,
+            findings=tuple([self._finding(finding) for finding in report.findings]),
+            undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
+            checklists={
+                key: {name: self._assessment(each) for name, each in checklist.items()}
+                for key, checklist in report.checklists.items()
+            },
+            notices=[self._notice(notice) for notice in report.notices],
+            texts=_Sources(report.texts, self.source),
+        )
+
+    def _finding(self, finding: Finding) -> Finding:
+        return finding._replace(
+            locations=self._places(finding.locations),
+            subject=self._sentence(finding.subject),
+            message=self._sentence(finding.message),
+            fix=self._sentence(_COMMAND.sub(self._whole_command, finding.fix)),
+            suppressed=finding.suppressed and self._sentence(finding.suppressed),
+            item=self._sentence(finding.item),
+            marks=tuple(map(self._sentence, finding.marks)),
+        )
+
+    def _whole_command(self, command: re.Match[str]) -> str:
+        """A command in advice, or nothing of it: a part that is hidden or cut may be a quote."""
+        is_whole = len(command[0]) < _LONGEST // 2 and self.hide(command[0]) == command[0]
+        return command[0] if is_whole else HIDDEN
+
+    def _assessment(self, assessment: Assessment) -> Assessment:
+        values = dict(assessment.values)
+        for name, value in values.items():
+            if isinstance(value, tuple):
+                values[name] = tuple(map(self._sentence, value))
+            elif isinstance(value, str):
+                values[name] = self._sentence(value)
+        return replace(assessment, values=values)
+
+    def _undecided(self, undecided: Undecided) -> Undecided:
+        return undecided._replace(
+            locations=self._places(undecided.locations),
+            subject=self._sentence(undecided.subject),
+            reason=self._sentence(undecided.reason),
+        )
+
+    def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
+        return tuple([each._replace(logical=self.hide(each.logical)) for each in places])
+
+    def _notice(self, notice: Notice) -> Notice:
+        """What is wrong with a line may be said in words of a secret on it."""
+        words = set[str]()
+        for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
+            for match in _MASKED.finditer(shown):
+                for pattern in (_WORD, _JOINED):
+                    words.update(pattern.findall(line[match.start() : match.end()]))
+        message = _any_of(word for word in words if word in notice.message).sub(
+            HIDDEN, notice.message
+        )
+        is_read = self._content(notice.path) is not None  # else a variable may have named it
+        path = notice.path if is_read else self._named(notice.path)
+        return notice._replace(path=path, message=self._sentence(message))
+
+    def _lines(self, path: str) -> list[tuple[str, str]]:
+        """The lines of a file that was read, each as it is and as it is shown."""
+        if path not in self._lines_of:
+            text = self._content(path) or ""
+            shown = self.source(path, text).split("\n")
+            self._lines_of[path] = list(zip(split_lines(text), shown, strict=True))
+        return self._lines_of[path]
+
+
+class _Sources(Mapping[str, str]):
+    """Files without their secrets, each looked through when a line of it is shown."""
+
+    def __init__(self, texts: Mapping[str, str], source: Callable[[str, str], str]) -> None:
+        self._texts = texts
+        self._source = source
+
+    def __getitem__(self, path: str) -> str:
+        return self._source(path, self._texts[path])
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._texts)
+
+    def __len__(self) -> int:
+        return len(self._texts)
+
+
+def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
+    longest_first = sorted(texts, key=len, reverse=True)
+    return re.compile("|".join(map(re.escape, longest_first)) or _NOTHING)
+
+
+def _with_lines(secret: str) -> list[str]:
+    """A secret and its lines. Kafka takes a later one for a key, without the padding of Base64."""
+    return [secret, *(each for line in secret.splitlines() for each in (line, line.rstrip("=")))]
+
+
+def _values(properties: str) -> Iterator[str]:
+    """The values in a secret that is a whole property file."""
+    return (line.partition("=")[2].strip() for line in properties.splitlines())
+
+
+def _without_assigned(text: str) -> str:
+    """`key=‹hidden›` for every secret; what refers to one that is elsewhere stays.
+
+    What another key is set to may begin with one of these: `a=password=…`.
+    """
+    out, at = [], 0
+    for assigned in _KEY.finditer(text) if "=" in text or "_" in text or '":' in text else ():
+        key, separator = assigned.groups()
+        is_code = separator.strip() != ":" or (key.isupper() and "_" in key)  # or a sentence
+        if (
+            assigned.start() < at
+            or not is_code
+            or not (is_sensitive(key) or resembles_sensitive(key))
+        ):
+            continue
+        value = _VALUE.match(text, assigned.end())
+        if value and not _REFERENCE.match(value[0]) and not CLASS.fullmatch(value[0]):
+            out += [text[at : assigned.end()], HIDDEN]
+            at = value.end()
+    return "".join([*out, text[at:]])
+
+
+def _without_random(text: str, shortest: int = 0) -> str:
+    for word in {each[0] for each in random_words(text) if len(each[0]) >= shortest}:
+        text = text.replace(word, HIDDEN)
+    return text
+
+
+def _hide_credential(match: re.Match[str]) -> str:
+    start, end = match.span(match.lastindex or 0)
+    text, start, end = match[0], start - match.start(), end - match.start()
+    return text if _REFERENCE.match(text[start:]) else text[:start] + HIDDEN + text[end:]
+
+
+def _masked(text: str) -> str:
+    return "".join([character if character in "\r\n" else MASK for character in text])
+
+
+def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
+    """What a sensitive value covers of a line: after the key on the first one, all later."""
+    end = len(text.rstrip()) if span.end_line > line else span.end_column - 1
+    if line > span.line:
+        return (len(text) - len(text.lstrip()), end)
+    start = span.column - 1
+    separator = _SEPARATOR.search(text, start, end)
+    if separator is None and text[end : end + 1] == ":":
+        return (end, end)  # a key below which the value stands, or an image's own that is nowhere
+    return (separator.end() if separator else start, end)
+
+
+def without_credentials(text: str) -> str:
+    """A line from outside of any report without what may be a secret."""
+    return Redaction((), {}).line("", text)
+
+
+def shown_error(error: Exception) -> str:
+    """An error without secrets. It may quote values, and show a line of a file above a caret."""
+    text = _EXCERPT.sub(lambda match: without_credentials(match[0]), str(error))
+    return Redaction((), {}).hide(_without_random(text, _SHORTEST_KEY))
+
+
+def secret_texts(data: object) -> Iterator[str]:
+    """A secret, and the secrets in a login configuration; the name of a class alone is none."""
+    if isinstance(data, str):
+        if "=" in data or not CLASS.match(data):
+            yield data
+        for module in jaas.modules(data) if "=" in data else ():
+            for name, text in module.options.items():
+                if name.startswith("user_") or is_sensitive(name) or resembles_sensitive(name):
+                    yield text
+    elif isinstance(data, (tuple, list)):
+        for item in data:
+            yield from secret_texts(item.data if isinstance(item, Value) else item)
+    elif isinstance(data, dict):
+        yield from secret_texts(tuple(data.values()))
+
+
+def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
+    """Every record of the model, and every sensitive value that one holds."""
+    seen: set[int] = set()
+    pending: list[Any] = [*entities]
+    while pending:
+        item = pending.pop()
+        kind = type(item)
+        if kind in _LEAVES:
+            continue
+        if kind is Value:
+            if item.sensitive:
+                yield item
+        elif kind is dict:
+            pending += item.values()
+            yield from _secrets_in_names(item)
+        elif isinstance(item, (tuple, list)):
+            pending += item
+        elif is_dataclass(item) and id(item) not in seen:
+            seen.add(id(item))
+            yield item
+            yield from _secrets_in_names([vars(item).get("name")])
+            if isinstance(item, Variable) and _holds_secret(item):
+                yield item.value
+            pending += [value for name, value in vars(item).items() if name != "memo"]
+
+
+def _holds_secret(variable: Variable) -> bool:
+    """By its name: an image's own variables become no setting that would say so."""
+    text = variable.value.or_else("")
+    return is_sensitive(variable.name) and bool(text) and not _PATH.fullmatch(text)
+
+
+def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
+    """Secrets that a slip makes a part of a name.
+
+    It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
+    """
+    for name in (each for each in names if isinstance(each, str)):
+        parts = _NAME_AND_VALUE.match(name)
+        if parts and (is_sensitive(parts[1]) or resembles_sensitive(parts[1])):
+            yield Value(parts[2], sensitive=True)
+        if any(any(random_words(each)) for each in _ENCODED.findall(name)):
+            yield Value(name, sensitive=True)

@@ -1,0 +1,47 @@
+r"""Escapes of YAML, JSON and HCL, undone without parsing.
+
+A search for words must not miss what they spell: `"\x6bafka"` is kafka to every tool.
+"""
+
+from __future__ import annotations
+
+import re
+from base64 import b64decode
+
+from kafkalint.core.regex import regex
+
+_ESCAPE = regex(rb"\\(?:x([2-7][0-9a-fA-F])|u00([2-7][0-9a-fA-F])|U000000([2-7][0-9a-fA-F])|(/))")
+_FOLD = regex(rb"\\\r?\n[ \t]*")
+_TAG = regex(rb"![^\s!]{0,80}(?:binary|%[0-9a-fA-F]{2})")
+_DIGITS = regex(rb"(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{4,}")
+_BINARY = regex(rb"[!:]binary\W*([A-Za-z0-9+/\s]*)")
+
+
+def unescaped(content: bytes) -> bytes:
+    """`content` with the ASCII characters that its escapes stand for.
+
+    What stands in Base64 (`!!binary`) is there in clear, too. All of it follows once more with its
+    folded lines as one: whether a backslash folds them, or ends a comment, only a parser knows.
+    """
+    if b"\\" in content:
+        content = _ESCAPE.sub(_character, content)
+        if b"\\\n" in content or b"\\\r" in content:
+            content += b"\n" + _FOLD.sub(b"", content)
+    if b"!" not in content or not _TAG.search(content):
+        return content
+    # An anchor, a comment or a line break may stand between the tag and its digits.
+    words = map(_plain, _DIGITS.findall(content))
+    return b"\n".join([_BINARY.sub(_decoded, content), *words])
+
+
+def _character(escape: re.Match[bytes]) -> bytes:
+    return escape[4] or bytes.fromhex(escape[escape.lastindex or 1].decode())
+
+
+def _decoded(value: re.Match[bytes]) -> bytes:
+    return b" %b %b" % (_plain(b"".join(value[1].split())), value[0])
+
+
+def _plain(digits: bytes) -> bytes:
+    whole = len(digits) - (len(digits) % 4 == 1)
+    return b64decode(digits[:whole] + b"==")

@@ -1,0 +1,179 @@
+"""The data of templates: Python's own types, and values that know where they are written."""
+
+from __future__ import annotations
+
+import json
+import math
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Span
+from kafkalint.syntax.places import Marks, without_marks
+from kafkalint.syntax.scalar import boolean, integer, is_text, number
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
+
+Function = Callable[..., Any]
+UNKNOWN = "${random}"
+"""Stands in the output for what differs with every run: a placeholder to all who read it."""
+
+_PLAIN = regex(
+    r"[A-Za-z0-9_./$(][\w ./$(){}+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
+)
+
+
+class Unseen(dict[str, Any]):
+    """A map of which only a cluster knows what it holds: it has every key."""
+
+    def __contains__(self, key: object) -> bool:
+        return True
+
+    def get(self, key: str, default: Any = None) -> Any:
+        return super().get(key, UNKNOWN)
+
+    def __missing__(self, key: str) -> Any:
+        return UNKNOWN
+
+
+class WrittenText(str):
+    """A text of a file; `marked` is the same with marks of its places."""
+
+    __slots__ = ("marked",)
+    marked: str
+
+
+class WrittenNumber(float):
+    """A number of a file: Helm reads all of them as floating-point numbers."""
+
+    marked: str
+
+
+class WholeNumber(int):
+    """What a template makes of such a number by `int`."""
+
+    marked: str
+
+
+def of_node(node: Node | None, marks: Marks) -> Any:
+    """The data of a YAML document."""
+    if isinstance(node, Mapping):
+        return {_text(entry.key, marks): of_node(entry.value, marks) for entry in node}
+    if isinstance(node, Sequence):
+        return [of_node(item, marks) for item in node]
+    return _of_scalar(node, marks) if isinstance(node, Scalar) else None
+
+
+def _of_scalar(node: Scalar, marks: Marks) -> Any:
+    if node.is_null:
+        return None
+    if not node.style and node.tag != "!!str":
+        flag = boolean(node)
+        if flag is not None:
+            return flag
+        whole = integer(node)
+        amount = number(node) if whole is None else float(whole)
+        if amount is not None:
+            written = WrittenNumber(amount)
+            written.marked = marks.mark("value", node.origin) + text_of(amount)
+            return written
+    return _text(node, marks)
+
+
+def _text(node: Scalar, marks: Marks) -> str:
+    text = WrittenText(without_marks(node.text))
+    if "\n" not in text:
+        text.marked = marks.mark("value", node.origin) + text
+        return text
+    inner = node.read_on()
+    lines = []
+    for row, line in enumerate(text.split("\n"), 1):
+        column = len(line) - len(line.lstrip()) + 1
+        mark = marks.mark("text", inner.origin(row, column, row, len(line) + 1))
+        lines.append(f"{line[: column - 1]}{mark}{line[column - 1 :]}" if line.strip() else line)
+    text.marked = "\n".join(lines)
+    return text
+
+
+def text_of(data: Any) -> str:
+    """What a template prints for a value, with marks where it has some."""
+    marked = getattr(data, "marked", None)
+    if marked is not None:
+        return str(marked)
+    if data is None:
+        return ""
+    if isinstance(data, bool):
+        return "true" if data else "false"
+    if isinstance(data, float):
+        return _float(data)
+    if isinstance(data, dict):
+        entries = (f"{key}:{_inner(data[key])}" for key in sorted(data))
+        return f"map[{' '.join(entries)}]"
+    if isinstance(data, list):
+        return f"[{' '.join(_inner(item) for item in data)}]"
+    return str(data)
+
+
+def _inner(data: Any) -> str:
+    return "<nil>" if data is None else without_marks(text_of(data))
+
+
+def _float(data: float) -> str:
+    """A number as Go prints it: with an exponent from a million on."""
+    if not math.isfinite(data):
+        return "NaN" if math.isnan(data) else "+Inf" if data > 0 else "-Inf"
+    shortest = repr(float(data)).removesuffix(".0")
+    if abs(data) < 1e6:
+        return shortest
+    digits = shortest.partition("e")[0].replace(".", "").strip("-0")
+    fraction = f".{digits[1:]}" if digits[1:] else ""
+    return f"{'-' if data < 0 else ''}{digits[0]}{fraction}e{int(math.log10(abs(data))):+03d}"
+
+
+def is_true(data: Any) -> bool:
+    """Whether a condition holds: not for what is empty, zero or nothing."""
+    return bool(without_marks(data)) if isinstance(data, str) else bool(data)
+
+
+def to_yaml(data: Any, indent: int = 0) -> str:
+    """A value as YAML, with marks; keys are in the order of the alphabet."""
+    pad = " " * indent
+    if isinstance(data, dict) and data:
+        return "\n".join(
+            f"{pad}{_scalar(key, indent)}:{_below(data[key], indent)}" for key in sorted(data)
+        )
+    if isinstance(data, list) and data:
+        return "\n".join(f"{pad}- {to_yaml(item, indent + 2).lstrip(' ')}" for item in data)
+    return pad + _scalar(data, indent)
+
+
+def _below(data: Any, indent: int) -> str:
+    if isinstance(data, dict) and data:
+        return f"\n{to_yaml(data, indent + 2)}"
+    if isinstance(data, list) and data:
+        return f"\n{to_yaml(data, indent)}"
+    return f" {_scalar(data, indent)}"
+
+
+def _scalar(data: Any, indent: int) -> str:
+    if data is None:
+        return "null"
+    if isinstance(data, (dict, list)):
+        return "{}" if isinstance(data, dict) else "[]"
+    if isinstance(data, float) and data.is_integer():
+        mark = getattr(data, "marked", "")[:1]
+        return f"{mark}{int(data)}"
+    if not isinstance(data, str):
+        return text_of(data)
+    text = without_marks(data)
+    marked = text_of(data)
+    if "\n" in text.rstrip("\n") and text[0] not in " \n" and "\t" not in text and "\r" not in text:
+        chomp = "" if text.endswith("\n") else "-"
+        chomp = "+" if text.endswith("\n\n") else chomp
+        lines = marked.removesuffix("\n").split("\n")
+        return f"|{chomp}\n" + "\n".join(
+            f"{' ' * (indent + 2)}{line}" if line else "" for line in lines
+        )
+    mark = marked[: len(marked) - len(text)] if marked.endswith(text) else ""
+    if _PLAIN.match(text) and is_text(Scalar("", Span(1, 1, 1, 1), text)):
+        return mark + text
+    return mark + json.dumps(text, ensure_ascii=False)

@@ -1,0 +1,226 @@
+"""Templates to text. Whatever a template may not know or do ends it with a TemplateError."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from functools import lru_cache
+from typing import Any
+
+from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.syntax.go_templates import functions, syntax
+from kafkalint.syntax.go_templates.data import UNKNOWN, Unseen, is_true, text_of
+from kafkalint.syntax.places import without_marks
+
+MAX_DEPTH = 60
+"""Templates that include each other, blocks and parentheses, all within one another."""
+
+
+class _Break(Exception):
+    """`break` and, where `goes_on`, `continue`."""
+
+    def __init__(self, goes_on: bool) -> None:
+        self.goes_on = goes_on
+
+
+class Evaluator:
+    """Renders templates that share their definitions.
+
+    Whatever they look up in Kubernetes is there, or nothing is.
+    """
+
+    def __init__(
+        self, definitions: Mapping[str, tuple[Any, ...]], budget: Budget, finds_all: bool = False
+    ) -> None:
+        self._definitions = dict(definitions)
+        self._budget = budget
+        self.depth = 0
+        self._special: dict[str, Callable[..., Any]] = {
+            "include": self._include,
+            "tpl": self._tpl,
+            "lookup": lambda *_: Unseen(data=Unseen(any=UNKNOWN)) if finds_all else {},
+        }
+
+    def render(self, template: syntax.Template, data: Any) -> str:
+        """The text of a template, with marks of places. Raises TemplateError, BudgetExceeded."""
+        self.depth = 0
+        return _Scope(self, data).text(template.body)
+
+    def enter(self) -> None:
+        """Count a step into something inner."""
+        self._budget.spend()
+        self.depth += 1
+        if self.depth > MAX_DEPTH:
+            raise BudgetExceeded("includes its templates too deeply")
+
+    def leave(self) -> None:
+        self.depth -= 1
+
+    def call(self, name: str, arguments: list[Any]) -> Any:
+        """The result of a function."""
+        self._budget.spend()
+        if name in self._special:
+            return self._special[name](*arguments)
+        return functions.call(name, arguments, self._budget)
+
+    def defined(self, name: str, data: Any) -> str:
+        """The text of a definition."""
+        if name not in self._definitions:
+            raise syntax.TemplateError(f"uses {name!r}, which no file here defines")
+        return _Scope(self, data).text(self._definitions[name])
+
+    def printed(self, data: Any) -> str:
+        """What is written for a value."""
+        functions.measure(data, self._budget)
+        return text_of(data)
+
+    def _include(self, name: str, data: Any = None) -> str:
+        return self.defined(without_marks(name), data)
+
+    def _tpl(self, text: Any, data: Any) -> str:
+        template = _parsed(text_of(text))
+        if template.definitions:
+            self._definitions.update(template.definitions)
+        return _Scope(self, data).text(template.body)
+
+
+_parsed = lru_cache(maxsize=256)(syntax.parse)
+
+
+class _Scope:
+    """One run of a template or definition: its variables, the last one of a name first."""
+
+    def __init__(self, evaluator: Evaluator, data: Any) -> None:
+        self._evaluator = evaluator
+        self._variables: list[tuple[str, Any]] = [("$", data)]
+        self._dot = data
+        self._written: list[str] = []
+
+    def text(self, parts: Iterable[Any]) -> str:
+        """What the parts of a template write."""
+        try:
+            self._run(parts)
+        except _Break:
+            raise syntax.TemplateError("break and continue need a loop") from None
+        return "".join(self._written)
+
+    def _run(self, parts: Iterable[Any]) -> None:
+        """Run a block; the variables that it declares end with it."""
+        self._evaluator.enter()
+        known = len(self._variables)
+        for part in parts:
+            if isinstance(part, syntax.Written):
+                self._written.append(self._evaluator.printed(part.text))
+            else:
+                self._act(part)
+        del self._variables[known:]
+        self._evaluator.leave()
+
+    def _act(self, action: syntax.Action) -> None:
+        keyword, names = action.keyword, action.names
+        if keyword in ("break", "continue"):
+            raise _Break(keyword == "continue")
+        value = self._value(action.value)
+        if keyword == "range":
+            self._range(action, value)
+        elif keyword in ("if", "with"):
+            known = len(self._variables)
+            self._variables += zip(names, (value,), strict=False)
+            if keyword == "with" and is_true(value):
+                self._with(value, action.body)
+            else:
+                self._run(action.body if is_true(value) else action.otherwise)
+            del self._variables[known:]
+        elif keyword == ":=":
+            self._variables.append((names[0], value))
+        elif keyword == "=":
+            self._assign(names[0], value)
+        else:
+            evaluator = self._evaluator
+            is_template = keyword == "template"
+            shown = evaluator.defined(names[0], value) if is_template else value
+            self._written += action.mark, evaluator.printed(shown)
+
+    def _assign(self, name: str, value: Any) -> None:
+        for index in range(len(self._variables) - 1, -1, -1):
+            if self._variables[index][0] == name:
+                self._variables[index] = (name, value)
+                return
+        raise syntax.TemplateError(f"{name} is not set")
+
+    def _with(self, dot: Any, body: tuple[Any, ...]) -> None:
+        outer, self._dot = self._dot, dot
+        self._run(body)
+        self._dot = outer
+
+    def _range(self, action: syntax.Action, items: Any) -> None:
+        if not items:
+            self._run(action.otherwise)
+            return
+        if isinstance(items, dict):
+            pairs = [(key, items[key]) for key in sorted(items)]
+        elif isinstance(items, (int, float)):
+            pairs = [(number, number) for number in self._evaluator.call("until", [items])]
+        elif isinstance(items, list):
+            pairs = list(enumerate(items))
+        else:
+            raise syntax.TemplateError("a loop needs a list")
+        state = len(self._variables), self._dot, self._evaluator.depth
+        for pair in pairs:
+            self._variables += zip(action.names, pair[2 - len(action.names) :], strict=False)
+            try:
+                self._with(pair[1], action.body)
+            except _Break as stop:
+                self._dot, self._evaluator.depth = state[1:]
+                if not stop.goes_on:
+                    break
+            finally:
+                del self._variables[state[0] :]
+
+    def _value(self, expression: Any) -> Any:
+        if isinstance(expression, syntax.Literal):
+            return expression.data
+        value = self._operand(expression)
+        return value() if callable(value) else value
+
+    def _operand(self, expression: Any) -> Any:
+        if isinstance(expression, syntax.Variable):
+            if expression.name == ".":
+                return self._dot
+            for name, value in reversed(self._variables):
+                if name == expression.name:
+                    return value
+            raise syntax.TemplateError(f"{expression.name} is not set")
+        self._evaluator.enter()
+        if isinstance(expression, syntax.Chain):
+            value = self._value(expression.base)
+            for field in expression.fields:
+                value = _field(value, field)
+        else:
+            value = self._called(expression)
+        self._evaluator.leave()
+        return value
+
+    def _called(self, call: syntax.Call) -> Any:
+        name = call.function
+        if name in ("and", "or"):
+            value = None
+            for argument in call.arguments:
+                value = self._value(argument)
+                if is_true(value) is (name == "or"):
+                    break
+            return value
+        arguments = [self._value(argument) for argument in call.arguments]
+        if isinstance(name, str):
+            return self._evaluator.call(name, arguments)
+        method = self._operand(name)
+        if not callable(method):
+            raise syntax.TemplateError("a value is called like a function")
+        return method(*arguments)
+
+
+def _field(value: Any, name: str) -> Any:
+    if isinstance(value, dict):
+        return value.get(name)
+    raise syntax.TemplateError(
+        f".{name} is looked up in {'nothing' if value is None else 'a text'}"
+    )

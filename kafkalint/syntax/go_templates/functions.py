@@ -1,0 +1,318 @@
+"""The functions of Go's templates, of the Sprig library and of Helm that charts use."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+import math
+from collections.abc import Callable
+from decimal import Decimal
+from functools import reduce
+from itertools import zip_longest
+from typing import Any
+
+from kafkalint.core.budget import Budget
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.syntax import yaml
+from kafkalint.syntax.go_templates import map_functions as maps
+from kafkalint.syntax.go_templates import number_functions as numbers
+from kafkalint.syntax.go_templates import text_functions as texts
+from kafkalint.syntax.go_templates.data import UNKNOWN, Function, is_true, of_node, text_of, to_yaml
+from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
+from kafkalint.syntax.places import Marks, without_marks
+from kafkalint.syntax.text import Text
+
+
+def call(name: str, arguments: list[Any], budget: Budget) -> Any:
+    """The result of a function. Raises TemplateError where it is not known or fails."""
+    function = _WITH_MARKS.get(name)
+    if function is None:
+        function = _FUNCTIONS.get(name)
+        if function is None:
+            raise TemplateError(f"uses the function {name}")
+        arguments = [without_marks(each) if isinstance(each, str) else each for each in arguments]
+    plain = name.removeprefix("must")
+    plain = f"{plain[:1].lower()}{plain[1:]}"
+    if plain in _OF_SIMPLE_TEXT:
+        for each in arguments:
+            if isinstance(each, str) and (UNKNOWN in each or not each.isascii()):
+                raise TemplateError(f"{name} takes a text that is unknown or no ASCII")
+    try:
+        if name not in _SHALLOW:
+            measure(arguments, budget)
+        if plain in _GROWING:
+            budget.write(_GROWING[plain](*arguments))
+        result = function(*arguments)
+        if isinstance(result, list):
+            budget.spend(len(result))
+        return result
+    except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError) as error:
+        raise TemplateError(f"{name} cannot take its values: {error}") from None
+
+
+def measure(data: Any, budget: Budget) -> None:
+    """Spend what it takes to copy or to print the data, which may hold one map many times."""
+    pending = [data]
+    while pending:
+        part = pending.pop()
+        if isinstance(part, str):
+            budget.write(len(part))
+        elif isinstance(part, (dict, list)):
+            budget.spend(len(part))
+            pending.extend(part.values() if isinstance(part, dict) else part)
+
+
+_START = regex(r"(?<!\w)[a-z]")
+_WORDS = regex(r"[A-Z]+(?![a-z])|[A-Z]?[a-z0-9]+|[0-9]+")
+
+
+# Documents
+
+
+def _from_yaml(text: str) -> Any:
+    try:
+        documents = yaml.read(Text("", text))
+    except InputError:
+        return {"Error": "no YAML"}
+    return maps.copied(_unmarked(of_node(documents[0].root if documents else None, Marks())))
+
+
+def _unmarked(data: Any) -> Any:
+    """Data of a text that a template made: its places are not those of a file."""
+    if isinstance(data, dict):
+        return {str(key): _unmarked(value) for key, value in data.items()}
+    if isinstance(data, list):
+        return [_unmarked(item) for item in data]
+    if isinstance(data, str):
+        return str.__str__(data)[:]
+    return float(data) if isinstance(data, float) else data
+
+
+def _to_json(data: Any) -> str:
+    text = json.dumps(
+        _whole_numbers(data), sort_keys=True, separators=(",", ":"), ensure_ascii=False
+    )
+    return text.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
+
+
+def _whole_numbers(data: Any) -> Any:
+    if isinstance(data, dict):
+        return {key: _whole_numbers(value) for key, value in data.items()}
+    if isinstance(data, list):
+        return [_whole_numbers(item) for item in data]
+    return int(data) if isinstance(data, float) and data.is_integer() else data
+
+
+# What a chart refuses, and what is unknown
+
+
+def _fail(message: Any) -> Any:
+    raise RefusedError(f"refuses its values: {message}")
+
+
+def _required(message: str, value: Any) -> Any:
+    return _fail(message) if value is None or value == "" else value
+
+
+def _random(*_: Any) -> str:
+    return UNKNOWN
+
+
+def _certificate(*_: Any) -> dict[str, str]:
+    return {"Cert": UNKNOWN, "Key": UNKNOWN}
+
+
+def _first_true(*values: Any) -> Any:
+    return next((value for value in values if is_true(value)), None)
+
+
+_WITH_MARKS: dict[str, Function] = {
+    "default": lambda other, *values: values[0] if values and is_true(values[0]) else other,
+    "coalesce": _first_true,
+    "ternary": lambda one, other, condition: one if condition else other,
+    "toString": text_of,
+    "print": texts.printed,
+    "indent": texts.indented,
+    "nindent": lambda width, text: f"\n{texts.indented(width, text)}",
+    "quote": texts.quoted,
+    "trim": texts.trimmed,
+    "toYaml": to_yaml,
+    "required": _required,
+    "tuple": lambda *items: list(items),
+    "not": lambda value: not is_true(value),
+    "empty": lambda value: not is_true(value),
+    "list": lambda *items: list(items),
+    "dict": lambda *pairs: {
+        str(key): value for key, value in zip_longest(pairs[::2], pairs[1::2], fillvalue="")
+    },
+    "set": maps.set_key,
+}
+"""Functions whose result still tells where their arguments are written."""
+
+_FUNCTIONS: dict[str, Function] = {
+    "fail": _fail,
+    "eq": numbers.is_equal,
+    "ne": lambda one, other: not numbers.is_equal(one, other),
+    "lt": numbers.comparing(lambda one, other: one < other),
+    "le": numbers.comparing(lambda one, other: one <= other),
+    "gt": numbers.comparing(lambda one, other: one > other),
+    "ge": numbers.comparing(lambda one, other: one >= other),
+    "len": len,
+    "kindOf": maps.kind_of,
+    "kindIs": lambda kind, data: maps.kind_of(data) == kind,
+    "typeOf": maps.type_name,
+    "typeIs": lambda name, data: maps.type_name(data) == name,
+    "typeIsLike": lambda name, data: maps.type_name(data) == name,
+    "all": lambda *values: all(map(is_true, values)),
+    "any": lambda *values: any(map(is_true, values)),
+    # text
+    "printf": texts.printf,
+    "println": lambda *values: " ".join(map(texts.plain, values)) + "\n",
+    "squote": lambda *values: " ".join(f"'{texts.plain(x)}'" for x in values if x is not None),
+    "upper": lambda text: text.upper(),
+    "lower": lambda text: text.lower(),
+    "title": lambda text: _START.sub(lambda letter: letter[0].upper(), text),
+    "untitle": lambda text: text[:1].lower() + text[1:],
+    "trimAll": lambda characters, text: text.strip(characters),
+    "trimPrefix": lambda prefix, text: text.removeprefix(prefix),
+    "trimSuffix": lambda suffix, text: text.removesuffix(suffix),
+    "trunc": lambda length, text: text[length:] if length < 0 else text[:length],
+    "substr": lambda start, end, text: text[max(start, 0) : end if end >= 0 else None],
+    "replace": lambda old, new, text: text.replace(old, new),
+    "contains": lambda part, text: part in text,
+    "hasPrefix": lambda prefix, text: text.startswith(prefix),
+    "hasSuffix": lambda suffix, text: text.endswith(suffix),
+    "repeat": lambda count, text: text * int(count),
+    "nospace": lambda text: "".join(text.split()),
+    "cat": lambda *values: " ".join(texts.plain(each) for each in values if each is not None),
+    "camelcase": lambda text: "".join(word.title() for word in _WORDS.findall(text)),
+    "kebabcase": lambda text: "-".join(_WORDS.findall(text)).lower(),
+    "snakecase": lambda text: "_".join(_WORDS.findall(text)).lower(),
+    "join": texts.joined,
+    "split": lambda separator, text: {f"_{i}": x for i, x in enumerate(text.split(separator))},
+    "splitList": lambda separator, text: text.split(separator),
+    "regexMatch": texts.has_match,
+    "regexFind": texts.first_match,
+    "regexReplaceAll": texts.replaced,
+    "regexReplaceAllLiteral": lambda pattern, text, new: texts.pattern_of(pattern, text).sub(
+        lambda _: new, text
+    ),
+    "regexSplit": texts.split,
+    "b64enc": texts.unless_unknown(lambda data: base64.b64encode(data).decode()),
+    "b64dec": lambda text: (
+        UNKNOWN if UNKNOWN in text else base64.b64decode(text).decode("utf-8", "replace")
+    ),
+    "sha256sum": texts.unless_unknown(lambda data: hashlib.sha256(data).hexdigest()),
+    "sha1sum": texts.unless_unknown(
+        lambda data: hashlib.sha1(data, usedforsecurity=False).hexdigest()
+    ),
+    # numbers
+    "int": numbers.whole,
+    "int64": numbers.whole,
+    "atoi": numbers.whole,
+    "float64": numbers.fraction,
+    "add": lambda *values: sum(map(numbers.whole, values)),
+    "add1": lambda value: numbers.whole(value) + 1,
+    "sub": lambda one, other: numbers.whole(one) - numbers.whole(other),
+    "mul": lambda *values: reduce(
+        lambda one, other: one * other % 2**63, map(numbers.whole, values)
+    ),
+    "div": lambda one, other: int(numbers.whole(one) / numbers.whole(other)),
+    "mod": lambda one, other: int(math.fmod(numbers.whole(one), numbers.whole(other))),
+    "addf": lambda *values: float(sum(Decimal(str(numbers.fraction(each))) for each in values)),
+    "mulf": lambda *values: math.prod(map(numbers.fraction, values)),
+    "divf": lambda one, other: numbers.fraction(one) / numbers.fraction(other),
+    "max": lambda *values: max(map(numbers.whole, values)),
+    "min": lambda *values: min(map(numbers.whole, values)),
+    "ceil": lambda value: float(math.ceil(numbers.fraction(value))),
+    "floor": lambda value: float(math.floor(numbers.fraction(value))),
+    "round": numbers.rounded,
+    "until": lambda count: list(range(0, int(count), 1 if count > 0 else -1)),
+    "untilStep": lambda first, last, step: list(range(first, last, step)),
+    "seq": numbers.sequence,
+    "semverCompare": numbers.meets,
+    "semver": lambda version: dict(
+        zip_longest(("Major", "Minor", "Patch"), numbers.numbers_of(version), fillvalue=0)
+    ),
+    # lists
+    "first": lambda items: items[0] if items else None,
+    "last": lambda items: items[-1] if items else None,
+    "rest": lambda items: items[1:],
+    "initial": lambda items: items[:-1],
+    "append": lambda items, item: [*(items or ()), item],
+    "prepend": lambda items, item: [item, *(items or ())],
+    "concat": lambda *lists: [item for items in lists for item in items or ()],
+    "reverse": lambda items: items[::-1],
+    "slice": lambda items, start=0, end=None: items[start:end],
+    "has": maps.has,
+    "without": lambda items, *others: [item for item in items if not maps.has(item, others)],
+    "compact": lambda items: [item for item in items if is_true(item)],
+    "uniq": maps.unique,
+    "sortAlpha": lambda items: sorted(map(texts.plain, items)),
+    "toStrings": lambda items: list(map(texts.plain, items)),
+    # maps
+    "index": maps.index,
+    "get": lambda data, key: data.get(key, ""),
+    "dig": maps.dig,
+    "hasKey": lambda data, key: key in data,
+    "keys": lambda *maps: [key for each in maps for key in sorted(each)],
+    "values": lambda *maps: [each[key] for each in maps for key in sorted(each)],
+    "pluck": lambda key, *maps: [each[key] for each in maps if key in each],
+    "pick": lambda data, *keys: {key: data[key] for key in data if key in keys},
+    "omit": lambda data, *keys: {key: data[key] for key in data if key not in keys},
+    "unset": maps.unset_key,
+    "merge": maps.merging(wins=False),
+    "mergeOverwrite": maps.merging(wins=True),
+    "deepCopy": maps.copied,
+    # documents
+    "fromYaml": _from_yaml,
+    "fromYamlArray": _from_yaml,
+    "fromJson": _from_yaml,
+    "toJson": _to_json,
+    "toPrettyJson": _to_json,
+    "toRawJson": lambda data: json.dumps(
+        _whole_numbers(data), sort_keys=True, separators=(",", ":"), ensure_ascii=False
+    ),
+    # what differs with every run
+    **dict.fromkeys(
+        ("randAlphaNum", "randAlpha", "randNumeric", "randAscii", "uuidv4", "now", "date"), _random
+    ),
+    **dict.fromkeys(("genPrivateKey", "derivePassword", "htpasswd", "bcrypt"), _random),
+    **dict.fromkeys(
+        ("genCA", "genSelfSignedCert", "genSignedCert", "genCAWithKey", "buildCustomCert"),
+        _certificate,
+    ),
+}
+_SHALLOW = frozenset(
+    "default coalesce ternary required not empty list dict set len kindOf kindIs typeOf typeIs all"
+    " any tuple first last rest initial append prepend concat slice index get dig hasKey keys"
+    " values pluck pick omit unset".split()
+)
+"""Functions that look at their arguments, but at nothing in them."""
+
+_OF_SIMPLE_TEXT = frozenset(
+    "len trunc substr upper lower title untitle camelcase kebabcase snakecase int int64 atoi"
+    " float64 lt le gt ge regexMatch regexFind semverCompare semver".split()
+)
+"""Functions that count or compare what Go and Python tell apart differently, or not at all."""
+
+_GROWING: dict[str, Callable[..., int]] = {
+    "until": lambda count: abs(int(count)),
+    "untilStep": lambda first, last, step: abs(last - first),
+    "seq": lambda *limits: int(max(map(abs, limits))),
+    "repeat": lambda count, text: int(count) * len(text),
+    "indent": lambda width, text: int(width) * (text_of(text).count("\n") + 1),
+    "nindent": lambda width, text: int(width) * (text_of(text).count("\n") + 1),
+    "replace": lambda old, new, text: text.count(old) * len(new),
+    "regexReplaceAll": lambda pattern, text, new: len(text) * len(new),
+    "regexReplaceAllLiteral": lambda pattern, text, new: len(text) * len(new),
+    "join": lambda separator, items: len(separator) * len(items),
+}
+"""How many characters or items functions make that may give more than they get."""
+
+_FUNCTIONS |= {
+    f"must{name[0].upper()}{name[1:]}": function
+    for name, function in [*_FUNCTIONS.items(), *_WITH_MARKS.items()]
+}

@@ -1,0 +1,98 @@
+"""Functions of templates for lists and maps."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from kafkalint.syntax.go_templates.data import Function, is_true
+
+
+def index(data: Any, *keys: Any) -> Any:
+    for key in keys:
+        data = data.get(key) if isinstance(data, dict) else data[int(key)]
+    return data
+
+
+def dig(*arguments: Any) -> Any:
+    *path, default, data = arguments
+    for key in path:
+        if not isinstance(data, dict) or key not in data:
+            return default
+        data = data[key]
+    return data
+
+
+def set_key(data: dict[str, Any], key: str, value: Any) -> dict[str, Any]:
+    data[key] = value
+    return data
+
+
+def unset_key(data: dict[str, Any], key: str) -> dict[str, Any]:
+    data.pop(key, None)
+    return data
+
+
+def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
+    """Maps joined by their keys, both left as they are; null takes a key away."""
+    both = {**under}
+    for key, value in over.items():
+        if isinstance(value, dict):
+            below = both.get(key)
+            value = merged(below if isinstance(below, dict) else {}, value)
+        both[key] = value
+    return {key: value for key, value in both.items() if value is not None}
+
+
+def merging(wins: bool) -> Function:
+    """`merge` keeps what the first map has, `mergeOverwrite` takes what the last one has."""
+
+    def merge(target: dict[str, Any], *others: dict[str, Any]) -> dict[str, Any]:
+        for other in others:
+            result = merged(target, other or {}) if wins else _filled(target, other or {})
+            target.update(result)
+        return target
+
+    return merge
+
+
+def _filled(target: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
+    result = merged(other, {key: value for key, value in target.items() if is_true(value)})
+    return {**target, **result}
+
+
+def copied(data: Any) -> Any:
+    if isinstance(data, dict):
+        return {key: copied(value) for key, value in data.items()}
+    return [copied(item) for item in data] if isinstance(data, list) else data
+
+
+def has(item: Any, items: Any) -> bool:
+    return any(
+        (type(item) is type(each) and item == each) or _same(item, each) for each in items or ()
+    )
+
+
+def _same(one: Any, other: Any) -> bool:
+    return kind_of(one) == kind_of(other) and one == other
+
+
+def unique(items: list[Any]) -> list[Any]:
+    result: list[Any] = []
+    for item in items:
+        if not has(item, result):
+            result.append(item)
+    return result
+
+
+def kind_of(data: Any) -> str:
+    if isinstance(data, (str, dict, list)):
+        return "string" if isinstance(data, str) else "map" if isinstance(data, dict) else "slice"
+    if data is None:
+        return "invalid"
+    return "bool" if isinstance(data, bool) else "int" if isinstance(data, int) else "float64"
+
+
+def type_name(data: Any) -> str:
+    kind = kind_of(data)
+    names = {"map": "map[string]interface {}", "slice": "[]interface {}", "invalid": "<nil>"}
+    return names.get(kind, kind)

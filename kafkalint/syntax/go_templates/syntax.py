@@ -1,0 +1,344 @@
+"""The text of a Go template to a tree of its actions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.syntax.places import Kind, without_marks, without_space_behind
+
+MAX_DEPTH = 40
+
+_ACTION = regex(
+    r"\{\{(-(?=\s))?(?:\s*/\*(?:(?!\{\{-?\s*/\*).)*?\*/\s*?"
+    r"|((?:\"(?:[^\"\\\n]|\\.)*\"|`[^`]*`|'(?:[^'\\\n]|\\.)*'|[^\"`'{}])*?))((?<=\s)-)?\}\}",
+    re.DOTALL,
+)
+_TOKEN = regex(
+    r"(?P<text>\"(?:[^\"\\]|\\.)*\"|`[^`]*`)|(?P<character>'(?:[^'\\]|\\.)+')"
+    r"|(?P<number>[-+]?\.?\d[\w.]*(?:(?<=[eE])[-+]\d+)?)|(?P<field>\.[^\W\d]\w*)"
+    r"|(?P<variable>\$\w*)|(?P<word>\w+)|(?P<sign>:=|[=|(),.])"
+)
+_SPACE = regex(r"\s*")
+_LEADING = regex("(?:\\s|([\U000f0000-\U0010ffff]))*")
+_INK = regex(r"(^[^\S\n]*)(\S)", re.MULTILINE)
+_ESCAPE = regex(r"\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-7]{3})|(.))")
+_ESCAPED = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v"}
+_CONSTANTS = {"true": True, "false": False, "nil": None}
+
+
+class TemplateError(Exception):
+    """The template is broken, refuses its values, or uses what is not known here."""
+
+
+class RefusedError(TemplateError):
+    """The template itself refuses its values."""
+
+
+class Literal(NamedTuple):
+    """A constant."""
+
+    data: Any
+
+
+class Variable(NamedTuple):
+    """`$name`; "." and "$" are variables, too."""
+
+    name: str
+
+
+class Chain(NamedTuple):
+    """Fields of a value: `.Values.kafka`."""
+
+    base: Any
+    fields: tuple[str, ...]
+
+
+class Call(NamedTuple):
+    """A function, or a method where `function` is a chain, and its arguments."""
+
+    function: Any
+    arguments: tuple[Any, ...]
+
+
+class Written(NamedTuple):
+    """Text outside of actions, with marks of its places."""
+
+    text: str
+
+
+class Action(NamedTuple):
+    """What stands between braces; `keyword` is "" for output, "=" and ":=" for assignments.
+
+    `names` are the variables that it sets, or the name of a definition.
+    """
+
+    keyword: str
+    names: tuple[str, ...]
+    value: Any
+    mark: str = ""
+    body: tuple[Any, ...] = ()
+    otherwise: tuple[Any, ...] = ()
+
+
+class Template(NamedTuple):
+    """The parts of a template outside its definitions, and these by name."""
+
+    body: tuple[Any, ...]
+    definitions: dict[str, tuple[Any, ...]]
+
+
+Mark = Callable[[Kind, int, int], str]
+"""The mark for the characters between two offsets."""
+
+
+def parse(content: str, mark: Mark = lambda kind, start, end: "") -> Template:
+    """The tree of a template. Raises TemplateError."""
+    parser = _Parser(_pieces(content, mark))
+    body, ending = parser.block(0)
+    if ending is not None:
+        raise TemplateError("an action closes nothing")
+    return Template(body, parser.definitions)
+
+
+class _Tag(NamedTuple):
+    source: str
+    mark: str
+
+
+def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
+    """Text and actions in turn, the space gone that they trim."""
+    pieces: list[Written | _Tag] = []
+    position, trims = 0, False
+
+    def write(end: int, trims_behind: bool) -> None:
+        text = content[position:end]
+        if "{{" in text:
+            raise TemplateError("an action is not closed")
+        leading = _LEADING.match(text) if trims else None
+        start = position + (leading.end() if leading else 0)
+        text = (leading[1] or "" if leading else "") + content[start:end]
+        text = without_space_behind(text) if trims_behind else text
+        if text:
+            marked = with_marks(text, start, end, mark)
+            pieces.append(Written(marked))
+
+    for match in _ACTION.finditer(content):
+        write(match.start(), bool(match[1]))
+        if match[2] is not None:
+            source = without_marks(match[2]).strip()
+            pieces.append(_Tag(source, mark("action", *match.span())))
+        position, trims = match.end(), bool(match[3])
+    write(len(content), False)
+    return pieces
+
+
+def with_marks(text: str, start: int, end: int, mark: Mark) -> str:
+    """A text with a mark before the first character of each line."""
+    return _INK.sub(lambda ink: f"{ink[1]}{mark('text', start + ink.end(1), end)}{ink[2]}", text)
+
+
+class _Parser:
+    """Reads the pieces of a template from first to last."""
+
+    def __init__(self, pieces: list[Written | _Tag]) -> None:
+        self.pieces = pieces[::-1]
+        self.definitions: dict[str, tuple[Any, ...]] = {}
+
+    def block(self, depth: int) -> tuple[tuple[Any, ...], _Tag | None]:
+        """The parts up to an `end` or `else`, which is given, too."""
+        if depth > MAX_DEPTH:
+            raise TemplateError("its blocks are nested too deeply")
+        parts: list[Any] = []
+        while self.pieces:
+            piece = self.pieces.pop()
+            if isinstance(piece, Written):
+                parts.append(piece)
+                continue
+            word = _first_word(piece.source)
+            if word in ("end", "else"):
+                return tuple(parts), piece
+            if word in ("if", "with", "range", "define", "block"):
+                action = self._control(word, piece, depth)
+                if action is not None:
+                    parts.append(action)
+            elif word in ("break", "continue"):
+                parts.append(Action(word, (), None, piece.mark))
+            else:
+                parts.append(_simple(word, piece))
+        return tuple(parts), None
+
+    def _control(self, word: str, tag: _Tag, depth: int) -> Action | None:
+        expression = _Expression(tag.source.removeprefix(word))
+        if word in ("define", "block"):
+            name = expression.operand()
+            value = expression.pipeline() if word == "block" else None
+            self.definitions[str(name.data)], ending = self.block(depth + 1)
+            if ending is None or ending.source != "end":
+                raise TemplateError("a definition is not closed")
+            if word == "define":
+                return None
+            return Action("template", (str(name.data),), value, tag.mark)
+        names = expression.assigned()
+        value = expression.pipeline()
+        body, ending = self.block(depth + 1)
+        otherwise: tuple[Any, ...] = ()
+        if ending is not None and ending.source != "end":
+            rest = ending.source.removeprefix("else").strip()
+            if rest:
+                inner = self._control(_first_word(rest), ending._replace(source=rest), depth + 1)
+                otherwise = (inner,)
+                ending = None
+            else:
+                otherwise, ending = self.block(depth + 1)
+                if ending is None:
+                    raise TemplateError(f"{word} is not closed")
+        elif ending is None:
+            raise TemplateError(f"{word} is not closed")
+        return Action(word, names, value, tag.mark, body, otherwise)
+
+
+def _simple(word: str, tag: _Tag) -> Action:
+    if word == "template":
+        expression = _Expression(tag.source.removeprefix(word))
+        name = expression.operand()
+        value = expression.pipeline() if expression.tokens else Literal(None)
+        return Action(word, (str(name.data),), value, tag.mark)
+    expression = _Expression(tag.source)
+    names = expression.assigned()
+    keyword = expression.assignment if names else ""
+    return Action(keyword, names, expression.pipeline(), tag.mark)
+
+
+def _first_word(source: str) -> str:
+    return source.split(None, 1)[0] if source else ""
+
+
+class _Token(NamedTuple):
+    kind: str
+    text: str
+    is_attached: bool
+
+
+class _Expression:
+    """A pipeline, read token by token."""
+
+    def __init__(self, source: str) -> None:
+        self.tokens: list[_Token] = []
+        self.assignment = ""
+        self.depth = 0
+        position = 0
+        while True:
+            start = _SPACE.match(source, position).end()  # type: ignore[union-attr]
+            if start == len(source):
+                break
+            match = _TOKEN.match(source, start)
+            if match is None:
+                raise TemplateError(f"{source[start : start + 10]!r} is not part of the language")
+            attached = start == position and bool(self.tokens)
+            self.tokens.append(_Token(match.lastgroup or "", match[0], attached))
+            position = match.end()
+        self.tokens.reverse()
+
+    def _next(self) -> _Token | None:
+        return self.tokens[-1] if self.tokens else None
+
+    def _takes(self, sign: str) -> bool:
+        token = self._next()
+        if token is None or token.kind != "sign" or token.text != sign:
+            return False
+        self.tokens.pop()
+        return True
+
+    def assigned(self) -> tuple[str, ...]:
+        """The variables before `:=` or `=`; none where there is neither."""
+        signs = [token.text for token in self.tokens[-4:][::-1]]
+        for length in (1, 3):
+            if len(signs) > length and signs[length] in (":=", "="):
+                self.assignment = signs[length]
+                del self.tokens[-length - 1 :]
+                return tuple(signs[0:length:2])
+        return ()
+
+    def pipeline(self) -> Any:
+        """Commands, each of which gets the result of the one before as its last argument."""
+        self.depth += 1
+        if self.depth > MAX_DEPTH:
+            raise TemplateError("its parentheses are nested too deeply")
+        value = self._command(())
+        while self._takes("|"):
+            value = self._command((value,))
+        self.depth -= 1
+        if self.depth == 0 and self.tokens:
+            raise TemplateError(f"{self.tokens[-1].text!r} is not expected")
+        return value
+
+    def _command(self, piped: tuple[Any, ...]) -> Any:
+        token = self._next()
+        is_function = token and token.kind == "word" and token.text not in _CONSTANTS
+        first = Literal(self.tokens.pop().text) if is_function else self.operand()
+        arguments = []
+        while (token := self._next()) and not (token.kind == "sign" and token.text in "|)"):
+            arguments.append(self.operand())
+        if is_function:
+            return Call(first.data, (*arguments, *piped))
+        return Call(first, (*arguments, *piped)) if arguments or piped else first
+
+    def operand(self) -> Any:
+        """A constant, a variable, a function without arguments or a pipeline, and its fields."""
+        if not self.tokens:
+            raise TemplateError("an operand is missing")
+        kind, text, _ = self.tokens.pop()
+        value: Any
+        if kind == "field":
+            value = Chain(Variable("."), (text[1:],))
+        elif kind == "variable" or text == ".":
+            value = Variable(text)
+        elif text == "(":
+            value = self.pipeline()
+            if not self._takes(")"):
+                raise TemplateError("a parenthesis is not closed")
+        elif kind == "word":
+            value = Literal(_CONSTANTS[text]) if text in _CONSTANTS else Call(text, ())
+        elif kind == "sign":
+            raise TemplateError(f"{text!r} is not expected")
+        else:
+            value = Literal(_constant(kind, text))
+        fields = []
+        while (token := self._next()) and token.kind == "field" and token.is_attached:
+            fields.append(self.tokens.pop().text[1:])
+        if not fields:
+            return value
+        if isinstance(value, Chain):
+            return Chain(value.base, (*value.fields, *fields))
+        return Chain(value, tuple(fields))
+
+
+def _constant(kind: str, text: str) -> Any:
+    if kind == "number":
+        try:
+            return int(text.replace("_", ""), 0) if text.strip("+-0") else 0
+        except ValueError:
+            pass
+        try:
+            return (
+                int(text, 8)
+                if text.lstrip("+-").startswith("0") and "." not in text
+                else float(text)
+            )
+        except ValueError:
+            raise TemplateError(f"{text} is not a number") from None
+    if text[0] == "`":
+        return text[1:-1]
+    plain = _ESCAPE.sub(_unescaped, text[1:-1])
+    return ord(plain[0]) if kind == "character" else plain
+
+
+def _unescaped(match: re.Match[str]) -> str:
+    byte, short, long, octal, character = match.groups()
+    if character is not None:
+        return _ESCAPED.get(character, character)
+    code = int(byte or short or long or "0", 16) if octal is None else int(octal, 8)
+    return chr(code) if code < 0x110000 else "�"

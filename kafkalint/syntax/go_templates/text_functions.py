@@ -1,0 +1,140 @@
+"""Functions of templates that make texts."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core.bounded_patterns import PatternError, admit, matches
+from kafkalint.core.regex import regex
+from kafkalint.syntax.go_templates.data import UNKNOWN, Function, text_of
+from kafkalint.syntax.go_templates.syntax import TemplateError
+from kafkalint.syntax.places import without_marks
+
+_VERB = regex(r"%([-+ #0]*)(\d*)(?:\.(\d+))?([a-zA-Z%])")
+_WIDEST = 1000  # characters of a number
+_EDGE = regex(r"\s*((?:[\U000f0000-\U0010ffff]\s*)*)")
+_LEADING_MARKS = regex(r"[\U000f0000-\U0010ffff]*")
+_GROUP = regex(r"\$\{?(\w+)\}?")
+_NOTHING = regex(r"(?!)")
+
+
+def plain(data: Any) -> str:
+    return without_marks(text_of(data))
+
+
+def indented(width: int, text: Any) -> str:
+    pad = " " * int(width)
+    return pad + text_of(text).replace("\n", f"\n{pad}")
+
+
+def quoted(*texts: Any) -> str:
+    return " ".join(_quoted(text_of(text)) for text in texts if text is not None)
+
+
+def _quoted(text: str) -> str:
+    marks = _LEADING_MARKS.match(text)
+    start = marks.end() if marks else 0
+    return text[:start] + json.dumps(text[start:], ensure_ascii=False)
+
+
+def trimmed(text: Any) -> str:
+    marked = text_of(text).rstrip()
+    edge = _EDGE.match(marked)
+    return _WHITE.sub("", edge[1]) + marked[edge.end() :] if edge else marked
+
+
+_WHITE = regex(r"\s+")
+
+
+def printed(*values: Any) -> str:
+    """The values, with spaces between two that are no texts."""
+    parts: list[str] = []
+    for before, value in zip((None, *values), values, strict=False):
+        is_apart = parts and not isinstance(before, str) and not isinstance(value, str)
+        parts += [" "] if is_apart else []
+        parts.append("<nil>" if value is None else text_of(value))
+    return "".join(parts)
+
+
+def split(pattern: str, text: str, count: int) -> list[str]:
+    if count in (0, 1):
+        raise TemplateError("splits a text into nothing")
+    return pattern_of(pattern, text).split(text, max(count - 1, 0))
+
+
+def printf(pattern: str, *values: Any) -> str:
+    remaining = iter(values)
+
+    def verb(match: re.Match[str]) -> str:
+        flags, width, precision, kind = match.groups()
+        if kind == "%":
+            return "%"
+        value = next(remaining)
+        is_number = isinstance(value, (int, float))
+        if set(flags) - {"-"} or kind in "xXoT" or (kind == "s" and is_number):
+            raise TemplateError(f"prints a value by {match[0]}")
+        if kind in "vs":
+            text = "%!s(<nil>)" if value is None and kind == "s" else _printed(value)
+        elif kind == "q":
+            text = json.dumps(plain(value), ensure_ascii=False)
+        elif kind == "t":
+            text = plain(value)
+        elif kind == "d" and isinstance(value, int):
+            text = str(int(value))
+        elif kind in "fFgGe" and isinstance(value, float):
+            text = format(value, f".{min(int(precision or 6), _WIDEST)}{kind}")
+        else:
+            text = f"%!{kind}({type(value).__name__}={plain(value)})"
+        size = min(int(width or 0), _WIDEST)
+        return text.ljust(size) if "-" in flags else text.rjust(size)
+
+    return _VERB.sub(verb, pattern)
+
+
+def _printed(value: Any) -> str:
+    return "<nil>" if value is None else plain(value)
+
+
+def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
+    if matches(pattern, text) is False:
+        return _NOTHING
+    try:
+        admitted = admit(pattern)
+    except PatternError as error:
+        raise TemplateError(str(error)) from None
+    if len(text) > admitted.longest:
+        raise TemplateError("searches a text that is too long")
+    return admitted.regex
+
+
+def has_match(pattern: str, text: str) -> bool:
+    text = f"{text[:-1]}\0" if text.endswith("\n") else text  # for Python, `$` is before it, too
+    is_match = matches(pattern, text)
+    return pattern_of(pattern, text).search(text) is not None if is_match is None else is_match
+
+
+def replaced(pattern: str, text: str, new: str) -> str:
+    def expanded(match: re.Match[str]) -> str:
+        return _GROUP.sub(
+            lambda group: match[int(group[1]) if group[1].isdigit() else group[1]] or "", new
+        )
+
+    return pattern_of(pattern, text).sub(expanded, text)
+
+
+def first_match(pattern: str, text: str) -> str:
+    match = pattern_of(pattern, text).search(text)
+    return match[0] if match else ""
+
+
+def joined(separator: str, items: Any) -> str:
+    texts = items if isinstance(items, list) else [items]
+    return separator.join(plain(item) for item in texts if item is not None)
+
+
+def unless_unknown(function: Callable[[bytes], str]) -> Function:
+    """A function that makes something unreadable of a text, but for what is unknown."""
+    return lambda text: UNKNOWN if UNKNOWN in text else function(text.encode())

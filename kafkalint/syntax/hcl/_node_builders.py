@@ -1,0 +1,290 @@
+"""What each node of the grammar's tree stands for, made of what its children stand for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from kafkalint.core.regex import regex
+from kafkalint.syntax.hcl import _templates, tree
+from kafkalint.syntax.hcl._problems import problem
+from kafkalint.syntax.hcl._templates import Token
+from kafkalint.syntax.text import Lines, too_much
+
+MAX_SUFFIXES = 200
+MAX_DIGITS = 200
+"""Of a number: what they come to is no more than a float holds."""
+
+_AFTER_DOT = regex(r"^\.(?:\s|#[^\n]*\n|//[^\n]*\n|/\*.*?\*/)*", re.DOTALL)
+_OPERATORS = frozenset("== != < <= > >= + - * / % && ||".split())
+
+
+class GrammarNode:
+    """A node of the grammar: its kind, its place, its parts, and what it stands for.
+
+    Marks and words stand for their own text, an index and the like for a function that puts
+    them behind a term, and a full splat for the suffixes in it.
+    """
+
+    __slots__ = ("end", "kind", "lines", "parts", "start", "value")
+
+    def __init__(
+        self, kind: str, lines: Lines, start: int, end: int, parts: Sequence[GrammarNode]
+    ) -> None:
+        self.kind = kind
+        self.lines = lines
+        self.start = start
+        self.end = end
+        self.parts = parts
+        self.value: Any = None
+
+    @property
+    def text(self) -> str:
+        return self.lines.text.content[self.start : self.end]
+
+    @property
+    def is_suffix(self) -> bool:
+        return callable(self.value) or isinstance(self.value, _FullSplat)
+
+    def all(self, *kinds: str) -> list[Any]:
+        """What its parts of these kinds stand for."""
+        return [part.value for part in self.parts if part.kind in kinds]
+
+    def pieces(self, piece: type) -> list[Any]:
+        """The parts that stand for such pieces."""
+        return [part.value for part in self.parts if isinstance(part.value, piece)]
+
+    def make(self, piece: Callable[..., Any], *fields: Any) -> Any:
+        """A piece at the place of the node."""
+        return piece(self.lines, self.start, self.end, *fields)
+
+
+Suffix = Callable[[tree.Expression, int], tree.Expression]
+
+
+class _FullSplat(list[GrammarNode]):
+    """The suffixes inside `[*]…`; every one behind it is of each item, too."""
+
+
+def term(parts: Sequence[GrammarNode]) -> Any:
+    """What a run of nodes is that no node of its own holds together: `a`, `.b`, `[0]`."""
+    first = parts[0]
+    value, rest = (parts[1].value, parts[3:]) if first.kind == "(" else (first.value, parts[1:])
+    suffixes = [part for part in rest if part.is_suffix]
+    if len(suffixes) > MAX_SUFFIXES:
+        place = first.lines.span(first.start, first.start)
+        raise too_much(first.lines.text, "nested too deeply", place.line, place.column)
+    return _with_suffixes(value, first.start, suffixes)
+
+
+def _with_suffixes(value: Any, begin: int, suffixes: Sequence[GrammarNode]) -> Any:
+    for number, part in enumerate(suffixes):
+        if isinstance(part.value, _FullSplat):
+            inner = [*part.value, *suffixes[number + 1 :]]
+            return _splat(value, begin, part, inner, inner[-1].end if inner else part.end)
+        value = part.value(value, begin)
+    return value
+
+
+def _splat(
+    of: tree.Expression, begin: int, node: GrammarNode, inner: Sequence[GrammarNode], end: int
+) -> tree.Splat:
+    item = tree.Item(node.lines, node.start, node.start)
+    return tree.Splat(node.lines, begin, end, of, _with_suffixes(item, node.start, inner))
+
+
+def _attribute_splat(node: GrammarNode) -> Suffix:
+    """Attributes behind it are of each item, and from the first index on of all together."""
+    suffixes = [part for part in node.parts if part.is_suffix]
+    count = next((i for i, part in enumerate(suffixes) if part.kind != "get_attr"), len(suffixes))
+
+    def make(of: tree.Expression, begin: int) -> Any:
+        whole = _splat(of, begin, node, suffixes[:count], node.end)
+        return _with_suffixes(whole, begin, suffixes[count:])
+
+    return make
+
+
+def _suffix(node: GrammarNode, piece: Callable[..., Any], field: Any) -> Suffix:
+    return lambda of, begin: piece(node.lines, begin, node.end, of, field)
+
+
+def _old_index(node: GrammarNode) -> Suffix:
+    number = int(node.text[1:].strip()[:18])
+    key = tree.Literal(node.lines, node.start + 1, node.end, number)
+    return _suffix(node, tree.Index, key)
+
+
+def _first_body(node: GrammarNode) -> tree.Body:
+    return next(iter(node.pieces(tree.Body)), None) or tree.Body()
+
+
+def _attribute(node: GrammarNode) -> tree.Attribute:
+    name, _, value = node.parts[:3]
+    return tree.Attribute(node.lines, node.start, value.end, name.value, value.value)
+
+
+def _block(node: GrammarNode) -> tree.Block:
+    header = [part for part in node.parts if part.kind in ("identifier", "string_lit")]
+    kind, *labels = (getattr(part.value, "value", part.value) for part in header)
+    end = header[-1].end
+    return tree.Block(node.lines, node.start, end, kind, tuple(map(str, labels)), _first_body(node))
+
+
+def _number(node: GrammarNode) -> Any:
+    text = node.text[:MAX_DIGITS]
+    try:
+        value: int | float = int(text, 16) if text[:2] == "0x" else int(text)
+    except ValueError:
+        value = float(text)
+    is_whole = isinstance(value, float) and value.is_integer()
+    return node.make(tree.Literal, int(value) if is_whole else value)
+
+
+def _element(node: GrammarNode) -> tree.Element:
+    name, _, value = node.parts[:3]
+    key = name.value
+    if isinstance(key, tree.Name) and not name.text.startswith("("):
+        key = tree.Literal(key.lines, key.start, key.end, key.name)
+    return tree.Element(node.lines, node.start, value.end, key, value.value)
+
+
+def _loop(node: GrammarNode) -> Any:
+    names = node.all("identifier")
+    key = names[0] if len(names) == 2 else ""
+    return node.make(tree.Loop, key, names[-1], node.all("expression")[0])
+
+
+def _for(node: GrammarNode) -> Any:
+    *keys, value = node.all("expression")
+    loop, condition = node.all("for_intro")[0], next(iter(node.all("for_cond")), None)
+    key = keys[0] if keys else None
+    return node.make(tree.For, loop, key, value, condition, bool(node.all("ellipsis")))
+
+
+def _binary(node: GrammarNode) -> Any:
+    parts = node.parts
+    at = next(i for i, part in enumerate(parts) if i and part.kind in _OPERATORS)
+    return node.make(tree.Binary, parts[at].kind, term(parts[:at]), term(parts[at + 1 :]))
+
+
+def _conditional(node: GrammarNode) -> Any:
+    kinds = [part.kind for part in node.parts]
+    mark, colon = kinds.index("?"), kinds.index(":")
+    condition = term(node.parts[:mark])
+    yes, no = term(node.parts[mark + 1 : colon]), term(node.parts[colon + 1 :])
+    if not isinstance(condition, tree.Conditional) or condition.start > node.start:
+        return node.make(tree.Conditional, condition, yes, no)
+    # `a ? b : c ? d : e`: the grammar takes all before the second mark for its condition
+    last, end = condition, node.end
+    while isinstance(last.no, tree.Conditional) and last.no.end == last.end:
+        last.end = end
+        last = last.no
+    last.end = end
+    last.no = tree.Conditional(node.lines, last.no.start, end, last.no, yes, no)
+    return condition
+
+
+def _tokens(node: GrammarNode) -> list[Token]:
+    """The tokens of a directive with all that is inside it, in order."""
+    tokens: list[Token] = []
+    for part in node.parts:
+        if isinstance(part.value, Token):
+            tokens.append(part.value)
+        elif part.kind in ("template_directive", "template_if", "template_for"):
+            tokens += part.value
+    return tokens
+
+
+def _token(kind: str) -> Callable[[GrammarNode], Token]:
+    def make(node: GrammarNode) -> Token:
+        kinds = [part.kind for part in node.parts]
+        value = next(iter(node.all("expression")), None)
+        if kind in ("value", "if") and value is None:
+            raise problem(node.lines.text, node.start, "an empty interpolation")
+        value = _loop(node) if kind == "for" else value
+        left, right = "strip_marker" in kinds[1:2], "strip_marker" in kinds[-2:-1]
+        return Token(kind, node.start, node.end, left, right, value)
+
+    return make
+
+
+def _quoted(node: GrammarNode) -> tree.Expression:
+    first, last = node.start + 1, node.end - 1
+    return _templates.quoted(node.lines, node.start, node.end, first, last, _tokens(node))
+
+
+def _heredoc(node: GrammarNode) -> tree.Expression:
+    content = node.lines.text.content
+    words = [part for part in node.parts if part.kind == "heredoc_identifier"]
+    first, last = 0, len(content)
+    if words[0].end > node.start:  # else read_template has put the marks around it
+        first = content.find("\n", words[0].end) + 1
+        last = max(content.rfind("\n", first, words[-1].start) + 1, first)
+    return _templates.heredoc(node.lines, node.start, node.end, first, last, _tokens(node))
+
+
+LEAVES = frozenset(
+    """
+    identifier numeric_lit bool_lit null_lit string_lit variable_expr get_attr legacy_index
+    template_literal heredoc_start heredoc_identifier ellipsis strip_marker
+    quoted_template_start quoted_template_end
+    template_interpolation_start template_interpolation_end
+    template_directive_start template_directive_end
+    """.split()
+)
+"""Nodes that are made of their own text, whatever is inside them."""
+SILENT = frozenset(
+    "comment , block_start block_end tuple_start tuple_end object_start object_end".split()
+)
+"""Nodes that nothing is made of."""
+WRAPPERS = frozenset(
+    """
+    expression literal_value operation template_expr collection_value for_expr index splat
+    template_directive
+    """.split()
+)
+"""Nodes that say nothing: what is inside them stands for them."""
+
+BUILDERS: dict[str, Callable[[GrammarNode], Any]] = {
+    "config_file": _first_body,
+    "body": lambda node: tree.Body(node.pieces(tree.Attribute), node.pieces(tree.Block)),
+    "attribute": _attribute,
+    "block": _block,
+    "identifier": lambda node: node.text,
+    "numeric_lit": _number,
+    "bool_lit": lambda node: node.make(tree.Literal, node.text == "true"),
+    "null_lit": lambda node: node.make(tree.Literal, None),
+    "variable_expr": lambda node: node.make(tree.Name, node.text),
+    "string_lit": _quoted,
+    "quoted_template": _quoted,
+    "heredoc_template": _heredoc,
+    "template_interpolation": _token("value"),
+    "template_if": _tokens,
+    "template_if_intro": _token("if"),
+    "template_else_intro": _token("else"),
+    "template_if_end": _token("endif"),
+    "template_for": _tokens,
+    "template_for_start": _token("for"),
+    "template_for_end": _token("endfor"),
+    "tuple": lambda node: node.make(tree.List, node.all("expression")),
+    "object": lambda node: node.make(tree.Object, node.pieces(tree.Element)),
+    "object_elem": _element,
+    "function_call": lambda node: node.make(
+        tree.Call, node.parts[0].value, *(node.all("function_arguments") or [([], False)])[0]
+    ),
+    "function_arguments": lambda node: (node.all("expression"), bool(node.all("ellipsis"))),
+    "for_intro": _loop,
+    "for_tuple_expr": _for,
+    "for_object_expr": _for,
+    "for_cond": lambda node: node.parts[1].value,
+    "binary_operation": _binary,
+    "unary_operation": lambda node: node.make(tree.Unary, node.parts[0].kind, term(node.parts[1:])),
+    "conditional": _conditional,
+    "get_attr": lambda node: _suffix(node, tree.GetAttribute, _AFTER_DOT.sub("", node.text)),
+    "new_index": lambda node: _suffix(node, tree.Index, node.parts[1].value),
+    "legacy_index": _old_index,
+    "full_splat": lambda node: _FullSplat(part for part in node.parts if part.is_suffix),
+    "attr_splat": _attribute_splat,
+}

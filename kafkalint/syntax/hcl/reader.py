@@ -1,0 +1,176 @@
+"""HCL to its syntax, by tree-sitter's grammar of it.
+
+The grammar's tree is walked without recursion, children before parents; wrappers that say
+nothing (`expression`, `literal_value`…) give what is inside them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from functools import cache
+from typing import TYPE_CHECKING
+
+from kafkalint.core.regex import regex
+from kafkalint.syntax.hcl import _delimiters
+from kafkalint.syntax.hcl._node_builders import (
+    BUILDERS,
+    LEAVES,
+    SILENT,
+    WRAPPERS,
+    GrammarNode,
+    term,
+)
+from kafkalint.syntax.hcl._problems import problem
+from kafkalint.syntax.hcl.tree import Body, Expression, Template
+from kafkalint.syntax.text import Lines, Text, check_size, too_much
+
+if TYPE_CHECKING:
+    from tree_sitter import Node, Parser, Tree
+
+MAX_CHARACTERS = 500_000
+MAX_NODES = 300_000
+MAX_DEPTH = 600
+"""Of the grammar's tree, three or four levels of which are one of the configuration."""
+MAX_SECONDS = 1.0
+"""Of the parser's own time: recovering from errors is what can take long."""
+
+_STEP = 16_384
+_CONFLICT = regex(r"^<{7} \S", re.MULTILINE)
+_PILED_UP = regex(r"""(?x) (?:(?:"\$\{|[-!(\[{])\s{0,9}){200} | (?:\.\w{1,99}){201}""")
+
+
+def read(text: Text) -> Body:
+    """The body of a configuration file.
+
+    Raises SyntaxProblem where it is not HCL, LimitExceeded where it is larger, deeper or
+    takes longer than anything honest.
+    """
+    return _build(text, text.content, 0)
+
+
+def read_template(text: Text) -> Template:
+    """A text as the template of its own that `templatefile` makes of it.
+
+    Raises SyntaxProblem and LimitExceeded.
+    """
+    word = _delimiters.free_delimiter(text.content)
+    head = f"x = <<{word}\n"
+    body = _build(text, f"{head}{text.content}\n{word}\n", len(head))
+    (attribute,) = body.attributes.values()
+    assert isinstance(attribute.value, Template)
+    return attribute.value
+
+
+def read_expression(text: Text) -> Expression:
+    """A text that is one expression. Raises SyntaxProblem and LimitExceeded."""
+    head = "x = (\n"
+    body = _build(text, f"{head}{text.content}\n)\n", len(head))
+    if len(body.attributes) != 1 or body.blocks:
+        raise problem(text, 0, "not an expression")
+    (attribute,) = body.attributes.values()
+    return attribute.value
+
+
+def _build(text: Text, source: str, shift: int) -> Body:
+    """What `source` is, which is `text` behind the first `shift` characters."""
+    check_size(text, MAX_CHARACTERS)
+    lines, length = Lines(text), len(text.content)
+
+    def index(place: int) -> int:
+        return min(max(place - shift, 0), length)
+
+    if piled := _PILED_UP.search(source):
+        place = lines.span(*[index(piled.start())] * 2)
+        raise too_much(text, "nested too deeply", place.line, place.column)
+    tree = _parse(text, _delimiters.for_grammar(source).encode("ascii") + b"\n")
+    if tree.root_node.has_error:
+        start, what = _first_problem(source, tree)
+        raise problem(text, index(start), what)
+    built: dict[int, GrammarNode] = {}
+    order = _walk(tree, lines, index)
+    for number in range(len(order) - 1, -1, -1):
+        kind, node, inner, children = order[number]
+        parts = [built.pop(child) for child in children]
+        start, end = index(node.start_byte), index(node.end_byte)
+        made = built[number] = GrammarNode(kind, lines, start, end, parts)
+        try:
+            if inner in BUILDERS:
+                made.value = BUILDERS[inner](made)
+            else:
+                made.value = term(parts) if parts else inner
+        except (IndexError, StopIteration, ValueError):  # what the language needs is missing
+            raise problem(text, start, "") from None
+    body = built[0].value
+    return body if isinstance(body, Body) else Body()
+
+
+@cache
+def _parser() -> Parser:
+    import tree_sitter_hcl
+    from tree_sitter import Language, Parser
+
+    return Parser(Language(tree_sitter_hcl.language()))
+
+
+def _parse(text: Text, data: bytes) -> Tree:
+    """The grammar's tree; what takes too long is cut off, and refused."""
+    if len(data) < _STEP:
+        return _parser().parse(data)
+    from time import process_time
+
+    until = process_time() + MAX_SECONDS
+    view = memoryview(data)
+
+    def part(start: int, _: object) -> bytes:
+        return bytes(view[start : start + _STEP]) if process_time() < until else b""
+
+    tree = _parser().parse(part)
+    if process_time() >= until:
+        raise too_much(text, "takes too long to parse")
+    return tree
+
+
+def _walk(
+    tree: Tree, lines: Lines, index: Callable[[int], int]
+) -> list[tuple[str, Node, str, list[int]]]:
+    """All nodes but silent ones, parents first, each with the numbers of its children.
+
+    A wrapper gives its kind to what it wraps: (kind, node, kind of the node itself).
+    """
+    order: list[tuple[str, Node, str, list[int]]] = []
+    stack: list[tuple[Node, list[int], int]] = [(tree.root_node, [], 0)]
+    while stack:
+        node, siblings, depth = stack.pop()
+        kind = inner = node.type
+        held = () if inner in LEAVES else node.children
+        while inner in WRAPPERS and len(held) == 1:
+            node = held[0]
+            inner = node.type
+            depth += 1
+            held = () if inner in LEAVES else node.children
+        siblings.append(len(order))
+        children: list[int] = []
+        order.append((kind, node, inner, children))
+        if held and (depth > MAX_DEPTH or len(order) > MAX_NODES):
+            place = lines.span(*[index(node.start_byte)] * 2)
+            what = "nested too deeply" if depth > MAX_DEPTH else "too many values"
+            raise too_much(lines.text, what, place.line, place.column)
+        stack += [(x, children, depth + 1) for x in reversed(held) if x.type not in SILENT]
+    return order
+
+
+def _first_problem(source: str, tree: Tree) -> tuple[int, str]:
+    """Where the grammar first found something else than it looked for, and what is wrong."""
+    if conflict := _CONFLICT.search(source):
+        return conflict.start(), "unresolved merge conflict"
+    opened = _delimiters.unclosed_heredoc(source)
+    if opened >= 0:
+        return opened, "unterminated heredoc"
+    node = tree.root_node
+    while not (node.is_error or node.is_missing):
+        inside = [child for child in node.children if child.has_error or child.is_missing]
+        if not inside:
+            break
+        node = inside[0]
+    return node.start_byte, f"missing {node.type!r}" if node.is_missing else ""

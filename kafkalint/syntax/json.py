@@ -1,0 +1,126 @@
+"""JSON to the same nodes as YAML, for files that are JSON and nothing else.
+
+A YAML reader fails at surrogate pairs (`"\\ud83d\\ude00"`), and `json.loads` forgets where it
+found things; its own scanner of strings is what reads them here.
+"""
+
+from __future__ import annotations
+
+import re
+from json import JSONDecodeError
+from json.decoder import scanstring  # type: ignore[attr-defined]
+
+from kafkalint.core.errors import SyntaxProblem
+from kafkalint.core.regex import regex
+from kafkalint.syntax.text import Lines, Text, check_size, too_much
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Offset, Scalar, Sequence
+
+MAX_DEPTH = 200
+MAX_VALUES = 300_000
+
+_BLANK = regex(r"[ \t\n\r]*")
+_LITERAL = regex(r"-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?|true|false|null", re.ASCII)
+
+
+def read(text: Text) -> Node:
+    """The value of a JSON text; a string is a scalar in double quotes, any other a plain one.
+
+    The last of duplicate keys wins. Raises SyntaxProblem and LimitExceeded.
+    """
+    check_size(text)
+    reader = _Reader(text)
+    node = reader.value(0)
+    if reader.character():
+        raise reader.problem("unexpected text after the end of the value")
+    return node
+
+
+class _Reader:
+    """Reads one value after the other; `index` is where the next character is."""
+
+    def __init__(self, text: Text) -> None:
+        self.text = text
+        self.content = text.content
+        self.lines = Lines(text)
+        self.index = 1 if text.content.startswith("\ufeff") else 0
+        self.values = 0
+
+    def value(self, depth: int) -> Node:
+        """The next value, with all that is in it."""
+        character = self.character()
+        self.values += 1
+        if self.values > MAX_VALUES:
+            raise too_much(self.text, f"more than {MAX_VALUES:,} values", *self.place())
+        if character in ("{", "["):
+            if depth == MAX_DEPTH:
+                message = f"nested more than {MAX_DEPTH} levels deep"
+                raise too_much(self.text, message, *self.place())
+            return self.collection(Mapping if character == "{" else Sequence, depth + 1)
+        if character == '"':
+            return self.string()
+        literal = _LITERAL.match(self.content, self.index)
+        if literal is None:
+            raise self.problem("missing value")
+        return self.scalar(literal.end(), literal[0])
+
+    def collection(self, kind: type[Mapping | Sequence], depth: int) -> Node:
+        """The object or list that begins here."""
+        node = kind(self.text.path, Offset(self.lines, self.index))
+        closing = "}" if isinstance(node, Mapping) else "]"
+        self.index += 1
+        is_more = self.character() != closing
+        while is_more:
+            if isinstance(node, Sequence):
+                node.items.append(self.value(depth))
+            else:
+                key = self.key()
+                if key.text in node.entries:
+                    node.duplicates.append(node.entries[key.text])
+                node.entries[key.text] = Entry(key, self.value(depth))
+            is_more = self.character() == ","
+            self.index += is_more
+        if self.character() != closing:
+            raise self.problem("missing comma or closing bracket")
+        self.index += 1
+        node._end = Offset(self.lines, self.index)
+        return node
+
+    def key(self) -> Scalar:
+        if self.character() != '"':
+            raise self.problem("missing key in double quotes")
+        key = self.string()
+        if self.character() != ":":
+            raise self.problem("missing colon")
+        self.index += 1
+        return key
+
+    def string(self) -> Scalar:
+        try:
+            value, end = scanstring(self.content, self.index + 1, True)
+        except JSONDecodeError as error:
+            self.index = error.pos
+            message = error.msg.removesuffix(" at").rstrip(": ")
+            raise self.problem(message[:1].lower() + message[1:]) from None
+        return self.scalar(end, value, '"')
+
+    def scalar(self, end: int, text: str, style: str = "") -> Scalar:
+        """The scalar from here to `end`."""
+        start, self.index = self.index, end
+        places = Offset(self.lines, start), Offset(self.lines, end)
+        return Scalar(self.text.path, places[0], text, style, places[1])
+
+    def character(self) -> str:
+        """The next character that is not blank, "" at the end."""
+        blank = _BLANK.match(self.content, self.index)
+        self.index = blank.end() if blank else self.index
+        return self.content[self.index : self.index + 1]
+
+    def place(self) -> tuple[int, int]:
+        line, column, _, _ = self.lines.span(self.index, self.index)
+        return line, column
+
+    def problem(self, message: str) -> SyntaxProblem:
+        line, column = self.place()
+        return SyntaxProblem(
+            f"not valid JSON: {message}", path=self.text.path, line=line, column=column
+        )

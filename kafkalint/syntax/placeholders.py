@@ -1,0 +1,95 @@
+"""Placeholders of template languages inside text: their values come from other files.
+
+They are recognised, never evaluated. A value that holds one is unknown.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Value, unknown
+
+_HINT = regex(r"[{$<%@#]|__")
+_DELIMITERS = (
+    ("${{", "}}"),  # GitHub, Azure pipelines
+    ("{{", "}}"),  # Jinja, Go and Helm, Mustache
+    ("{%", "%}"),  # Jinja
+    ("{#", "#}"),
+    ("${", "}"),  # shells, Compose, Maven, Terraform, Spring
+    ("$(", ")"),  # Kubernetes, shells
+    ("#{", "}"),  # Ruby, token replacement
+    ("<%", "%>"),  # ERB
+    ("<#", ">"),  # FreeMarker
+    ("</#", ">"),
+)
+_WORDS = regex(
+    r"""
+      (?<![\w$])\$[A-Z_][A-Z0-9_]{1,63}      # $BROKER_ID, for envsubst
+    | %(?![0-9A-F]{2}%)[A-Z][A-Z0-9_]{1,63}% # %BROKER_ID%, but not %AB%CD, an encoded URL
+    | @[A-Za-z_][A-Za-z0-9_.-]{0,63}@        # @broker.id@
+    | (?<!\w)__[A-Z][A-Z0-9_]{0,63}__(?!\w)  # __BROKER_ID__
+    | \#init\#                               # filled in by an init container
+    | (?<![?\w])<[A-Za-z][\w .-]{0,63}>      # <your-host>, but not (?<name>…)
+    """,
+    re.VERBOSE,
+)
+_COMMA = regex(r"\{[^{}]*\}|(,)")
+_BRACED = regex(r"\{[^{}]*\}")
+
+
+def placeholder(text: str) -> str | None:
+    """The first placeholder in `text` that nothing here can resolve, None for literal text.
+
+    References to Kafka's config providers are among them: only the running broker knows.
+    """
+    if _HINT.search(text) is None:
+        return None
+    match = _WORDS.search(text)
+    start, end = match.span() if match else (len(text), len(text))
+    for opener, closer in _DELIMITERS:
+        first = text.find(opener, 0, start + len(opener))
+        if 0 <= first < start:
+            last = text.find(closer, first + len(opener))
+            if last >= 0:
+                start, end = first, last + len(closer)
+    return text[start:end] or None
+
+
+def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> Value[Any]:
+    """`value` read by `parse`; unknown where a placeholder is open or it is no `what`."""
+    if not value.is_known:
+        return value
+    unresolved = placeholder(value.data)
+    if unresolved is not None:
+        return unknown(f"{unresolved} has no value in these files", *value.origins)
+    data = parse(value.data)
+    if data is None:
+        return unknown(f"{value.data!r} is not a valid {what}", *value.origins)
+    return Value(data, value.origins, value.provenance, value.reason)
+
+
+def literal(value: Value[str]) -> Value[str]:
+    """`value`, unknown where a placeholder in it is open."""
+    return typed(value, str, "text")
+
+
+def split_list(text: str) -> list[str]:
+    """The parts of `text` between commas; a comma inside braces belongs to a placeholder."""
+    if "{" not in text:
+        return text.split(",")
+    commas = [match.start() for match in _COMMA.finditer(text) if match[1]]
+    starts = [0, *(place + 1 for place in commas)]
+    return [text[a:b] for a, b in zip(starts, [*commas, len(text)], strict=True)]
+
+
+def partition(text: str, separator: str) -> tuple[str, str, str]:
+    """`text.partition(separator)`, but for what stands inside a placeholder's braces."""
+    if "{" not in text:
+        return text.partition(separator)
+    place = _BRACED.sub(lambda match: "\0" * len(match[0]), text).find(separator)
+    if place < 0:
+        return text, "", ""
+    return text[:place], separator, text[place + len(separator) :]

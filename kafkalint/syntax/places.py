@@ -1,0 +1,139 @@
+"""Where the parts of a text come from that was put together from several files.
+
+While such a text is made, invisible marks in it say where what follows them is written. They are
+characters for private use, so they stay where they are when lines are indented or joined.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from typing import Literal, NamedTuple
+
+from kafkalint.core.budget import BudgetExceeded
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Span
+
+_FIRST = 0xF0000
+_MOST = 0x1FFFE
+_MARK = regex("[\U000f0000-\U0010ffff]")
+_MARKS = regex("[\U000f0000-\U0010ffff]+")
+
+Kind = Literal["text", "action", "value"]
+"""Text of a file goes on behind its place; what an action makes is all at one place; and so is a
+value, which ends with its text."""
+
+
+class _Place(NamedTuple):
+    kind: Kind
+    origin: Origin
+
+
+class Marks:
+    """The marks of all texts that are made from the same files."""
+
+    def __init__(self) -> None:
+        self._marks: dict[_Place, str] = {}
+        self._places: list[_Place] = []
+
+    def copy(self) -> Marks:
+        """The same marks, to which others can be added."""
+        marks = Marks()
+        marks._marks, marks._places = self._marks.copy(), self._places.copy()
+        return marks
+
+    def mark(self, kind: Kind, origin: Origin) -> str:
+        """The mark for what is written at a place. Raises BudgetExceeded for too many."""
+        place = _Place(kind, origin)
+        if place not in self._marks:
+            if len(self._places) == _MOST:
+                raise BudgetExceeded("is put together from too many places")
+            self._marks[place] = chr(_FIRST + len(self._places))
+            self._places.append(place)
+        return self._marks[place]
+
+    def read(self, marked: str) -> tuple[str, Places]:
+        """A finished text without its marks, and where everything in it comes from."""
+        pieces: list[str] = []
+        indexes: list[int] = []
+        places: list[_Place] = []
+        position = length = 0
+        for match in _MARK.finditer(marked):
+            pieces.append(marked[position : match.start()])
+            length += match.start() - position
+            position = match.end()
+            indexes.append(length)
+            places.append(self._places[ord(match[0]) - _FIRST])
+        text = "".join((*pieces, marked[position:]))
+        return text, Places(text, indexes, places)
+
+
+def without_marks(text: str) -> str:
+    """A text as it reads."""
+    return text if text.isascii() else _MARKS.sub("", text)
+
+
+def without_space_behind(text: str) -> str:
+    """A text up to its last visible character."""
+    end = len(text)
+    while end and (text[end - 1].isspace() or ord(text[end - 1]) >= _FIRST):
+        end -= 1
+    return text[:end]
+
+
+class Places:
+    """Where each part of a text is written; lines and columns count from 1."""
+
+    def __init__(self, text: str, indexes: list[int], places: list[_Place]) -> None:
+        self._text = text
+        self._lines = [0, *(match.end() for match in regex("\n").finditer(text))]
+        self._indexes = indexes
+        self._places = places
+
+    def origin(self, span: Span) -> Origin:
+        """Where the text of a span is written, or else what makes it."""
+        start = self._index(span.line, span.column)
+        end = max(start, self._index(span.end_line, span.end_column))
+        value = self._value(start, end)
+        if value is None and end - start > 1 and self._text[start] in "\"'":
+            value = self._value(start + 1, end - 1)
+        return value or self._text_origin(start, end)
+
+    def _index(self, line: int, column: int) -> int:
+        """That of a character; a script may complete a file with more lines than are here."""
+        end = len(self._text)
+        return min(self._lines[line - 1] + column - 1, end) if line <= len(self._lines) else end
+
+    def _value(self, start: int, end: int) -> Origin | None:
+        """The place of a value that is all that stands between two characters."""
+        last = bisect_right(self._indexes, start) - 1
+        if last < 0 or self._indexes[last] != start or self._places[last].kind != "value":
+            return None
+        is_all = last + 1 == len(self._indexes) or self._indexes[last + 1] >= end
+        return self._places[last].origin if is_all else None
+
+    def _text_origin(self, start: int, end: int) -> Origin:
+        at = bisect_left(self._indexes, start)
+        while at < len(self._indexes) and self._indexes[at] == start:
+            if self._places[at].kind != "value":
+                break
+            at += 1
+        else:
+            at -= 1
+            while at > 0 and self._places[at].kind == "value":
+                at -= 1
+        kind, origin = self._places[at]
+        if kind != "text" or origin.span is None:
+            return origin
+        line, column, _, _ = origin.span
+        column += start - self._indexes[at]
+        last = max(at, bisect_left(self._indexes, end) - 1)
+        while self._places[last].kind == "value":
+            last -= 1
+        end_kind, end_origin = self._places[last]
+        after = end_origin.span
+        if end_origin.path != origin.path or after is None or after[:2] < (line, column)[:2]:
+            return Origin(origin.path, Span(line, column, line, column))
+        if end_kind == "action":
+            return Origin(origin.path, Span(line, column, after.end_line, after.end_column))
+        end_column = after.column + end - self._indexes[last]
+        return Origin(origin.path, Span(line, column, after.line, end_column))

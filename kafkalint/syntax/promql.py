@@ -1,0 +1,145 @@
+"""What an alert expression of Prometheus compares, with which number."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+import promql_parser as promql
+
+from kafkalint.core.errors import LimitExceeded, SyntaxProblem
+from kafkalint.core.regex import regex
+from kafkalint.syntax.placeholders import placeholder
+
+MAX_LENGTH = 4_000
+MAX_SYMBOLS = 400
+"""Of what makes an expression deep or long to parse; published alerts have less than 100."""
+
+_TAG = "808080808080808080"
+FILLED_IN = float(_TAG)
+
+_INTERVAL = regex(r"\$__(?:rate_)?interval\b")  # of Grafana
+_SYMBOL = regex(r"[-+*/%^<>=!(]")
+COMPARISONS = {">": "gt", ">=": "gte", "<": "lt", "<=": "lte", "==": "eq", "!=": "ne"}
+_MATCHERS = {"Equal": "=", "NotEqual": "!=", "Re": "=~", "NotRe": "!~"}
+_MIRRORED = {"gt": "lt", "gte": "lte", "lt": "gt", "lte": "gte"}
+
+
+class Label(NamedTuple):
+    """A condition on a label: `operator` is "=", "!=", "=~" or "!~"."""
+
+    name: str
+    operator: str
+    value: str
+
+
+class Term(NamedTuple):
+    """A metric in an expression, and the comparison that it decides.
+
+    `functions` are applied to it before, the outermost first, aggregations among them; `by` and
+    `without` are the labels of the outermost aggregation. `comparison` is "gt", "lte"…, "" where
+    the alert fires as soon as there is a result; `threshold` is None unless it is a number.
+    `is_combined` if other metrics or comparisons decide as well; what follows `unless` has to be
+    absent.
+    """
+
+    metric: str
+    labels: tuple[Label, ...]
+    functions: tuple[str, ...] = ()
+    by: tuple[str, ...] | None = None
+    without: tuple[str, ...] | None = None
+    comparison: str = ""
+    threshold: float | None = None
+    is_combined: bool = False
+
+
+_START = Term("", ())
+
+
+def read(text: str) -> tuple[Term, ...]:
+    """The metrics of an expression. Raises SyntaxProblem and LimitExceeded.
+
+    What a template fills in is FILLED_IN as a threshold, and "" as the value of a label.
+    """
+    text = _INTERVAL.sub("5m", text)
+    while (tag := placeholder(text)) is not None:
+        text = text.replace(tag, _TAG)
+    if len(text) > MAX_LENGTH or len(_SYMBOL.findall(text)) > MAX_SYMBOLS:
+        raise LimitExceeded("this expression is too long")
+    try:
+        return tuple(_terms(promql.parse(text), _START))
+    except (ValueError, OverflowError) as problem:
+        raise SyntaxProblem(str(problem)) from None
+    except RecursionError:
+        raise LimitExceeded("this expression is nested too deeply") from None
+
+
+def seconds(text: str) -> float:
+    """The length of "5m" or "1h30m". Raises SyntaxProblem."""
+    try:
+        return promql.parse_duration(text).total_seconds()
+    except ValueError as problem:
+        raise SyntaxProblem(str(problem)) from None
+
+
+def _terms(node: Any, around: Term) -> Iterator[Term]:
+    """The metrics below `node`, where `around` holds what is made of them."""
+    if isinstance(node, promql.VectorSelector):
+        matchers = node.matchers
+        labels = [_label(each) for each in matchers.matchers]
+        name = next((each.value for each in labels if each.name == "__name__"), "")
+        yield around._replace(metric=node.name or name, labels=tuple(labels))
+    elif isinstance(node, promql.MatrixSelector):
+        yield from _terms(node.vector_selector, around)
+    elif isinstance(node, promql.BinaryExpr):
+        yield from _binary(node, around)
+    elif isinstance(node, promql.Call):
+        around = around._replace(functions=(*around.functions, node.func.name))
+        for argument in node.args:
+            yield from _terms(argument, around)
+    elif isinstance(node, promql.AggregateExpr):
+        around = around._replace(functions=(*around.functions, str(node.op)))
+        if around.by is None and around.without is None:
+            names = tuple(node.modifier.labels) if node.modifier else ()
+            is_without = node.modifier and node.modifier.type == promql.AggModifierType.Without
+            around = around._replace(without=names) if is_without else around._replace(by=names)
+        yield from _terms(node.expr, around)
+    elif isinstance(node, promql.UnaryExpr):
+        yield from _terms(node.expr, around._replace(is_combined=True))
+    elif isinstance(node, promql.ParenExpr | promql.SubqueryExpr):
+        yield from _terms(node.expr, around)
+
+
+def _binary(node: Any, around: Term) -> Iterator[Term]:
+    operator = str(node.op)
+    left, right = node.lhs, node.rhs
+    if operator == "or":
+        yield from _terms(left, around)
+        yield from _terms(right, around)
+        return
+    if operator == "unless":
+        yield from _terms(left, around._replace(is_combined=True))
+        yield from _terms(right, Term("", (), ("absent",), is_combined=True))
+        return
+    comparison = COMPARISONS.get(operator, "")
+    numbers = [_number(left), _number(right)]
+    if not comparison or around.comparison or around.functions or numbers == [None, None]:
+        around = around._replace(is_combined=True)
+    elif numbers[0] is not None:
+        mirrored = _MIRRORED.get(comparison, comparison)
+        around = around._replace(comparison=mirrored, threshold=numbers[0])
+    else:
+        around = around._replace(comparison=comparison, threshold=numbers[1])
+    yield from _terms(left, around)
+    yield from _terms(right, around)
+
+
+def _number(node: Any) -> float | None:
+    while isinstance(node, promql.ParenExpr):
+        node = node.expr
+    return node.val if isinstance(node, promql.NumberLiteral) else None
+
+
+def _label(matcher: Any) -> Label:
+    value = "" if _TAG in matcher.value else matcher.value
+    return Label(matcher.name, _MATCHERS[str(matcher.op).rpartition(".")[2]], value)

@@ -1,0 +1,258 @@
+"""What a check may read: the folders around the paths that the user named, and nothing of Git's.
+
+Audited files name other files, and a checkout can hold links; a stranger may have written both.
+Every path is therefore held against where it leads after all links. What is outside is neither
+opened nor listed, and whether it exists changes nothing in the report.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Mapping
+
+from kafkalint.core.errors import UnreadableError
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.core.visible import visible
+from kafkalint.workspace import disk, git
+from kafkalint.workspace.git import TrackedFiles
+
+_OUTSIDE = "outside the checked folder: add it to the command's paths to include it"
+_LINK = (
+    "a link to a file outside the checked folder: add its target to the command's paths to "
+    "include it"
+)
+_GIT = "part of Git's own data, which can hold credentials: never read"
+_UNTRACKED = (
+    "not tracked by Git as it is now: another file of the pull request refers to it, and it can "
+    "hold credentials of this machine"
+)
+_TOO_LONG = "its path is too long to tell where it leads: shorten it"
+_NEWLY_LINKED = "not tracked by Git as it is now, and a new link may lead to it: remove that link"
+_CHANGED = (
+    "changed by the pull request, so it is not read together with files that Git does not track"
+)
+_OTHER_SOURCES = "in a submodule, and .gitmodules has changed: merge that change by itself first"
+_BY_PROCESS = "its path may lead elsewhere for the program that deploys it: choose another"
+_INCOMPLETE = (_TOO_LONG, _BY_PROCESS, _NEWLY_LINKED, _OTHER_SOURCES)
+_REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
+
+_CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
+"""What steps of a job fill in, such as the tag of an image; they write secrets to other files."""
+_FETCHED = regex(r"/\.terraform/modules/(?:modules\.json|.+\.(?:tf|tofu))\Z")
+"""The code that `terraform init` fetches. It copies any folder that a pull request names."""
+
+_GIT_FOLDERS = frozenset({".git", "git~1"})
+"""In lower case: some file systems know no other, and Windows has short names."""
+
+
+class Boundary:
+    """The area that one check may read.
+
+    It holds, for each of the `paths` that the user named, the repository around it; where there
+    is none, the named folder, and for a file the working directory or else the file's own folder.
+    Of `files` it holds just these. A link that Git tracks is the repository's and not the
+    user's, even on the way to a named path: it leads nowhere outside.
+    `contents` are read instead of what the files of these paths hold on disk.
+    With a `base` revision, a stranger wrote what came after it: the repository can refer to no file
+    that Git does not track as it is now, such as credentials that an earlier step of the job left.
+    """
+
+    def __init__(
+        self,
+        paths: Iterable[str] = (".",),
+        files: Iterable[str] = (),
+        contents: Mapping[str, bytes] | None = None,
+        base: str = "",
+        tracked: TrackedFiles | None = None,
+    ) -> None:
+        self._contents = contents or {}
+        self.base = base
+        self.tracked = tracked or TrackedFiles()
+        self._refused: dict[str, str] = {}
+        self._real_paths: dict[str, str] = {}
+        self._areas = tuple({os.path.join(self._area(path), "") for path in paths})
+        self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
+
+    def objection(self, path: str) -> str:
+        """Why `path` may not be read, "" where it may."""
+        real = self._real_path(path)
+        if real.startswith(disk.UNRESOLVED):
+            return _TOO_LONG
+        names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
+        if not _GIT_FOLDERS.isdisjoint(names):
+            return _GIT
+        if self.base and "proc" in names and "cwd" in names:
+            return _BY_PROCESS
+        if os.path.join(real, "").startswith(self._areas) or real in self._files:
+            return ""
+        is_link = os.path.join(os.path.abspath(path), "").startswith(self._areas)
+        return _LINK if is_link else _OUTSIDE
+
+    def refusal(self, path: str) -> str:
+        """The same, for what would be read now: `notices` then has one for it."""
+        if reason := self.objection(path):
+            self._refused[path] = reason
+        return reason
+
+    def content(self, path: str) -> bytes:
+        """The content of the file `path`. Raises what `disk.content` does."""
+        if reason := self.refusal(path):
+            raise UnreadableError(reason, path=path)
+        if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
+            return content
+        real = self._real_path(path)
+        if self.base and self._committed_link(path):
+            self.refuse_private(path)
+        elif self.base and self.tracked.is_linked(real):  # a step may have written through it
+            self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
+        content = disk.content(path)  # first, as it refuses what is too large
+        # A tool that deploys the commit without a checkout gets other characters than are here.
+        return self.tracked.original(real, content) if self.base else content
+
+    def content_for_others(self, path: str) -> bytes:
+        """The same for a file that another one names."""
+        content = self.content(path)
+        self.refuse_private(path)
+        return content
+
+    def refuse_private(self, path: str, reason: str = _UNTRACKED) -> None:
+        """Raises UnreadableError for a file that no other one may name."""
+        if group := self.trust_group(path):
+            is_repository = group not in (_UNTRACKED, path)
+            is_withdrawn = is_repository and self.tracked.has_other_sources(group, self.base)
+            self._refuse(path, _OTHER_SOURCES if is_withdrawn else reason)
+
+    def refuse_changed(self, path: str) -> None:
+        """Raises UnreadableError for a file that a stranger may have written."""
+        real = os.path.relpath(self._real_path(path))
+        names = {os.path.relpath(each) for each in (path, real, *disk.links_on_the_way(path))}
+        changes = self.tracked.changes(self.base)
+        is_changed = changes is None or not names.isdisjoint(changes)
+        if is_changed and self.tracked.holds(self._real_path(path)):
+            self._refuse(path, _CHANGED)
+
+    def _refuse(self, path: str, reason: str) -> None:
+        if self._refused.get(path) not in _INCOMPLETE:
+            self._refused[path] = reason
+        raise UnreadableError(reason, path=path)
+
+    @property
+    def _has_new_link(self) -> bool:
+        return self.tracked.may_have_new_links(self.base)
+
+    def trust_group(self, path: str) -> str:
+        """What the files have in common that may be read together with `path`; "" for most.
+
+        Resources refer to each other by name: a tracked pod must not find a Secret of the job.
+        A tracked file that a step has written over is alone: its group is `path`.
+        """
+        if not self.base or self._is_fetched(path):
+            return ""
+        real = self._real_path(path)
+        if self.is_hidden(path) or (real in self._files and not self.tracked.holds_content(real)):
+            return _UNTRACKED
+        own = repository = disk.repository(os.path.dirname(real))
+        while repository and os.path.join(repository, "") not in self._areas:
+            if not self.tracked.holds_submodule(repository, self.base):
+                return repository
+            repository = disk.repository(os.path.dirname(repository))
+        is_overwritten = own and not self.tracked.holds_content(real)
+        return path if is_overwritten and not self._is_filled_in(real) else ""
+
+    def is_hidden(self, path: str) -> bool:
+        """Whether no other file may learn that there is a file `path`."""
+        if not self.base or self._is_fetched(path):
+            return False
+        real = self._real_path(path)
+        return bool(disk.repository(os.path.dirname(real))) and not self.tracked.holds(real)
+
+    def _is_fetched(self, path: str) -> bool:
+        real = self._real_path(path)
+        return bool(_FETCHED.search(real.replace(os.sep, "/"))) and not self._may_be_linked(real)
+
+    def _may_be_linked(self, real: str) -> bool:
+        return self._has_new_link or self.tracked.is_linked(real)
+
+    def _is_filled_in(self, real: str) -> bool:
+        """Whether it is the base's own configuration, and no name for what a step writes.
+
+        A pull request can commit that name: as an empty file, or as a link to any other.
+        """
+        if not _CONFIGURATION.search(real) or self._may_be_linked(real):
+            return False
+        return git.committed(self.base, real) is not None
+
+    def entries(self, folder: str) -> list[disk.Entry]:
+        """What is in the folder. A link that leads outside is a file, whatever is there.
+
+        Raises OSError or ValueError where the folder cannot be listed.
+        """
+        if reason := self.objection(folder):
+            if reason in _INCOMPLETE:  # which would hide what is below it
+                self.refusal(folder)
+            return []
+        return [
+            disk.Entry(entry.name, is_folder=False, is_file=True, is_link=True)
+            if entry.is_link and self.objection(os.path.join(folder, entry.name))
+            else entry
+            for entry in disk.entries(folder)
+        ]
+
+    def files_in(self, folder: str, *, or_folders: bool = False) -> list[str]:
+        """The files directly in `folder` ("" or "." is the working directory), sorted.
+
+        `or_folders` asks for the folders in it instead.
+        """
+        prefix = "" if folder in ("", ".") else folder.rstrip("/") + "/"
+        try:
+            inside = self.entries(folder)
+        except (OSError, ValueError):
+            return []
+        return [
+            prefix + entry.name
+            for entry in inside
+            if (entry.is_folder if or_folders else entry.is_file)
+        ]
+
+    def notices(self, others: Iterable[Notice]) -> set[Notice]:
+        """`others` with one notice for each refused path, whatever its readers said of it."""
+        refused = {
+            Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
+            for path, reason in self._refused.items()
+        }
+        return refused.union(notice for notice in others if notice.message not in _REASONS)
+
+    def _real_path(self, path: str) -> str:
+        """`path` without links. A walk asks for folders first, which leaves one step for each."""
+        path = path.rstrip(os.sep) or path
+        if path not in self._real_paths:
+            folder, name = os.path.split(path)
+            if folder not in self._real_paths:
+                self._real_paths[folder] = disk.real_path(folder or ".")
+            real = os.path.join(self._real_paths[folder], name)
+            is_plain = name not in ("", ".", "..") and not disk.is_link(real)
+            self._real_paths[path] = real if is_plain else disk.real_path(real)
+        return self._real_paths[path]
+
+    def _area(self, path: str) -> str:
+        if link := self._committed_link(path):
+            return disk.real_path(disk.repository(os.path.dirname(link)))
+        real, here = disk.real_path(path), os.getcwd()
+        folder = real if _is_folder(real) else os.path.dirname(real)
+        if repository := disk.repository(folder):
+            return repository
+        is_below = os.path.dirname(here) != here and real.startswith(os.path.join(here, ""))
+        return here if is_below and folder != real else folder
+
+    def _committed_link(self, path: str) -> str:
+        """The first link on the way to `path` that Git tracks, or may track; "" for none."""
+        links = disk.links_on_the_way(path)
+        return next((link for link in links if self.tracked.holds(link) is not False), "")
+
+
+def _is_folder(path: str) -> bool:
+    try:
+        return disk.is_folder(path)
+    except (OSError, ValueError):
+        return False

@@ -1,0 +1,399 @@
+"""What Git knows of a repository: which files it tracks or ignores, and their committed content.
+
+Nothing else asks Git, and nothing reads below `.git`. The repository may be a stranger's, so Git
+runs without whatever its configuration could start: hooks, monitors, transports, pagers.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from bisect import bisect_left
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import cache, lru_cache
+
+from kafkalint.core import processor_time
+from kafkalint.core.regex import regex
+from kafkalint.workspace import disk
+
+_SECONDS = 30
+_SHORT_ID = 40  # characters, of a repository that uses SHA-1
+_BLOB = regex(rb"[0-9a-f]+ blob \d+")
+_LINK, _SUBMODULE = b"120000", b"160000"  # their modes in a tree
+_SETTINGS = (
+    *("core.fsmonitor=false", f"core.hooksPath={os.devnull}"),
+    "safe.bareRepository=explicit",  # a checkout can contain another repository as plain files
+    "safe.directory=*",  # in a container, the checkout often belongs to another user
+)
+_ENVIRONMENT = {
+    **{"GIT_OPTIONAL_LOCKS": "0", "GIT_NO_LAZY_FETCH": "1", "GIT_TERMINAL_PROMPT": "0"},
+    **{"GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.devnull},  # filters that fetch files
+    "GIT_ALLOW_PROTOCOL": "none",  # which no configuration of a repository outranks
+}
+_OF_ONE_REPOSITORY = frozenset(
+    f"GIT_{name}"
+    for name in "DIR WORK_TREE INDEX_FILE COMMON_DIR PREFIX OBJECT_DIRECTORY SHALLOW_FILE "
+    "ALTERNATE_OBJECT_DIRECTORIES CONFIG_PARAMETERS CONFIG_COUNT".split()
+)
+"""What Git tells its hooks. Another repository must not be taken for theirs."""
+
+
+_SOURCES = ".gitmodules"
+_REWRITES = ("working-tree-encoding", "ident")
+"""The attributes with which Git writes a file with other characters than it tracks."""
+
+
+class TrackedFiles:
+    """The tracked and ignored files of all repositories; Git is asked only when needed."""
+
+    def __init__(self) -> None:
+        self._ids: dict[str, dict[str, str] | None] = {}
+        self._names: dict[str, list[str]] = {}
+        self._ignored: dict[str, frozenset[str]] = {}
+        self._rewritten: dict[str, frozenset[str]] = {}
+        self._submodules: dict[str, bool] = {}
+        self._linked: dict[str, tuple[str, ...]] = {}
+        self.changes = cache(changes)
+        self.may_have_new_links = cache(may_have_new_links)
+
+    def holds(self, path: str) -> bool | None:
+        """Whether Git tracks the file `path`, or a file below the folder `path`.
+
+        False outside of repositories, None where Git cannot tell.
+        """
+        repository, name = _place(path)
+        if not repository:
+            return False
+        ids = self._ids_in(repository)
+        if ids is None:
+            return None
+        return name in ids or _next(self._names[repository], f"{name}/").startswith(f"{name}/")
+
+    def holds_content(self, path: str) -> bool:
+        """Whether Git tracks the file `path` as it is read, whatever its line endings are."""
+        repository, name = _place(path)
+        known = (self._ids_in(repository) or {}).get(name, "")
+        if not known or name in self._rewritten_in(repository):
+            return bool(known)  # as `original` gives it
+        content = disk.content(path)
+        if _has_id(content, known) or _has_id(content.replace(b"\r\n", b"\n"), known):
+            return True
+        tracked = _run(repository, "cat-file", "blob", known) if b"\r\n" in content else None
+        return tracked is not None and tracked.replace(b"\r", b"") == content.replace(b"\r", b"")
+
+    def original(self, path: str, content: bytes) -> bytes:
+        """What Git tracks of a file that it writes in other characters; of others, `content`."""
+        repository, name = _place(path)
+        if name not in self._rewritten_in(repository):
+            return content
+        known = (self._ids_in(repository) or {})[name]
+        if _has_id(content, known):
+            return content
+        return _run(repository, "cat-file", "blob", known) or b""
+
+    def rewrites_any(self) -> bool:
+        """Whether Git writes a file of the checked repository in other characters."""
+        return bool(self._rewritten_in(disk.repository(".")))
+
+    def _rewritten_in(self, repository: str) -> frozenset[str]:
+        if repository not in self._rewritten:
+            index = tuple((self._ids_in(repository) or {}).items())
+            self._rewritten[repository] = _rewritten(repository, index)
+        return self._rewritten[repository]
+
+    def is_linked(self, path: str) -> bool:
+        """Whether a link of the checked repository may lead to the real `path`, or its folders."""
+        repository = disk.repository(".") or _place(path)[0]
+        if repository not in self._linked:
+            paths = (os.path.join(repository, name) for name in self._ids_in(repository) or ())
+            self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
+        return os.path.join(path, "").startswith(self._linked[repository])
+
+    def holds_submodule(self, folder: str, base: str) -> bool:
+        """Whether the repository in `folder` is at the commit that the one around it tracks.
+
+        It has to be a submodule in the revision `base`, too, and from the same address: a pull
+        request can call any clone one, and have any repository cloned.
+        """
+        if folder not in self._submodules:
+            repository, name = _place(folder)
+            head = (_run(folder, "rev-parse", "HEAD") or b"").decode().strip()
+            revision = base if name_of(repository) == "." else "HEAD"  # of an enclosing submodule
+            listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
+            is_tracked = bool(head) and (self._ids_in(repository) or {}).get(name) == head
+            self._submodules[folder] = is_tracked and listed.startswith(_SUBMODULE)
+        return self._submodules[folder] and not self.has_other_sources(folder, base)
+
+    def has_other_sources(self, folder: str, base: str) -> bool:
+        """Whether the addresses of submodules have changed, and `folder` is a repository here."""
+        changes = self.changes(base)
+        sources = os.path.relpath(os.path.join(_root(), _SOURCES))
+        return name_of(folder) is not None and (changes is None or sources in changes)
+
+    def _ids_in(self, repository: str) -> dict[str, str] | None:
+        if repository not in self._ids:
+            self._ids[repository] = tracked_files(repository)
+            self._names[repository] = sorted(self._ids[repository] or ())
+        return self._ids[repository]
+
+    def ignores(self, path: str) -> bool:
+        """Whether Git ignores the file or folder `path`; not where there is no Git."""
+        repository, name = _place(path)
+        if not repository:
+            return False
+        if repository not in self._ignored:
+            listed = _list(repository, "--others", "--ignored", "--exclude-standard", "--directory")
+            self._ignored[repository] = frozenset(name.rstrip("/") for name in listed or ())
+        ignored = self._ignored[repository]
+        names = name.split("/") if ignored else []
+        return any("/".join(names[:depth]) in ignored for depth in range(1, len(names) + 1))
+
+
+def _target(link: str) -> str:
+    """How the paths begin that a link leads to; "" where it may lead anywhere.
+
+    That is so if it cannot be followed, or leads elsewhere for each process.
+    """
+    real = disk.real_path(link)
+    if real == disk.UNRESOLVED or disk.differs_by_process(link):
+        return ""
+    return os.path.join(real, "")
+
+
+def _has_id(content: bytes, blob_id: str) -> bool:
+    method = "sha256" if len(blob_id) > _SHORT_ID else "sha1"
+    return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
+
+
+@lru_cache(maxsize=8)  # files are read again for each proof, and patterns can make Git slow
+def _rewritten(repository: str, index: tuple[tuple[str, str], ...]) -> frozenset[str]:
+    """Those of the files in the `index`, a name and an id each, that Git rewrites.
+
+    The index tells, as in a checkout: Git may have rewritten the `.gitattributes` on disk, too.
+    All of them, where Git does not answer in time.
+    """
+    names = [name for name, _ in index]
+    if not any(name.endswith(".gitattributes") for name in names):
+        return frozenset()
+    paths = b"".join(os.fsencode(name) + b"\0" for name in names)
+    output = _run(repository, "check-attr", "--cached", "--stdin", "-z", *_REWRITES, stdin=paths)
+    if output is None:
+        return frozenset(names)
+    fields = output.split(b"\0")  # name, attribute and value, over and over
+    return frozenset(
+        os.fsdecode(name)
+        for name, value in zip(fields[::3], fields[2::3], strict=False)
+        if value != b"unspecified"
+    )
+
+
+def _place(path: str) -> tuple[str, str]:
+    """The repository around `path`, "" for none, and what it calls the file."""
+    path = os.path.abspath(path)
+    repository = disk.repository(os.path.dirname(path))
+    name = os.path.relpath(path, repository).replace(os.sep, "/") if repository else ""
+    return repository, name
+
+
+def _next(names: list[str], name: str) -> str:
+    """The first of the sorted `names` that is not before `name`."""
+    at = bisect_left(names, name)
+    return names[at] if at < len(names) else ""
+
+
+def tracked_files(folder: str) -> dict[str, str] | None:
+    """The tracked files below `folder`, by paths from there with "/", and Git's ids of them.
+
+    None where there is no repository or no Git.
+    """
+    lines = _list(folder, "--stage")
+    if lines is None:
+        return None
+    entries = (line.partition("\t") for line in lines)  # "100644 ID 0\tname"
+    return {name: about.split()[1] for about, _, name in entries}
+
+
+def _list(folder: str, *options: str) -> list[str] | None:
+    output = _run(folder, "ls-files", "-z", *options)
+    return None if output is None else [os.fsdecode(each) for each in output.split(b"\0") if each]
+
+
+def committed(revision: str, path: str) -> bytes | None:
+    """The content of the file `path` at `revision`; None where that has no such file.
+
+    The repository around the working directory answers for all that is in it: a submodule, whose
+    address a pull request can change, has revisions of the same names. Links on the way lead to
+    where they did at `revision`.
+    """
+    path = os.path.abspath(path)
+    root, name = disk.repository("."), name_of(path)
+    if name is None:
+        root, name = os.path.split(path)
+        name = f"./{name}"
+    if "\n" in name:  # which ends what Git is asked for
+        return None
+    request = os.fsencode(f"{revision}:{name}\n")
+    answer = _run(root, "cat-file", "--batch", "--follow-symlinks", stdin=request) or b""
+    head, _, content = answer.partition(b"\n")
+    return content[:-1] if _BLOB.fullmatch(head) else None
+
+
+def name_of(path: str) -> str | None:
+    """What the repository around the working directory calls `path`; None for what is elsewhere.
+
+    Its own links are names like others: a pull request can change where they lead.
+    """
+    root = disk.real_path(disk.repository(".") or os.devnull)
+    ways = [os.path.abspath(path)]
+    while ways[-1] != os.path.dirname(ways[-1]):
+        ways.append(os.path.dirname(ways[-1]))
+    top = next((way for way in reversed(ways) if disk.real_path(way) == root), None)
+    return None if top is None else os.path.relpath(ways[0], top).replace(os.sep, "/")
+
+
+def changes(revision: str) -> dict[str, str] | None:
+    """The files that are not as in `revision`, with what they were called there; "" for new ones.
+
+    Paths start from the working directory. None where Git cannot tell. Of many files, only those
+    that are the same are found under another name.
+    """
+    differences = _differences(revision)
+    return None if differences is None else {now: then for then, now, _ in differences if now}
+
+
+def deleted(revision: str) -> list[str]:
+    """The files of `revision` that are gone or renamed; from the working directory."""
+    return [then for then, now, _ in _differences(revision) or () if then not in ("", now)]
+
+
+def may_have_new_links(revision: str) -> bool:
+    """Whether a link, or a submodule that may hold one, is new or changed since `revision`.
+
+    Git tells, as a step of the job may have written through a link and then removed it.
+    """
+    differences = _differences(revision)
+    return differences is None or any(mode in (_LINK, _SUBMODULE) for *_, mode in differences)
+
+
+def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
+    """The earlier and the present path of each changed file ("" for none), and its mode."""
+    words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
+    output = _run(_root(), *words, "--raw", "--end-of-options", revision, "--")
+    if output is None:
+        return None
+    fields, root, differences = iter(output.split(b"\0")[:-1]), _root(), []
+    for head in fields:
+        _, mode, _, _, status = head.split()  # ":100644 100644 ID ID R90"
+        earlier = now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
+        if status[:1] == b"R":
+            now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
+        differences.append(("" if status == b"A" else earlier, "" if status == b"D" else now, mode))
+    return differences
+
+
+def patch(earlier: str, text: str) -> bytes | None:
+    """How two texts differ, as a unified diff without context; None where Git fails."""
+    from tempfile import TemporaryDirectory
+
+    with TemporaryDirectory(prefix="kafkalint-") as folder:
+        for name, content in (("a", earlier), ("b", text)):
+            with open(os.path.join(folder, name), "wb") as file:
+                file.write(content.encode(errors="replace"))
+        options = "--no-index --text --no-ext-diff --no-textconv --no-color --inter-hunk-context=0"
+        return _run(folder, "diff", *options.split(), "-U0", "a", "b", success=(0, 1))
+
+
+def commit(revision: str) -> str:
+    """The commit `revision` of the repository around the working directory; "" for none."""
+    commit_id = _run(
+        _root(), "rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}"
+    )
+    return (commit_id or b"").decode().strip()
+
+
+def branch_point(revision: str) -> str:
+    """The commit at which the current branch left `revision`; "" where that is not here.
+
+    It is `revision` itself in a shallow checkout, and where merges have made several such commits.
+    """
+    points = _run(_root(), "merge-base", "--all", "--end-of-options", "HEAD", revision) or b""
+    return points.decode().strip() if len(points.split()) == 1 else commit(revision)
+
+
+def missing(revision: str) -> str:
+    """That the commit `revision` is not here, and how to get it."""
+    return (
+        f"commit {revision} is not in this checkout: set `fetch-depth: 0` for actions/checkout, "
+        f"or run `git fetch --depth=1 origin {revision}`"
+    )
+
+
+@contextmanager
+def tree(revision: str) -> Iterator[str]:
+    """A temporary folder with the files of `revision`, as a repository; "" where that fails."""
+    import tempfile
+
+    with tempfile.TemporaryDirectory(prefix="kafkalint-") as folder:
+        root = disk.real_path(folder)
+        commit_id = commit(revision)
+        yield root if commit_id and _check_out(commit_id, root) else ""
+
+
+def folder_in(tree: str, folder: str) -> str:
+    """What `folder` is in a `tree` of its repository; `folder` itself where that has none."""
+    name = name_of(folder)
+    earlier = os.path.join(tree, name or "")
+    is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
+    return earlier if is_there else folder
+
+
+def _check_out(commit_id: str, folder: str) -> bool:
+    """Fill the empty `folder` with the files of a commit, as a repository; whether that worked.
+
+    The repository around the working directory is only read. Programs that its configuration
+    or the user's would start to change files (filters) are not known in the new one.
+    """
+    objects = _run(_root(), "rev-parse", "--path-format=absolute", "--git-path", "objects")
+    if objects is None or _run(folder, "init", "-q", "--template=") is None:
+        return False
+    repository = os.path.join(folder, ".git")
+    information = os.path.join(repository, "objects", "info")
+    os.makedirs(information, exist_ok=True)
+    with open(os.path.join(information, "alternates"), "wb") as file:
+        file.write(objects)
+    new = (f"--git-dir={repository}", f"--work-tree={folder}")
+    return _run(folder, *new, "reset", "-q", "--hard", commit_id) is not None
+
+
+def _root() -> str:
+    """Where Git is asked: a pull request can make any other folder look like a bare repository."""
+    return disk.repository(".") or "."
+
+
+def _run(
+    folder: str, *arguments: str, stdin: bytes = b"", success: tuple[int, ...] = (0,)
+) -> bytes | None:
+    """What Git prints, None where it fails or is not installed."""
+    import shutil  # this and subprocess take as long to load as a small check
+    import subprocess
+
+    program = shutil.which("git")
+    if program is None or not os.path.isabs(program):  # a relative one may be the repository's own
+        return None
+    environment = {k: v for k, v in os.environ.items() if k not in _OF_ONE_REPOSITORY}
+    options = [word for setting in _SETTINGS for word in ("-c", setting)]
+    try:
+        with processor_time.of_program():
+            process = subprocess.run(
+                [program, *options, *arguments],
+                cwd=folder or ".",
+                env={**environment, **_ENVIRONMENT},
+                input=stdin,
+                capture_output=True,
+                timeout=_SECONDS,
+                check=False,
+            )
+    except (OSError, ValueError, subprocess.TimeoutExpired):
+        return None
+    return process.stdout if process.returncode in success else None

@@ -1,0 +1,123 @@
+"""The files below a folder, without the ones that never hold a deployment.
+
+Folders are entered once each, links to folders after everything else, so that no link can lead
+in circles.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import NamedTuple
+
+from kafkalint.workspace import disk, exclusion
+from kafkalint.workspace.boundary import Boundary
+from kafkalint.workspace.exclusion import Excluded
+
+Purpose = Callable[[str], str]
+"""The environment that the user names for a path; "" for none."""
+
+
+def no_purpose(path: str) -> str:
+    """The same where none is named."""
+    return ""
+
+
+class Step(NamedTuple):
+    """A file on the way."""
+
+    path: str
+    through_link: bool
+
+
+class Walk:
+    """One walk below the folder `root` (a path as in the report).
+
+    `closed` and `packed_charts` fill on the way. A folder is entered again through a link only
+    where `purpose` gives another text for that path.
+    """
+
+    def __init__(
+        self,
+        root: str,
+        excluded: Excluded,
+        boundary: Boundary,
+        gitignore: bool = True,
+        purpose: Purpose = no_purpose,
+    ) -> None:
+        self._excluded = excluded
+        self._boundary = boundary
+        self._purpose = purpose
+        self.closed: list[tuple[str, OSError]] = []
+        self.packed_charts: list[str] = []
+        self._root = "" if root == "." else root.rstrip("/") + "/"
+        self._gitignore = gitignore and not boundary.tracked.ignores(root)
+        self._links: list[str] = []
+        self._entered: list[str] = []
+        self._seen: set[tuple[str, str]] | None = None  # entered folders, once a link is met
+
+    def __iter__(self) -> Iterator[Step]:
+        yield from self._below(self._root)
+        if not self._links:
+            return
+        self._seen = {*map(self._identity, self._entered)}
+        while self._links:
+            yield from self._below(self._links.pop(0), through_link=True)
+
+    def ignores(self, path: str) -> bool:
+        """Whether Git ignores `path`, and the folder that was named is not ignored itself."""
+        return self._gitignore and self._boundary.tracked.ignores(path)
+
+    def _below(self, prefix: str, through_link: bool = False) -> Iterator[Step]:
+        pending = [prefix]
+        while pending:
+            prefix = pending.pop()
+            if not self._enters(prefix):
+                continue
+            entries = self._list(prefix)
+            names = {entry.name for entry in entries}
+            if self._is_cache(prefix, names):
+                continue
+            folders: list[str] = []
+            for entry in entries:
+                name = entry.name
+                if entry.is_folder:
+                    folder = f"{prefix}{name}/"
+                    if self._skips(folder, name, names) or self._excluded.ignores(folder):
+                        continue
+                    if not self.ignores(folder):
+                        (self._links if entry.is_link else folders).append(folder)
+                elif not exclusion.skips_file(name) and entry.is_file:
+                    yield Step(prefix + name, through_link or entry.is_link)
+                elif exclusion.is_packed_chart(prefix + name):
+                    self.packed_charts.append(prefix + name)
+            pending += reversed(folders)
+
+    def _enters(self, prefix: str) -> bool:
+        self._entered.append(prefix)
+        if self._seen is None:
+            return True
+        identity = self._identity(prefix)
+        if identity in self._seen:
+            return False
+        self._seen.add(identity)
+        return True
+
+    def _identity(self, prefix: str) -> tuple[str, str]:
+        return disk.real_path(prefix or "."), self._purpose(prefix)
+
+    def _skips(self, folder: str, name: str, beside: set[str]) -> bool:
+        if not exclusion.skips_folder(name, beside):
+            return False
+        return name not in exclusion.BUILT or not self._boundary.tracked.holds(folder)
+
+    def _is_cache(self, prefix: str, names: set[str]) -> bool:
+        if prefix == self._root or not exclusion.is_cache(prefix, names):
+            return False
+        return not self._boundary.tracked.holds(prefix)
+
+    def _list(self, prefix: str) -> list[disk.Entry]:
+        try:
+            return self._boundary.entries(prefix)
+        except OSError as error:
+            self.closed.append((prefix or ".", error))
+            return []
