@@ -6,8 +6,8 @@ import pytest
 
 from kafkalint.checks.containers.connect_plugins import plugin_path
 from kafkalint.model import Container, Image, Mount, RelatedService, Variable
+from kafkalint.model.client_security import client_settings, is_unsecured
 from kafkalint.model.facts import load
-from kafkalint.readers.containers.client_secrets import client_settings, is_unsecured
 
 from .deployments import HERE, written
 

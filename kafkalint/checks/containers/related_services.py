@@ -9,9 +9,9 @@ from kafkalint.knowledge import versions
 from kafkalint.model import RelatedService
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
+from kafkalint.model.connect_workers import unprefixed_client_settings
 from kafkalint.model.facts.nodes.roles import brokers
 from kafkalint.model.facts.topics.topic_list import agreed
-from kafkalint.readers.containers.related_services import unprefixed_client_settings
 from kafkalint.syntax.numbers import whole_number
 
 _CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")

@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import known
 from kafkalint.model import RelatedService
-from kafkalint.readers.containers.addresses import servers
+from kafkalint.model.addresses import servers
 
 
 @check

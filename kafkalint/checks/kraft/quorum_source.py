@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
+from kafkalint.model.addresses import QUORUM_KEYS
 
 
 @check

@@ -17,6 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, all_origins, any_of
 from kafkalint.knowledge import versions
 from kafkalint.model import Listener, Node
+from kafkalint.model.addresses import Address
 from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.advertised_addresses import (
     DOCKER_MACHINE,
@@ -38,7 +39,6 @@ from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.repairs import written_text
 from kafkalint.model.facts.listeners.resolved_listeners import endpoints, listeners
 from kafkalint.model.facts.nodes.roles import brokers, copies, may_run_together, runs
-from kafkalint.readers.containers.addresses import Address
 
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")

@@ -10,8 +10,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins
 from kafkalint.knowledge import jaas
 from kafkalint.model import Container, Listener, RelatedService
+from kafkalint.model.addresses import servers
 from kafkalint.model.facts.authentication.sasl import login, mechanisms, rejected_user
-from kafkalint.readers.containers.addresses import servers
 from kafkalint.syntax.placeholders import placeholder
 
 _OF_MSK = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")

@@ -20,7 +20,9 @@ from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.service_urls import address_problem, service_urls
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback, misspelt
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
-from kafkalint.model import Container, Listener, Node, RelatedService, Variable
+from kafkalint.model import Container, Listener, Node, RelatedService, Variable, client_security
+from kafkalint.model.addresses import Address, places, servers
+from kafkalint.model.connect_workers import unsecured_connectors
 from kafkalint.model.facts.listeners.advertised_addresses import redirects_containers
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners, is_overridable
 from kafkalint.model.facts.listeners.client_connections import (
@@ -40,9 +42,6 @@ from kafkalint.model.facts.listeners.published_ports import has_own_network, is_
 from kafkalint.model.facts.listeners.resolved_listeners import listeners
 from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS
 from kafkalint.model.facts.nodes.roles import is_broker
-from kafkalint.readers.containers import client_secrets
-from kafkalint.readers.containers.addresses import Address, places, servers
-from kafkalint.readers.containers.related_services import unsecured_connectors
 from kafkalint.syntax.numbers import whole_number
 
 _OF_CONFLUENT = frozenset(
@@ -65,7 +64,7 @@ def client_connections(client: RelatedService) -> Problems:
         yield from provider_settings(client)
         return
     if isinstance(container, Container):
-        yield from client_secrets.client_settings(container)
+        yield from client_security.client_settings(container)
         if starts_broker(container):
             return
         urls = service_urls(client, container) if _has_known_network(client, container) else ()
@@ -220,7 +219,7 @@ def _protocol(name: str, prefix: str, container: Container) -> Value[str]:
     image = container.image
     is_confluents = image is not None and image.repository.startswith("confluentinc/cp-")
     is_own_start = container.command.is_absent and container.entrypoint.is_absent
-    if client_secrets.is_unsecured(container):
+    if client_security.is_unsecured(container):
         return known("PLAINTEXT")
     if name not in _OF_CONFLUENT or not (is_confluents and is_own_start):
         return unknown("its protocol may be set in a file")

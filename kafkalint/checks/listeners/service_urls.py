@@ -12,6 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, RelatedService, Variable
+from kafkalint.model.addresses import places
 from kafkalint.model.facts.containers.service_ports import (
     INTERFACES,
     answers_on,
@@ -20,7 +21,6 @@ from kafkalint.model.facts.containers.service_ports import (
 )
 from kafkalint.model.facts.listeners.client_connections import container_names
 from kafkalint.model.facts.listeners.published_ports import has_own_network, is_on_host_network
-from kafkalint.readers.containers.addresses import places
 
 _URL = regex(
     r"(?P<scheme>https?://)?(?P<host>(?<![\w.-])[A-Za-z][\w.-]{0,253}|\d{1,3}(?:\.\d{1,3}){3}):(?P<port>\d{1,5})(?![\w.])"

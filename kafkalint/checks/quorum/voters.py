@@ -16,6 +16,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided, Value, absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Container, Node, Voter
+from kafkalint.model.addresses import QUORUM_KEYS, Address
+from kafkalint.model.addresses import voters as voters_in
 from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.client_connections import container_names
 from kafkalint.model.facts.listeners.named_addresses import service_defect
@@ -32,8 +34,6 @@ from kafkalint.model.facts.nodes.roles import (
 from kafkalint.model.facts.quorum.node_ids import node_id
 from kafkalint.model.facts.quorum.voters import VOTER
 from kafkalint.model.facts.settings.effective_settings import effective, is_set
-from kafkalint.readers.containers.addresses import QUORUM_KEYS, Address
-from kafkalint.readers.containers.addresses import voters as voters_in
 from kafkalint.syntax.placeholders import placeholder
 
 _VOTERS, _SERVERS = QUORUM_KEYS

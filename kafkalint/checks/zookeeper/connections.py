@@ -5,10 +5,10 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent, unknown
 from kafkalint.model import Node
+from kafkalint.model.addresses import servers
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.nodes.roles import zookeepers
 from kafkalint.model.facts.zookeeper.servers import address_failure, chroots, connection_failures
-from kafkalint.readers.containers.addresses import servers
 from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
 

@@ -10,6 +10,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins
 from kafkalint.model import Cluster, Image, Node
+from kafkalint.model.addresses import servers
 from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.bound_addresses import is_balanced
 from kafkalint.model.facts.listeners.published_ports import has_own_network
@@ -18,7 +19,6 @@ from kafkalint.model.facts.quorum.node_ids import node_id
 from kafkalint.model.facts.quorum.voters import SERVER, may_list_servers
 from kafkalint.model.facts.settings.effective_settings import text_of
 from kafkalint.model.facts.zookeeper.servers import is_true, zookeeper_setting
-from kafkalint.readers.containers.addresses import servers
 from kafkalint.syntax.placeholders import placeholder
 
 _WRITTEN_OUT = ("vm", "compose", "swarm", "kubernetes")

@@ -6,18 +6,15 @@ from collections.abc import Hashable, Iterator, Sequence
 
 from kafkalint.core.graphs import linked
 from kafkalint.knowledge import versions
-from kafkalint.readers.containers.addresses import (
+from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
+from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.readers.containers.network_names import (
     ID_KEYS,
-    QUORUM_KEYS,
-    Address,
     NetworkNames,
     is_itself,
-    servers,
     setting,
     text_of,
-    voters,
 )
-from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.syntax.placeholders import placeholder
 
 

@@ -10,16 +10,12 @@ from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
-from kafkalint.model import Cluster, Node, RelatedService, Topic
-from kafkalint.readers.containers import (
-    client_secrets,
-    cluster_membership,
-    other_zookeepers,
-    related_services,
-)
-from kafkalint.readers.containers.addresses import NetworkNames, mentioned
+from kafkalint.model import Cluster, Node, RelatedService, Topic, client_security
+from kafkalint.model.addresses import mentioned
+from kafkalint.readers.containers import cluster_membership, other_zookeepers, related_services
 from kafkalint.readers.containers.cluster_membership import Group, unknown_nodes_reason
 from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.readers.containers.network_names import NetworkNames
 from kafkalint.readers.containers.other_zookeepers import Program
 
 NOT_HERE = "no broker is described here"
@@ -83,7 +79,7 @@ def _is_stranded(
     is_alone = is_alone or any(
         is_loopback(each.host) and each.host in client.container.service_ports for each in targets
     )
-    is_alone = is_alone or any(client_secrets.client_settings(client.container))
+    is_alone = is_alone or any(client_security.client_settings(client.container))
     service = related_services.read(client, members)
     return is_alone or related_services.is_auditable_alone(service)
 

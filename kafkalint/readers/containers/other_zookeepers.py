@@ -7,10 +7,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from kafkalint.core.notices import Notice
+from kafkalint.model.addresses import QUORUM_KEYS, servers
 from kafkalint.readers.containers import related_services
-from kafkalint.readers.containers.addresses import QUORUM_KEYS, NetworkNames, servers, text_of
 from kafkalint.readers.containers.cluster_membership import Group, ignores_zookeeper
 from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.readers.containers.network_names import NetworkNames, text_of
 
 _OF_KAFKA = frozenset(
     ("connect", "schema-registry", "ksqldb", "rest-proxy", "cruise-control", "init")

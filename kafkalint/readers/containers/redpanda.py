@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
+from kafkalint.model.addresses import mentioned
 from kafkalint.model.client_routes import LoopbackRedirect
-from kafkalint.readers.containers.addresses import mentioned
 from kafkalint.readers.containers.described_container import DescribedContainer
 
 _OPTION = regex(r"--(advertise-)?kafka-addr(?:=|\s+)[\"']?([^\s\"']+)")

@@ -6,20 +6,25 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, absent, known
+from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import certificates
-from kafkalint.knowledge.definitions import foreign_keys
-from kafkalint.knowledge.definitions import settings as definitions
 from kafkalint.knowledge.definitions.variable_names import confluent
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import RelatedService
+from kafkalint.model.addresses import Address, mentioned
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
+from kafkalint.model.connect_workers import (
+    unprefixed_client_settings,
+    unsecured_connectors,
+    with_defaults_of_connect,
+    with_protocols_of_connectors,
+)
 from kafkalint.model.node import LONGEST
 from kafkalint.readers.containers import image_refusals
-from kafkalint.readers.containers.addresses import Address, NetworkNames, mentioned, text_of
 from kafkalint.readers.containers.cluster_membership import Group
 from kafkalint.readers.containers.members import ContainerMember
+from kafkalint.readers.containers.network_names import NetworkNames, text_of
 from kafkalint.syntax import flat_settings
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Lines, Text
@@ -42,9 +47,6 @@ _OWN_NAMES = {
 }
 """debezium/connect: docker-entrypoint.sh reads these without a prefix."""
 
-_WORKER = "connect-worker"
-_CLIENTS: dict[tuple[str, ...], str] = {("producers",): "producer", ("consumers",): "consumer"}
-_PROTOCOL = "security.protocol"
 _REGISTRYS_HOST = "SCHEMA_REGISTRY_HOST_NAME"
 _REGISTRYS_IDENTITY = (
     _REGISTRYS_HOST,
@@ -61,7 +63,6 @@ _FOLLOWS = {
     "MySqlConnector": ("database.server.id", ""),
 }
 """Where a database keeps how far a connector of Debezium has read, and the default."""
-_TOPICS_OF_CONNECT = ("config.storage", "offset.storage", "status.storage")
 
 
 def attach(
@@ -196,31 +197,6 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
     return settings
 
 
-def with_defaults_of_connect(settings: dict[str, Value[str]], anchor: Origin) -> None:
-    """Add the default replication factors of a Connect worker where they are not set."""
-    written = settings.get(f"{_TOPICS_OF_CONNECT[0]}.topic", absent())
-    places = written.origins or (anchor,)
-    default = Value("3", places, Provenance.KAFKA, "Kafka Connect defaults to 3 replicas")
-    for topic in _TOPICS_OF_CONNECT:
-        settings.setdefault(f"{topic}.replication.factor", default)
-
-
-def with_protocols_of_connectors(settings: dict[str, Value[str]]) -> None:
-    """Add what the producers and consumers of a Connect worker use, which inherit nothing of it."""
-    places = settings.get(_PROTOCOL, absent()).origins
-    default = Value("PLAINTEXT", places, Provenance.KAFKA, f"Kafka defaults to {_PROTOCOL}")
-    for client in _CLIENTS.values():
-        settings.setdefault(f"{client}.{_PROTOCOL}", default)
-
-
-def unsecured_connectors(service: RelatedService) -> Value[str] | None:
-    """The protocol with TLS or a login that only a Connect worker itself uses; None without one."""
-    own = service.settings.get(_PROTOCOL, absent())
-    theirs = (service.settings.get(f"{client}.{_PROTOCOL}") for client in _CLIENTS.values())
-    is_secured = str(own.or_else("")).strip().upper().startswith(("SSL", "SASL_"))
-    return own if is_secured and all(each and each.is_default for each in theirs) else None
-
-
 def _is_complete(member: ContainerMember) -> bool:
     """Whether nothing but its variables can configure it."""
     described = member.described
@@ -239,19 +215,6 @@ def _change_streams(connectors: Iterable[Text]) -> Iterator[ChangeStream]:
         if name and prefix and host and (position := texts.get(key, default)):
             origins = settings.get(key, settings["database.hostname"]).origins
             yield ChangeStream(name, prefix, host, port, key, Value(position, origins))
-
-
-def unprefixed_client_settings(service: RelatedService) -> dict[str, str]:
-    """Return the keys of a Connect worker that only a "producer" or "consumer" has, with which.
-
-    Source: Worker.baseProducerConfigs and baseConsumerConfigs, which read only prefixed keys.
-    """
-    return {
-        key: client
-        for key in (service.settings if service.role == "connect" else ())
-        if "." in key and (client := _CLIENTS.get(foreign_keys.clients(key)))
-        if not definitions.exists_in_any_version(key, _WORKER)
-    }
 
 
 def is_auditable_alone(service: RelatedService) -> bool:

@@ -15,11 +15,11 @@ from kafkalint.knowledge import images, versions
 from kafkalint.knowledge.definitions import settings, variable_names
 from kafkalint.knowledge.images import Family, naming
 from kafkalint.model import Cluster, Entity, Node, Variable
+from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.containers.misnamed_variables import COLON, FOR_TOPICS, right_name
 from kafkalint.model.facts.listeners.resolved_listeners import listeners
 from kafkalint.model.facts.settings.effective_settings import effective, image_family
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
 from kafkalint.syntax.numbers import whole_number
 
 _PREFIX, _BITNAMI = "KAFKA_", "KAFKA_CFG_"

@@ -8,6 +8,7 @@ from typing import Any
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Part, RelatedService, Topic
+from kafkalint.model.addresses import mentioned
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.availability.failure_outcomes import (
     is_writable,
@@ -20,7 +21,6 @@ from kafkalint.model.facts.nodes.roles import broker_count, brokers, controllers
 from kafkalint.model.facts.quorum.voters import quorum
 from kafkalint.model.facts.settings.effective_settings import effective, is_set
 from kafkalint.model.facts.topics.topic_list import min_isr, used_topics
-from kafkalint.readers.containers.addresses import mentioned
 
 CONTROLLER_KEYS = (
     "default.replication.factor",

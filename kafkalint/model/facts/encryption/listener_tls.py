@@ -14,6 +14,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Undecided, Value, all_of, all_origins, known, unknown
 from kafkalint.model import Cluster, Listener, NamedCertificate, Node, RelatedService
+from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.listeners.resolved_listeners import (
     controller_listener_names,
@@ -23,7 +24,6 @@ from kafkalint.model.facts.listeners.resolved_listeners import (
 from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS, protocol_of
 from kafkalint.model.facts.nodes.roles import controllers
 from kafkalint.model.facts.settings.effective_settings import effective, effective_for
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
 
 OLD_PROTOCOLS = frozenset({"SSL", "SSLV2", "SSLV2HELLO", "SSLV3", "TLSV1", "TLSV1.1"})
 _HOST_CHECK = "ssl.endpoint.identification.algorithm"

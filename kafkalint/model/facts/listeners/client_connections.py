@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.model import Cluster, Container, Listener, Node, Port, RelatedService
+from kafkalint.model.addresses import Address, servers
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.listeners.named_addresses import named_addresses
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.resolved_listeners import listeners
 from kafkalint.model.facts.nodes.roles import is_broker
-from kafkalint.readers.containers.addresses import Address, servers
 from kafkalint.syntax.numbers import whole_number
 
 

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge.images import recognise
 from kafkalint.model import Container
-from kafkalint.readers.containers.addresses import Address
+from kafkalint.model.addresses import Address
 from kafkalint.syntax.numbers import whole_number
 
 _NAMES_KAFKA = regex(r"(?i)kafka|broker|bootstrap")

@@ -8,9 +8,9 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.values import Value, absent, all_origins, any_of, derive, known, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
+from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.settings.effective_settings import effective, is_set
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
 from kafkalint.syntax.placeholders import partition, split_list
 
 _MEETING_PLACES = ("zookeeper.connect", "advertised.listeners")

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
+from kafkalint.model.addresses import QUORUM_KEYS
+from kafkalint.model.addresses import voters as voters_in
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.host_listeners import host_name
 from kafkalint.model.facts.listeners.resolved_listeners import listeners
 from kafkalint.model.facts.nodes.roles import controllers, is_controller, is_kraft
 from kafkalint.model.facts.quorum.node_ids import node_id
 from kafkalint.model.facts.settings.effective_settings import is_set
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
-from kafkalint.readers.containers.addresses import voters as voters_in
 
 
 @once

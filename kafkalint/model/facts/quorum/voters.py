@@ -9,6 +9,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_origins, known, unknown
 from kafkalint.model import Cluster, Node, Quorum, Voter
+from kafkalint.model.addresses import QUORUM_KEYS, servers
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.nodes.roles import (
     brokers,
@@ -21,7 +22,6 @@ from kafkalint.model.facts.nodes.roles import (
     zookeepers,
 )
 from kafkalint.model.facts.settings.effective_settings import effective
-from kafkalint.readers.containers.addresses import QUORUM_KEYS, servers
 from kafkalint.syntax.placeholders import placeholder
 
 VOTER = regex(r"^\s*(\d{1,10})@(\[[^\]]+\]|[^:@\s]+):(\d+)\s*$")

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from kafkalint.core.values import Value, absent, known
 from kafkalint.model import Cluster, Node
+from kafkalint.model.addresses import servers
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.host_listeners import host_name
 from kafkalint.model.facts.nodes.roles import brokers, zookeepers
 from kafkalint.model.facts.quorum.node_ids import node_id
 from kafkalint.model.facts.settings.effective_settings import text_of
 from kafkalint.model.facts.zookeeper.servers import address_failure, chroots, connection_failures
-from kafkalint.readers.containers.addresses import servers
 
 _LIST, _PORTS = "ZOO_SERVERS", ":2888:3888"
 _SERVERS = {

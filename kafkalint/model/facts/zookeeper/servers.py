@@ -9,13 +9,13 @@ from kafkalint.core.hosts import is_loopback, misspelt
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, negate
 from kafkalint.model import Cluster, Node
+from kafkalint.model.addresses import Address, servers
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.container_ports import listens_on
 from kafkalint.model.facts.listeners.named_addresses import service_defect
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.nodes.roles import brokers, is_kraft, is_zookeeper_mode, zookeepers
 from kafkalint.model.facts.settings.effective_settings import effective, text_of
-from kafkalint.readers.containers.addresses import Address, servers
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.placeholders import placeholder
 

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Mount
-from kafkalint.readers.containers.client_secrets import FORMER
+from kafkalint.model.client_security import FORMER
 from kafkalint.readers.containers.compose import services, volumes
 from kafkalint.readers.containers.compose.service_options import Reader
 from kafkalint.readers.containers.files import join

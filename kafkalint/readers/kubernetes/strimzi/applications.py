@@ -6,12 +6,11 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
-from kafkalint.model import Container, RelatedService, Variable
+from kafkalint.model import Container, RelatedService, Variable, client_security
 from kafkalint.model.client_routes import BootstrapService, Routes
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.strimzi import StrimziListener
 from kafkalint.model.kubernetes.strimzi_index import Resources, share_namespace
-from kafkalint.readers.containers import client_secrets
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes.objects import KubernetesObject
 
@@ -77,4 +76,4 @@ def _is_unsecured(container: Field) -> bool:
     image = parse_image(container.get("image").text())
     described = Container(container.get("name").word, image, variables=tuple(variables))
     is_whole = all(container.get(key).is_absent for key in _SETS_MORE)
-    return is_whole and client_secrets.is_unsecured(described)
+    return is_whole and client_security.is_unsecured(described)

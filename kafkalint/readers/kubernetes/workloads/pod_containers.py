@@ -9,9 +9,9 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.model import Container, Image, Node
+from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.readers.containers import command_lines, members, roles
-from kafkalint.readers.containers.addresses import QUORUM_KEYS
 from kafkalint.readers.containers.described_container import DescribedContainer
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.image_references import parse_image

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.model import Port
+from kafkalint.model.addresses import mentioned
 from kafkalint.model.kubernetes.fields import Field, root
-from kafkalint.readers.containers.addresses import mentioned
 from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.workloads import workloads
 from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts

@@ -11,11 +11,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import client_startup, jaas
 from kafkalint.model import Cluster, RelatedService
-from kafkalint.readers.containers.related_services import (
-    is_auditable_alone,
-    with_defaults_of_connect,
-    with_protocols_of_connectors,
-)
+from kafkalint.model.connect_workers import with_defaults_of_connect, with_protocols_of_connectors
+from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties.clients import image_of
 from kafkalint.readers.properties.settings import read_settings

@@ -1,0 +1,86 @@
+"""The hosts and ports that settings and command lines name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from re import Match
+from typing import NamedTuple
+
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value
+from kafkalint.syntax.placeholders import placeholder, split_list
+
+_SEPARATOR = regex(r"[\s,;/@'\"=|<>()\[\]]+")
+_VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
+
+
+class Address(NamedTuple):
+    """A host (in lower case, unless a variable in it is open) and a port, as text.
+
+    `id` is a voter's, "" for anything else.
+    """
+
+    host: str
+    port: str
+    id: str = ""
+
+    @property
+    def is_literal(self) -> bool:
+        return placeholder(self.host) is None
+
+
+def places(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
+    """Where a part of the text is written: the very line if the variable holds a whole file."""
+    above = match.string[: match.start(group)].count("\n")
+    first, span = value.origins[0], value.origins[0].span
+    if not above or span is None or span.end_line <= span.line + above:
+        return value.origins
+    line = span.line + 1 + above
+    return (first._replace(span=span._replace(line=line, end_line=line)), *value.origins[1:])
+
+
+def voters(text: str) -> list[Address]:
+    """The entries of controller.quorum.voters, or of its bootstrap servers."""
+    entries = []
+    for part in split_list(text):
+        match = _VOTER.match(part)
+        if match and part.strip():
+            entries.append(_address(match["address"], (match["id"] or "").strip()))
+    return entries
+
+
+def servers(text: str) -> tuple[list[Address], str]:
+    """The servers of zookeeper.connect and its chroot ("" for none)."""
+    body, slash, chroot = _outside_braces(text).partition("/")
+    listed = [_address(part) for part in split_list(text[: len(body)]) if part.strip()]
+    return listed, slash + chroot.strip().rstrip("/") if chroot.strip() else ""
+
+
+def _outside_braces(text: str) -> str:
+    return re.sub(r"\{[^{}]*\}", lambda match: "_" * len(match[0]), text)
+
+
+def _address(text: str, identity: str = "") -> Address:
+    host, colon, port = text.strip().rpartition(":")
+    if not colon or "}" in port:
+        host, port = text.strip(), ""
+    return Address(_host(host), port, identity)
+
+
+def _host(text: str) -> str:
+    host = text.strip("[]")
+    return host if "{" in host else host.lower()
+
+
+def mentioned(text: str) -> Iterator[Address]:
+    """Everything in `text` that looks like a host and a port."""
+    if ":" not in text:
+        return
+    for word in _SEPARATOR.split(text):
+        host, colon, port = word.rpartition(":")
+        if colon and host and (port.isdigit() or port.startswith("${")):
+            yield Address(_host(host.rpartition(":")[2]), port)
+
+
+QUORUM_KEYS = ("controller.quorum.voters", "controller.quorum.bootstrap.servers")
