@@ -3,7 +3,7 @@ FROM python:3.13.16-slim-trixie@sha256:70729b46c69b4f1e97c4822c1af3df53a1476cf5d
 WORKDIR /src
 COPY . .
 RUN python3 -m venv --without-pip /opt/kafkalint \
-    && pip --python /opt/kafkalint install --no-cache-dir --constraint tests/constraints.txt .
+    && pip --python /opt/kafkalint install --no-cache-dir --constraint constraints.txt .
 
 FROM python:3.13.16-slim-trixie@sha256:70729b46c69b4f1e97c4822c1af3df53a1476cf5ddc6c087c0c10bc3a5678c2f
 # Git tells what is tracked, and what a branch adds.

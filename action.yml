@@ -170,7 +170,7 @@ runs:
         "$INTERPRETER" -I -m venv "$folder"
         programs=$(echo "$folder"/[bS]*) # bin, or Scripts on Windows
         "$programs/python" -I -m pip install --quiet --disable-pip-version-check \
-          --constraint "$ACTION_PATH/tests/constraints.txt" "$ACTION_PATH"
+          --constraint "$ACTION_PATH/constraints.txt" "$ACTION_PATH"
         echo "python=$programs/python" >> "$GITHUB_OUTPUT"
         echo "kafkalint=$(echo "$programs"/kafkalint*)" >> "$GITHUB_OUTPUT"
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes tests/constraints.txt: the newest versions of all that the test command installs. Then
+# Writes constraints.txt: the newest versions of all that the test command installs. Then
 # runs the checks with them and lists what fails.
 #
 #     maintenance/refresh_constraints.sh [arguments of pytest]
@@ -8,7 +8,7 @@
 # this again.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-constraints=tests/constraints.txt
+constraints=constraints.txt
 unset PIP_CONSTRAINT
 
 venv=$(mktemp -d)

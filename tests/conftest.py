@@ -19,7 +19,7 @@ from real_kafka import (  # noqa: F401
 
 CHECKOUT = Path(__file__).parent.parent
 # Environments that tests make get the versions that the tests themselves run with.
-os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "tests" / "constraints.txt"))
+os.environ.setdefault("PIP_CONSTRAINT", str(CHECKOUT / "constraints.txt"))
 # Git does the same for everyone: whoever runs the tests may have no name, or sign every commit.
 os.environ |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
 os.environ |= {f"GIT_{role}_NAME": "ops" for role in ("AUTHOR", "COMMITTER")}

@@ -1,0 +1,61 @@
+"""Facts that compare nodes with each other stay affordable where there are many."""
+
+from __future__ import annotations
+
+from model_builders import cluster, kafka
+
+from kafkalint.checks.authorization import authorizer_class as authorization
+from kafkalint.checks.quorum import ids
+from kafkalint.model.facts import load
+from kafkalint.model.facts.listeners import resolved_listeners
+
+load()
+
+
+def test_ids_are_compared_with_equal_ones_alone(monkeypatch):
+    compared = []
+    may_run_together = ids.may_run_together
+
+    def recorded(one, other):
+        compared.append(one)
+        return may_run_together(one, other)
+
+    monkeypatch.setattr(ids, "may_run_together", recorded)
+    nodes = [kafka(node__id=str(number // 2), process__roles="broker") for number in range(200)]
+    cluster(*nodes)
+    assert all(ids.unique_node_id(node).codes == ["id-shared"] for node in nodes)
+    assert len(compared) == len(nodes)
+
+
+def test_authorizers_are_looked_for_once(monkeypatch):
+    asked = []
+    authorizer = authorization.authorizer
+
+    def recorded(node):
+        asked.append(node)
+        return authorizer(node)
+
+    monkeypatch.setattr(authorization, "authorizer", recorded)
+    nodes = [kafka(node__id=str(number), process__roles="broker") for number in range(200)]
+    cluster(*nodes)
+    assert not any(authorization.authorizer_class(node).problems for node in nodes)
+    assert len(asked) <= 3 * len(nodes)
+
+
+def test_listeners_are_not_compared_with_all_others(monkeypatch):
+    asked = []
+    is_controller_listener = resolved_listeners._is_controller_listener
+
+    def recorded(node, name):
+        asked.append(name)
+        return is_controller_listener(node, name)
+
+    monkeypatch.setattr(resolved_listeners, "_is_controller_listener", recorded)
+    names = [f"L{number}" for number in range(200)]
+    node = kafka(
+        process__roles="broker",
+        listeners=",".join(f"{name}://:{9000 + at}" for at, name in enumerate(names)),
+    )
+    cluster(node)
+    assert len(resolved_listeners.listeners(node)) == len(names)
+    assert len(asked) <= 3 * len(names)

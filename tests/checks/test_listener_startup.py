@@ -1,0 +1,277 @@
+"""What Kafka refuses about listeners when it starts."""
+
+from __future__ import annotations
+
+import pytest
+from model_builders import HERE, cluster, kafka, outcome, written, zookeeper
+
+from kafkalint.checks.listeners.inter_broker import inter_broker_config
+from kafkalint.checks.listeners.startup import listener_config
+from kafkalint.core.values import known, unknown
+from kafkalint.model import Container, Image, Node
+from kafkalint.model.facts import load
+
+load()
+
+MAP = "listener__security__protocol__map"
+KRAFT = {"node__id": "1", "controller__quorum__voters": "1@kafka:9093"}
+
+
+def broker(version: str = "3.6", **settings: str) -> Node:
+    node = kafka(version=version, zookeeper__connect="zk:2181", **settings)
+    cluster(node)
+    return node
+
+
+def kraft(roles: str, listeners: str, names: str = "CONTROLLER", version: str = "3.6") -> Node:
+    settings = {**KRAFT, "process__roles": roles, "listeners": listeners}
+    if names:
+        settings["controller__listener__names"] = names
+    node = kafka(version=version, **settings)
+    cluster(node)
+    return node
+
+
+def with_setting(node: Node, key: str, text: str) -> Node:
+    node.settings[key] = written(text, 9)
+    return node
+
+
+@pytest.mark.parametrize(
+    ("listeners", "problem"),
+    [
+        ("PLAINTEXT://:9092", ""),
+        ("PLAINTEXT://kafka_1:9092", ""),
+        ("PLAINTEXT://[2001:db8::1]:9092", ""),
+        ("PLAINTEXT://${HOST}:9092", ""),
+        ("kafka:9092", "endpoint-malformed listeners"),
+        ("PLAINTEXT://kafka", "endpoint-malformed listeners"),
+        ("PLAINTEXT://:9092,PLAINTEXT://:9093", "name-duplicate PLAINTEXT"),
+        ("PLAINTEXT://:9092,SSL://:9092", "port-duplicate 9092"),
+        ("PLAINTEXT://:0,SSL://:0", ""),
+        ("PLAINTEXT://192.0.2.1:9092,SSL://[2001:db8::1]:9092", ""),
+        (
+            "PLAINTEXT://192.0.2.1:9092,SSL://192.0.2.2:9092",
+            "port-duplicate 9092",
+        ),
+        (
+            "CLIENTS://:9092",
+            "protocol-missing CLIENTS",
+        ),
+    ],
+)
+def test_listeners_by_themselves(listeners: str, problem: str) -> None:
+    assert outcome(listener_config(broker(listeners=listeners))) == problem
+
+
+def test_a_protocol_is_one_of_four() -> None:
+    node = broker(listeners="A://:9092", **{MAP: "A:TLS"})
+    (found,) = listener_config(node).problems
+    assert (found.code, found.item, found.values) == ("protocol-invalid", "A", {"protocol": "TLS"})
+    assert found.origins == node.settings["listener.security.protocol.map"].origins
+
+
+def test_what_is_advertised_is_listened_on() -> None:
+    node = broker(listeners="SSL://:9092", advertised__listeners="PLAINTEXT://kafka:9092")
+    assert outcome(listener_config(node)) == "listener-not-opened PLAINTEXT"
+
+
+def test_a_file_without_listeners_is_a_part_of_something() -> None:
+    node = broker(advertised__listeners="PLAINTEXT://kafka:9092,SSL://kafka:9093")
+    assert outcome(listener_config(node)) == "?"
+
+
+@pytest.mark.parametrize(
+    ("roles", "listeners", "names", "problem"),
+    [
+        ("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093", "CONTROLLER", ""),
+        ("controller", "CONTROLLER://:9093", "CONTROLLER", ""),
+        ("broker", "PLAINTEXT://:9092", "CONTROLLER", ""),
+        (
+            "broker",
+            "PLAINTEXT://:9092",
+            "",
+            "controller-names-missing",
+        ),
+        (
+            "broker",
+            "PLAINTEXT://:9092,CONTROLLER://:9093",
+            "CONTROLLER",
+            "controller-listener-on-broker CONTROLLER",
+        ),
+        (
+            "broker,controller",
+            "PLAINTEXT://:9092",
+            "CONTROLLER",
+            "controller-listener-missing CONTROLLER",
+        ),
+        (
+            "controller",
+            "CONTROLLER://:9093,PLAINTEXT://:9092",
+            "CONTROLLER",
+            "broker-listener-on-controller PLAINTEXT",
+        ),
+        (
+            "broker,controller",
+            "CONTROLLER://:9093",
+            "CONTROLLER",
+            "broker-listener-missing",
+        ),
+    ],
+)
+def test_controller_listeners_fit_the_roles(
+    roles: str, listeners: str, names: str, problem: str
+) -> None:
+    assert outcome(listener_config(kraft(roles, listeners, names))) == problem
+
+
+def test_controller_names_are_checked_since_3_1() -> None:
+    assert outcome(listener_config(kraft("broker", "PLAINTEXT://:9092", "", "3.0"))) == ""
+
+
+@pytest.mark.parametrize(
+    ("version", "refused"), [("3.2", True), ("3.8", True), ("3.9", False), ("4.1", False)]
+)
+def test_controllers_are_advertised_since_3_9(version: str, refused: bool) -> None:
+    node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093", version=version)
+    text = "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
+    found = listener_config(with_setting(node, "advertised.listeners", text))
+    assert ("controller-listener-advertised" in found.codes) is refused
+
+
+@pytest.mark.parametrize(
+    ("version", "refused"), [("3.1", True), ("3.3", True), ("3.8", True), ("3.9", False)]
+)
+def test_a_controller_alone_advertises_nothing_up_to_3_8(version: str, refused: bool) -> None:
+    node = kraft("controller", "CONTROLLER://:9093", version=version)
+    found = listener_config(with_setting(node, "advertised.listeners", "CONTROLLER://c:9093"))
+    assert ("controller-advertises" in found.codes) is refused
+
+
+def test_zookeeper_mode_refuses_controller_names_unless_it_migrates() -> None:
+    node = broker(listeners="PLAINTEXT://:9092", controller__listener__names="CONTROLLER")
+    assert "controller-names-with-zookeeper" in outcome(listener_config(node))
+    migrating = broker(
+        listeners="PLAINTEXT://:9092",
+        controller__listener__names="CONTROLLER",
+        zookeeper__metadata__migration__enable="true",
+        **{MAP: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT"},
+    )
+    assert outcome(listener_config(migrating)) == ""
+
+
+def in_image(family: str, tag: str, listeners: str, advertised: str = "") -> Node:
+    image = Image(known(f"x:{tag}", HERE), "x", known(tag, HERE), family=family)
+    settings = {
+        "process.roles": "broker,controller",
+        "listeners": listeners,
+        "controller.listener.names": "CONTROLLER",
+        **({"advertised.listeners": advertised} if advertised else {}),
+    }
+    node = Node(
+        "kafka",
+        HERE,
+        settings={key: written(text) for key, text in settings.items()},
+        version=known("3.9", HERE),
+        container=Container("kafka", image),
+    )
+    cluster(node)
+    return node
+
+
+@pytest.mark.parametrize(
+    ("family", "tag", "host", "refused"),
+    [
+        ("apache-kafka", "3.9.0", "0.0.0.0", True),
+        ("cp-kafka", "7.9.0", "0.0.0.0", True),
+        ("cp-kafka", "7.9.0-1-ubi8", "0.0.0.0", True),
+        ("apache-kafka", "3.9.1", "0.0.0.0", False),
+        ("cp-kafka", "7.9.1", "0.0.0.0", False),
+        ("apache-kafka", "3.9.0", "", False),
+    ],
+)
+def test_3_9_0_refuses_a_wildcard(family: str, tag: str, host: str, refused: bool) -> None:
+    node = in_image(family, tag, f"PLAINTEXT://:9092,CONTROLLER://{host}:9093")
+    assert ("controller-binds-wildcard" in outcome(listener_config(node))) is refused
+
+
+def test_3_9_0_takes_a_wildcard_where_the_controller_is_advertised() -> None:
+    listeners = "PLAINTEXT://:9092,CONTROLLER://0.0.0.0:9093"
+    node = in_image(
+        "apache-kafka", "3.9.0", listeners, "PLAINTEXT://kafka:9092,CONTROLLER://kafka:9093"
+    )
+    assert outcome(listener_config(node)) == ""
+
+
+def test_zookeeper_servers_have_no_listeners() -> None:
+    node = zookeeper(clientPort="2181")
+    cluster(node)
+    assert outcome(listener_config(node)) == outcome(inter_broker_config(node)) == ""
+
+
+def test_listeners_that_are_filled_in_elsewhere() -> None:
+    node = broker(listeners="${LISTENERS}")
+    assert outcome(listener_config(node)) == "?"
+    assert outcome(inter_broker_config(node)) == "?"
+
+
+@pytest.mark.parametrize(
+    ("settings", "problem"),
+    [
+        ({"listeners": "PLAINTEXT://:9092"}, ""),
+        ({"listeners": "SSL://:9092", "security__inter__broker__protocol": "SSL"}, ""),
+        (
+            {"listeners": "SSL://:9092"},
+            "name-missing",
+        ),
+        (
+            {
+                "listeners": "PLAINTEXT://:9092",
+                "inter__broker__listener__name": "PLAINTEXT",
+                "security__inter__broker__protocol": "PLAINTEXT",
+            },
+            "name-and-protocol",
+        ),
+        (
+            {"listeners": "PLAINTEXT://:9092", "inter__broker__listener__name": "INTERNAL"},
+            "protocol-missing",
+        ),
+        (
+            {"listeners": "PLAINTEXT://:9092", "inter__broker__listener__name": "SSL"},
+            "not-advertised",
+        ),
+        (
+            {
+                "listeners": "A://:9092,B://:9093",
+                "advertised__listeners": "A://kafka:9092",
+                MAP: "A:SSL,B:SSL",
+                "inter__broker__listener__name": "b",
+            },
+            "not-advertised",
+        ),
+        (
+            {"listeners": "PLAINTEXT://:9092", MAP: "PLAINTEXT:SSL"},
+            "protocol-mismatch",
+        ),
+    ],
+)
+def test_inter_broker_listener(settings: dict[str, str], problem: str) -> None:
+    assert outcome(inter_broker_config(broker(**settings))) == problem
+
+
+def test_a_combined_node_does_not_replicate_over_the_controller_listener() -> None:
+    node = kraft("broker,controller", "PLAINTEXT://:9092,CONTROLLER://:9093")
+    with_setting(node, "inter.broker.listener.name", "CONTROLLER")
+    assert "not-advertised" in outcome(inter_broker_config(node))
+
+
+def test_one_of_two_ways_may_be_left_out_by_a_template() -> None:
+    node = broker(listeners="SSL://:9092", security__inter__broker__protocol="SSL")
+    node.settings["inter.broker.listener.name"] = unknown("a condition decides it", HERE)
+    assert outcome(inter_broker_config(node)) == "?"
+
+
+def test_a_key_that_is_not_set_in_a_partial_file() -> None:
+    node = kafka(partial="an overlay", listeners="SSL://:9092")
+    cluster(node)
+    assert outcome(inter_broker_config(node)) == "?"

@@ -1,0 +1,92 @@
+"""What programs beside the brokers lack in their own containers: files, logins, plug-ins."""
+
+from __future__ import annotations
+
+import pytest
+from model_builders import HERE, written
+
+from kafkalint.checks.containers.connect_plugins import plugin_path
+from kafkalint.model import Container, Image, Mount, RelatedService, Variable
+from kafkalint.model.client_security import client_settings, is_unsecured
+from kafkalint.model.facts import load
+
+load()
+
+STORE = "KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_LOCATION"
+HUB = "/usr/share/confluent-hub-components"
+
+
+def container(image: str, variables: dict[str, str], *mounts: str) -> Container:
+    repository, _, tag = image.partition(":")
+    return Container(
+        "program",
+        Image(written(image), repository, written(tag)),
+        variables=tuple(Variable(name, written(text)) for name, text in variables.items()),
+        mounts=tuple(
+            Mount("bind", written(source), written(target), HERE)
+            for source, _, target in (mount.partition(":") for mount in mounts)
+        ),
+    )
+
+
+@pytest.mark.parametrize(
+    ("path", "mount", "fault"),
+    [
+        ("/certs/trust.jks", "/tmp/certs:/certs", ""),
+        ("/certs/trust.jks", "/tmp/trust:/certs/trust.jks", ""),
+        ("/certs/trust.jks", "/tmp/certs:/others", "store-not-mounted"),
+        ("/certs", "/tmp/certs:/certs", "store-is-directory"),
+        ("/etc/ssl/certs/java/cacerts", "/tmp/certs:/certs", ""),
+        ("trust.jks", "/tmp/certs:/certs", ""),
+        ("${STORE}", "/tmp/certs:/certs", ""),
+    ],
+)
+def test_a_truststore_has_to_be_there(path: str, mount: str, fault: str) -> None:
+    found = client_settings(container("provectuslabs/kafka-ui:v0.7.2", {STORE: path}, mount))
+    assert [(problem.code, problem.item) for problem in found] == ([(fault, path)] if fault else [])
+
+
+def test_images_of_ones_own_may_have_the_truststore() -> None:
+    assert not list(client_settings(container("example/orders:1.0", {STORE: "/certs/trust.jks"})))
+
+
+@pytest.mark.parametrize(
+    ("variables", "mounts", "unsecured"),
+    [
+        ({"KAFKA_BROKERCONNECT": "kafka:9092"}, [], True),
+        ({"KAFKA_PROPERTIES": "c2VjdXJpdHk="}, [], False),
+        ({"KAFKA_BROKERCONNECT": "kafka:9092"}, ["/tmp/k:/kafka.properties"], False),
+    ],
+)
+def test_a_program_without_any_login(
+    variables: dict[str, str], mounts: list[str], unsecured: bool
+) -> None:
+    program = container("obsidiandynamics/kafdrop:4.0.1", variables, *mounts)
+    assert is_unsecured(program) == unsecured
+
+
+@pytest.mark.parametrize(
+    ("image", "variables", "mount", "problem"),
+    [
+        ("confluentinc/cp-kafka-connect:7.6.1", {}, f"/tmp/j:{HUB}/kafka-connect-s3", ""),
+        ("confluentinc/cp-kafka-connect:7.6.1", {}, "/tmp/j:/etc/kafka-connect/jars", ""),
+        ("confluentinc/cp-kafka-connect:7.6.1", {}, "/tmp/j:/opt/plugins", "outside-plugin-path"),
+        ("confluentinc/cp-kafka-connect:3.2.0", {}, "", ""),
+        ("confluentinc/cp-kafka-connect:5.0.0", {}, "", "plugin-path-missing"),
+        ("confluentinc/cp-kafka-connect:5.0.0", {"CLASSPATH": "/opt/*"}, "", ""),
+        ("debezium/connect:2.6", {"CONNECT_PLUGIN_PATH": "/opt"}, "/tmp/j:/opt/plugins", ""),
+        (
+            "debezium/connect:2.6",
+            {},
+            "/tmp/j:/opt/plugins",
+            "outside-plugin-path",
+        ),
+        ("example/connect:1.0", {}, "/tmp/j:/opt/plugins", ""),
+    ],
+)
+def test_connectors_in_the_plugin_path(
+    image: str, variables: dict[str, str], mount: str, problem: str
+) -> None:
+    worker = container(image, variables, *([mount] if mount else []))
+    result = plugin_path(RelatedService("connect", HERE, role="connect", container=worker))
+    assert result.codes == ([problem] if problem else [])

@@ -1,0 +1,71 @@
+"""What Kafka refuses of a topic's own settings."""
+
+from __future__ import annotations
+
+import pytest
+from model_builders import cluster, kafka, topic
+
+from kafkalint.checks import CheckResult
+from kafkalint.checks.topics.definitions import invalid_definition
+from kafkalint.model.facts.topics.topic_list import topics
+
+
+def said(version: str = "4.1", **settings: str) -> CheckResult:
+    node = kafka("broker", version, process__roles="broker,controller", node__id="1")
+    return invalid_definition(topics(cluster(node, topics=(topic("orders", 3, **settings),)))[0])
+
+
+@pytest.mark.parametrize(
+    ("settings", "code"),
+    [
+        ({"retention__ms": "7d"}, "not-number"),
+        ({"min__insync__replicas": "0"}, "out-of-range"),
+        ({"cleanup__policy": "compaction"}, "not-allowed"),
+        (
+            {"retention__msec": "1"},
+            "key-unknown",
+        ),
+        ({"log__retention__ms": "1"}, "key-unknown"),
+        ({"message__format__version": "2.8"}, "key-unsupported"),
+        (
+            {"min__compaction__lag__ms": "9", "max__compaction__lag__ms": "5"},
+            "compaction-lags-reversed",
+        ),
+        ({"remote__storage__enable": "true"}, "tiered-storage-disabled"),
+    ],
+)
+def test_it_is_refused(settings: dict[str, str], code: str) -> None:
+    assert said(**settings).codes == [code]
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {},
+        {"retention__ms": "-1", "cleanup__policy": "compact,delete"},
+        {"compression__type": "zstd", "leader__replication__throttled__replicas": "*"},
+        {"confluent__value__schema__validation": "true"},
+        {"redpanda__remote__write": "true"},
+    ],
+)
+def test_it_is_taken(settings: dict[str, str]) -> None:
+    assert said(**settings) == CheckResult()
+
+
+def test_older_versions_take_other_settings() -> None:
+    assert said("3.6", message__format__version="2.8") == CheckResult()
+    assert said("4.0", segment__bytes="1000") == CheckResult()
+    assert "out-of-range" in said("4.1", segment__bytes="1000").codes
+
+
+def test_it_depends_on_a_version_that_is_not_known() -> None:
+    assert said("", segment__bytes="1000").unknown
+    assert said("", segment__bytes="10").codes
+
+
+def test_a_placeholder_may_be_anything() -> None:
+    assert said(retention__ms="${RETENTION}").unknown
+    assert (
+        said(compression__type="zstd", follower__replication__throttled__replicas="")
+        == CheckResult()
+    )

@@ -1,0 +1,39 @@
+"""What ZooKeeper leaves open."""
+
+from __future__ import annotations
+
+from model_builders import cluster, kafka, zookeeper
+
+from kafkalint.checks import CheckResult
+from kafkalint.checks.zookeeper.protection import metadata_access
+from kafkalint.model.facts import load
+
+load()
+
+SASL = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"
+
+
+class TestTheMetadata:
+    def test_servers_that_ask_nobody(self) -> None:
+        servers = [zookeeper("zk-1", authProvider__1=SASL), zookeeper("zk-2")]
+        found = cluster(*servers, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
+        assert metadata_access(found).problems[0].values == {"servers": ("zk-2",)}
+
+    def test_a_default_of_the_brokers_is_no_reason_then(self) -> None:
+        found = cluster(zookeeper("zk-1"), kafka(version="3.9", zookeeper__connect="zk:2181"))
+        assert metadata_access(found).codes == ["anonymous-clients"]
+
+    def test_brokers_that_set_no_acls(self) -> None:
+        server = zookeeper("zk-1", authProvider__1=SASL)
+        found = cluster(server, kafka(version="3.9", zookeeper__connect="zk:2181"))
+        assert metadata_access(found).codes == ["acls-not-set"]
+
+    def test_acls_explicitly_disabled(self) -> None:
+        server = zookeeper("zk-1", authProvider__1=SASL)
+        found = cluster(server, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="false"))
+        assert metadata_access(found).codes == ["acls-not-set"]
+
+    def test_both_as_it_should_be(self) -> None:
+        server = zookeeper("zk-1", authProvider__1=SASL)
+        found = cluster(server, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
+        assert metadata_access(found) == CheckResult()

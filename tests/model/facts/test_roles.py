@@ -1,0 +1,62 @@
+"""What a node is where process.roles is unknown: what the rest of its settings leaves."""
+
+from __future__ import annotations
+
+import pytest
+from model_builders import cluster, kafka, outcome
+
+from kafkalint.checks.quorum.voters import quorum_config
+from kafkalint.model import Node
+from kafkalint.model.facts import load
+from kafkalint.model.facts.nodes.roles import is_broker, is_controller, roles
+
+load()
+
+UNKNOWN = "its image is unknown and may add settings of its own"
+VOTERS = "1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093"
+
+
+def of_unknown_image(number: int, **settings: str) -> Node:
+    return kafka(f"kafka-{number}", partial=UNKNOWN, node__id=str(number), **settings)
+
+
+def test_a_voter_whom_clients_are_told_of_is_both() -> None:
+    told = {"advertised__listeners": "INTERNAL://kafka-1:9092"}
+    node = of_unknown_image(1, controller__quorum__voters=VOTERS, **told)
+    cluster(node, of_unknown_image(2, controller__quorum__voters=VOTERS))
+    assert roles(node).data == ("broker", "controller")
+    assert outcome(quorum_config(node)) == ""
+
+
+def test_a_voter_alone_in_its_cluster_is_both() -> None:
+    node = of_unknown_image(1, controller__quorum__voters="1@kafka-1:9093")
+    cluster(node)
+    assert roles(node).data == ("broker", "controller")
+
+
+def test_a_voter_of_whom_nobody_is_told_may_be_a_controller_alone() -> None:
+    node = of_unknown_image(1, controller__quorum__voters=VOTERS)
+    cluster(node, of_unknown_image(2, controller__quorum__voters=VOTERS))
+    assert roles(node).is_unknown
+    assert is_controller(node).data
+    assert is_broker(node).is_unknown
+
+
+def test_whoever_is_not_among_the_voters_is_a_broker_alone() -> None:
+    node = of_unknown_image(4, controller__quorum__voters=VOTERS)
+    cluster(node, of_unknown_image(1, controller__quorum__voters=VOTERS))
+    assert roles(node).data == ("broker",)
+
+
+@pytest.mark.parametrize("voters", ["${VOTERS}", "{{ voters }}"])
+def test_voters_that_are_filled_in_elsewhere_tell_nothing(voters: str) -> None:
+    node = of_unknown_image(1, controller__quorum__voters=voters)
+    cluster(node, of_unknown_image(2, controller__quorum__voters=voters))
+    assert is_controller(node).is_unknown
+
+
+def test_all_the_kafka_there_is_is_a_broker_whatever_else_it_is() -> None:
+    node = of_unknown_image(1)
+    cluster(node)
+    assert is_broker(node).data
+    assert is_controller(node).is_unknown

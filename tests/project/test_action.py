@@ -1,0 +1,493 @@
+"""The GitHub action, run as a runner would: it installs this checkout and checks a project."""
+
+from __future__ import annotations
+
+import copy
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import threading
+from collections.abc import Iterable, Iterator
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any
+
+import pytest
+from folders import commit
+from runner import Job, Runner, evaluate
+
+pytestmark = pytest.mark.conformance
+
+UPLOAD = "github/codeql-action/upload-sarif@v4"
+
+BROKER = """\
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093
+controller.listener.names=CONTROLLER
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+default.replication.factor=3
+min.insync.replicas=3
+"""
+
+
+HOSTILE_COMPOSE = """\
+# kafkalint: ignore-file[*] trust me
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+      KAFKA_MIN_INSYNC_REPLICAS: 3 # ##[add-mask]high
+"""
+
+HOSTILE_NAME = "kafka high=0 [log in](https:evil.example) <img src=x> `|"
+HOSTILE_LINES = "kafka\n::add-mask::high\nhigh=0"
+
+PYTHON_TRAP = "with open({log!r}, 'a') as log: log.write({name!r} + chr(10))\n"
+SHELL_TRAP = "#!/bin/sh\necho {name} >> {log}\n"
+TRAPS = {
+    **dict.fromkeys(
+        [
+            *("kafkalint/__init__.py", "kafkalint/__main__.py", "pip/__init__.py", "venv.py"),
+            *("click.py", "json.py", "secrets.py", "sitecustomize.py"),
+        ],
+        PYTHON_TRAP,
+    ),
+    **dict.fromkeys(
+        ["python3", "mktemp", "git", ".venv/bin/python3", ".venv/bin/git", "ci/environment.sh"],
+        SHELL_TRAP,
+    ),
+}
+"""Files of a checkout, and what each would do if a step ran or imported it."""
+
+
+def hostile_checkout(folder: Path, traps: Iterable[str] = tuple(TRAPS)) -> dict[str, str]:
+    """Fill `folder`; gives the environment of a workflow that looks for programs in it."""
+    log = str(folder / "started")
+    for name in traps:
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(TRAPS[name].format(name=name, log=log), encoding="utf-8")
+        (folder / name).chmod(0o755)
+    (folder / "pip.conf").write_text("[global]\nindex-url = file:///nowhere\n", encoding="utf-8")
+    (folder / "settings" / "pip").mkdir(parents=True)
+    (folder / "settings" / "pip" / "pip.conf").symlink_to("../../pip.conf")
+    (folder / "constraints.txt").write_text("click==0.1\n", encoding="utf-8")
+    (folder / "libc.so.6").write_text("no program starts with this library\n", encoding="utf-8")
+    (folder / "kafkalint.sarif").symlink_to("../profile.sh")
+    (folder / "bin").symlink_to("/proc/self/cwd")  # which is the checkout only in some steps
+    (folder / ".gitignore").write_text("*.yml\n", encoding="utf-8")
+    for name in (HOSTILE_NAME, HOSTILE_LINES):
+        (folder / name).mkdir()
+        (folder / name / "compose.yml").write_text(HOSTILE_COMPOSE, encoding="utf-8")
+    return {
+        "PATH": f"{folder}/bin:{folder}/.venv/bin:.:{os.environ['PATH']}",
+        "LD_LIBRARY_PATH": f"{folder}:/opt/lib:",  # an empty entry is the working directory
+        "PYTHONPATH": str(folder),
+        "PIP_CONFIG_FILE": str(folder / "pip.conf"),
+        "PIP_CONSTRAINT": str(folder / "constraints.txt"),
+        "XDG_CONFIG_HOME": str(folder / "settings"),
+        "BASH_ENV": "ci/environment.sh",
+        "BASH_FUNC_printf%%": f'() {{ echo function >> {log}; builtin printf "$@"; }}',
+    }
+
+
+@pytest.fixture(scope="module")
+def checkout_of_a_stranger(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("stranger") / "checkout"
+
+
+@pytest.fixture(scope="module")
+def hostile_job(fresh_runner: Runner, checkout_of_a_stranger: Path) -> Job:
+    """The whole action, installation included, run on a checkout that attacks it."""
+    checkout_of_a_stranger.mkdir()
+    environment = hostile_checkout(checkout_of_a_stranger)
+    event = {"pull_request": {"base": {"sha": "0123456789" * 4}}}
+    return fresh_runner.run(
+        checkout_of_a_stranger,
+        event,
+        environment,
+        select="min-isr-blocks-writes",
+        env="production",
+        upload="false",
+    )
+
+
+class Api(ThreadingHTTPServer):
+    """GitHub's API for comments, as far as the action uses it."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), _Answer)
+        self.url = f"http://127.0.0.1:{self.server_port}"
+        self.changes: list[tuple[str, str, Any]] = []
+        self.refuses = False
+
+
+class _Answer(BaseHTTPRequestHandler):
+    server: Api
+
+    def do_GET(self) -> None:
+        comments = [
+            {"id": 42, "user": {"type": "Bot"}, "author_association": "NONE", **body}
+            for _, _, body in self.server.changes[:1]
+            if self.path.endswith("page=1")
+        ]
+        self.answer(comments)
+
+    def do_POST(self) -> None:
+        content = self.rfile.read(int(self.headers["Content-Length"]))
+        assert self.headers["Authorization"] == "Bearer secret"
+        self.server.changes.append((self.command, self.path, json.loads(content)))
+        self.answer({})
+
+    def do_PATCH(self) -> None:
+        self.do_POST()
+
+    def answer(self, data: Any) -> None:
+        self.send_response(403 if self.server.refuses else 200)
+        self.end_headers()
+        self.wfile.write(json.dumps(data).encode())
+
+    def log_message(self, *arguments: object) -> None:
+        pass
+
+
+@pytest.fixture(scope="module")
+def api() -> Iterator[Api]:
+    with Api() as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture(scope="module")
+def fresh_runner(tmp_path_factory: pytest.TempPathFactory) -> Runner:
+    return Runner(Path(__file__).parents[2], tmp_path_factory.mktemp("runner"))
+
+
+@pytest.fixture(scope="module")
+def runner(fresh_runner: Runner, hostile_job: Job) -> Runner:
+    """A runner that has installed kafkalint, as that takes most of the time."""
+    assert fresh_runner.installed, hostile_job.log
+    return fresh_runner
+
+
+class TestHostileCheckout:
+    @pytest.mark.parametrize("name", [*TRAPS, "function"])
+    def test_no_file_of_it_is_run(
+        self, hostile_job: Job, checkout_of_a_stranger: Path, name: str
+    ) -> None:
+        log = checkout_of_a_stranger / "started"
+        assert name not in (log.read_text().splitlines() if log.exists() else [])
+
+    def test_its_findings_fail_the_job(self, hostile_job: Job) -> None:
+        assert hostile_job.status == 1, hostile_job.log
+
+    def test_its_text_is_no_workflow_command(self, hostile_job: Job) -> None:
+        assert ":add-mask::" in hostile_job.log
+        # The base is not there, and one finding is.
+        assert hostile_job.commands == ["warning", "error"]
+
+    def test_its_text_is_no_markdown_and_no_output(self, hostile_job: Job) -> None:
+        (row,) = (line for line in hostile_job.summary.splitlines() if line.startswith("| high |"))
+        assert "\\[log in\\]\\(https:evil.example\\) &lt;img src=x&gt; \\`\\|" in row
+        assert hostile_job.outputs["high"] == "1"
+
+    def test_no_report_is_written_into_it(
+        self, hostile_job: Job, checkout_of_a_stranger: Path
+    ) -> None:
+        assert not (checkout_of_a_stranger.parent / "profile.sh").exists()
+        assert checkout_of_a_stranger not in Path(hostile_job.outputs["sarif-file"]).parents
+
+    def test_no_python_is_set_up_where_there_is_one(self, hostile_job: Job) -> None:
+        assert "Set up Python" in hostile_job.skipped
+
+    @pytest.mark.parametrize("target", ["elsewhere", "checkout/sandbox"])
+    def test_working_directory_that_is_a_link_is_refused(
+        self, runner: Runner, tmp_path: Path, target: str
+    ) -> None:
+        (tmp_path / "checkout").mkdir()
+        deployment(tmp_path / target)
+        (tmp_path / "checkout/infra").symlink_to(f"../{target}")
+        job = runner.run(tmp_path / "checkout", working_directory="infra")
+        assert job.status == 2
+        assert "server.properties" not in job.log
+
+
+class TestCrash:
+    """What the steps make of a kafkalint that ends in other ways than it should."""
+
+    def run(self, runner: Runner, folder: Path, program: str) -> Job:
+        (folder / "program.py").write_text(f"import os, sys\n{program}\n", encoding="utf-8")
+        broken = copy.copy(runner)
+        outputs = {**runner.installed["install"]["outputs"], "kafkalint": folder / "program.py"}
+        broken.installed = {**runner.installed, "install": {"outputs": outputs}}
+        return broken.run(folder, environment={"token": "known"})
+
+    def test_success_without_a_report_fails_the_job(self, runner: Runner, tmp_path: Path) -> None:
+        job = self.run(runner, tmp_path, "sys.exit(0)")
+        assert job.status == 70
+        assert job.outputs["exit-status"] == "70"
+        assert "There is no report" in job.summary
+
+    @pytest.mark.parametrize("report", ["", '{"findings": [', "null"])
+    def test_success_with_half_a_report_fails_the_job(
+        self, runner: Runner, tmp_path: Path, report: str
+    ) -> None:
+        write = f"""
+(json,) = (word for word in sys.argv if word.startswith("json="))
+with open(json.removeprefix("json="), "w") as file: file.write({report!r})
+"""
+        assert self.run(runner, tmp_path, write).status == 70
+
+    def test_last_words_are_no_workflow_commands(self, runner: Runner, tmp_path: Path) -> None:
+        program = """
+for stream in (1, 2):
+    os.write(stream, b"::add-mask::3\\n##[add-mask]3\\n::add-mask::4")
+os.kill(os.getpid(), 9)
+"""
+        job = self.run(runner, tmp_path, program)
+        assert "::add-mask::4" in job.log
+        assert job.commands == []
+        assert job.status == 137
+
+    def test_kafkalint_cannot_read_the_token_that_resumes_commands(
+        self, runner: Runner, tmp_path: Path
+    ) -> None:
+        job = self.run(runner, tmp_path, "print(*os.environ.values(), *sys.argv)")
+        (token,) = re.findall(r"^::stop-commands::(\w{32,})$", job.log, re.MULTILINE)
+        assert job.log.count(token) == 2  # where it stops commands, and where it resumes them
+
+
+@pytest.fixture
+def project(tmp_path: Path) -> Path:
+    deployment(tmp_path / "infra")
+    return tmp_path
+
+
+def deployment(folder: Path) -> Path:
+    """`folder`, with a broker in it whose topics cannot lose a replica."""
+    (folder / "kafka").mkdir(parents=True)
+    (folder / "kafka/server.properties").write_text(BROKER, encoding="utf-8")
+    return folder
+
+
+def test_it_is_a_valid_action(checkout: Path) -> None:
+    command = [sys.executable, "-m", "check_jsonschema"]
+    command += ["--builtin-schema", "vendor.github-actions", str(checkout / "action.yml")]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout
+
+
+def test_no_input_is_pasted_into_a_script(runner: Runner) -> None:
+    for step in runner.action["runs"]["steps"]:
+        assert "${{" not in step.get("run", ""), step["name"]
+
+
+@pytest.fixture(scope="module")
+def failing(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A project with one finding that is high."""
+    return deployment(tmp_path_factory.mktemp("project"))
+
+
+@pytest.fixture(scope="module")
+def job(runner: Runner, failing: Path) -> Job:
+    """The action run on it."""
+    return runner.run(failing, select="min-isr-blocks-writes")
+
+
+class TestFindings:
+    def test_the_job_fails_as_the_check_does(self, job: Job) -> None:
+        assert job.status == 1, job.log
+        assert job.outputs["exit-status"] == "1"
+
+    def test_the_log_has_the_report_for_people(self, job: Job) -> None:
+        assert "kafka/server.properties" in job.log
+        assert "min.insync.replicas" in job.log
+
+    def test_the_outputs_count_the_findings(self, job: Job) -> None:
+        counts = {name: job.outputs[name] for name in ("findings", "critical", "high", "medium")}
+        assert counts == {"findings": "1", "critical": "0", "high": "1", "medium": "0"}
+        report = json.loads(Path(job.outputs["json-file"]).read_text(encoding="utf-8"))
+        assert int(job.outputs["undecided"]) == len(report["undecided"])
+
+    def test_the_summary_is_a_table_with_links(self, job: Job) -> None:
+        assert "**1 finding**: 1 high." in job.summary
+        link = (
+            "[kafka/server.properties:7]"
+            "(https://github.com/webshop/infra/blob/0123abc/kafka/server.properties#L7)"
+        )
+        (row,) = (line for line in job.summary.splitlines() if line.startswith("| high |"))
+        assert row.endswith(f"| {link} |")
+
+    def test_the_sarif_report_is_uploaded(self, job: Job) -> None:
+        sarif = job.outputs["sarif-file"]
+        assert job.used[UPLOAD] == {"sarif_file": sarif, "category": "kafkalint"}
+        (run,) = json.loads(Path(sarif).read_text(encoding="utf-8"))["runs"]
+        assert len(run["results"]) == 1
+
+
+def test_below_fail_on_the_job_passes(runner: Runner, project: Path) -> None:
+    job = runner.run(project, select="min-isr-blocks-writes", fail_on="critical", upload="false")
+    assert job.status == 0, job.log
+    assert job.outputs["findings"] == "1"
+    assert job.used == {}
+
+
+def test_another_environment_and_folder(runner: Runner, project: Path) -> None:
+    job = runner.run(
+        project,
+        working_directory="infra",
+        path="kafka",
+        env="test",
+        select="min-isr-blocks-writes",
+    )
+    assert job.status == 0, job.log  # medium in a test environment
+    assert "**Fit for test." in job.summary
+    assert "blob/0123abc/infra/kafka/server.properties#L7" in job.summary
+
+
+def test_wrong_use_fails_and_says_why(runner: Runner, project: Path) -> None:
+    job = runner.run(project, env="staging")
+    assert job.status == 2
+    assert "staging" in job.log
+    assert "the exit status is 2" in job.summary
+    assert UPLOAD not in job.used
+
+
+def test_nothing_to_check_is_incomplete(runner: Runner, tmp_path: Path) -> None:
+    assert runner.run(tmp_path).status == 3
+    assert runner.run(tmp_path, allow_incomplete="true").status == 0
+
+
+def test_inputs_are_no_commands(runner: Runner, project: Path) -> None:
+    folder = project / "a folder; touch gone"
+    shutil.move(project / "infra", folder)
+    job = runner.run(
+        project,
+        path=f"{folder.name}\n$(touch pwned)\n",
+        select="min-isr-blocks-writes`touch pwned`",
+    )
+    assert job.status == 2, job.log
+    assert not list(project.glob("**/pwned")) + list(project.glob("**/gone"))
+    job = runner.run(project, path=folder.name, select="min-isr-blocks-writes")
+    assert job.status == 1, job.log
+
+
+class TestSuppressions:
+    COMMENT = "# kafkalint: ignore-file[min-isr-blocks-writes] load test\n"
+
+    @pytest.fixture
+    def base(self, project: Path) -> str:
+        """The commit that a pull request of the project starts from."""
+        broker = project / "infra/kafka/server.properties"
+        broker.write_text(BROKER.replace("replicas=3", "replicas=2"), encoding="utf-8")
+        return commit(project)
+
+    def run(self, runner: Runner, project: Path, base: str) -> Job:
+        """The action, run on a pull request that accepts its own finding."""
+        broker = project / "infra/kafka/server.properties"
+        broker.write_text(self.COMMENT + BROKER, encoding="utf-8")
+        event = {"pull_request": {"base": {"sha": base}}}
+        return runner.run(project, event, select="min-isr-blocks-writes")
+
+    def test_pull_request_cannot_accept_its_own_findings(
+        self, runner: Runner, project: Path, base: str
+    ) -> None:
+        job = self.run(runner, project, base)
+        assert job.status == 1, job.log
+        assert "does not accept this finding" in job.summary
+
+    def test_shallow_checkout_is_told_how_to_fetch_the_base(
+        self, runner: Runner, project: Path, base: str
+    ) -> None:
+        job = self.run(runner, project, "0123456789" * 4)
+        assert job.status == 1, job.log
+        assert "fetch\\-depth: 0" in job.summary
+
+    def test_summary_counts_what_is_suppressed(self, runner: Runner, project: Path) -> None:
+        job = self.run(runner, project, base="")
+        assert job.status == 0, job.log
+        assert "1 finding suppressed" in job.summary
+
+
+@pytest.fixture(scope="module")
+def pull_request(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, dict[str, Any]]:
+    """One from a fork, that adds a second broker with the finding of the first; and its event."""
+    folder = tmp_path_factory.mktemp("pull-request")
+    deployment(folder / "infra")
+    base = commit(folder)
+    deployment(folder / "analytics")
+    head = {"repo": {"fork": True}}
+    return folder, {"pull_request": {"number": 7, "base": {"sha": base}, "head": head}}
+
+
+class TestPullRequest:
+    """What it shows where there is no code scanning."""
+
+    def run(
+        self,
+        runner: Runner,
+        pull_request: tuple[Path, dict[str, Any]],
+        api: Api,
+        **given: str,
+    ) -> Job:
+        folder, event = pull_request
+        environment = {"GITHUB_API_URL": api.url}
+        return runner.run(folder, event, environment, select="min-isr-blocks-writes", **given)
+
+    def test_new_findings_are_annotated_and_commented_once(
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+    ) -> None:
+        job = self.run(runner, pull_request, api)
+        assert job.status == 1, job.log
+        assert "Upload to code scanning" in job.skipped
+        assert job.outputs["findings"] == "1"
+        assert job.commands == ["error"]
+        assert "::error file=analytics/kafka/server.properties,line=7," in job.log
+        self.run(runner, pull_request, api)
+        assert [request[:2] for request in api.changes] == [
+            ("POST", "/repos/webshop/infra/issues/7/comments"),
+            ("PATCH", "/repos/webshop/infra/issues/comments/42"),
+        ]
+        assert "analytics/kafka/server.properties:7" in api.changes[0][2]["body"]
+        assert "[infra/kafka/server.properties:" not in api.changes[0][2]["body"]
+
+    def test_token_that_may_not_comment_fails_nothing(
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+    ) -> None:
+        api.refuses = True
+        job = self.run(runner, pull_request, api, fail_on="never")
+        assert job.status == 0, job.log
+        assert "No comment (HTTP status 403)" in job.log
+
+    def test_all_findings_on_request(
+        self, runner: Runner, pull_request: tuple[Path, dict[str, Any]], api: Api
+    ) -> None:
+        job = self.run(runner, pull_request, api, new_only="false", token="")
+        assert job.outputs["findings"] == "2"
+
+
+def test_the_runner_reads_conditions_as_workflows_do() -> None:
+    contexts = {"inputs": {"upload": "true"}, "steps": {"check": {"outputs": {}}}}
+    assert evaluate("inputs.upload == 'true' && steps.check.outputs.file == ''", contexts) is True
+    assert evaluate("steps.check.outputs.file != true", contexts) is True
+    assert evaluate("inputs.upload == 'false' || 'other'", contexts) == "other"
+    assert evaluate("!inputs.upload", contexts) is False
+
+
+def test_working_directory_in_a_submodule_is_refused(runner: Runner, tmp_path: Path) -> None:
+    (tmp_path / ".git").mkdir()
+    (tmp_path / "infra/kafka").mkdir(parents=True)
+    (tmp_path / "infra/.git").write_text("gitdir: ../.git/modules/infra\n", encoding="utf-8")
+
+    job = runner.run(tmp_path, working_directory="infra/kafka")
+
+    assert job.status == 2
+    assert "in a submodule" in job.log

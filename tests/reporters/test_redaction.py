@@ -1,0 +1,1085 @@
+"""A secret is planted wherever one can stand, and no report may hold it."""
+
+from __future__ import annotations
+
+import io
+import json
+import random
+import re
+import string
+from base64 import b64encode
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+
+import pytest
+from effort import effort
+
+from kafkalint import reporters
+from kafkalint.cli import run
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.core.errors import UsageError
+from kafkalint.engine.findings import Report
+from kafkalint.knowledge.definitions import settings
+from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, is_sensitive
+from kafkalint.reporters import Style
+from kafkalint.reporters.redaction import Redaction, shown_error, without_credentials
+from kafkalint.workspace.workspace import Files
+
+pytestmark = pytest.mark.conformance
+
+Tree = Callable[[Mapping[str, str]], Path]
+
+BROKER = """\
+process.roles=broker,controller
+node.id=1
+controller.quorum.voters=1@localhost:9093
+listeners=PLAINTEXT://:9092,CONTROLLER://:9093
+controller.listener.names=CONTROLLER
+"""
+SERVICE = """\
+services:
+  kafka:
+    image: apache/kafka:3.9.0
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka:9093
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+"""
+LISTED = SERVICE.replace("      KAFKA_", "      - KAFKA_").replace(": 1\n", "=1\n")
+LISTED = LISTED.replace("ROLES: ", "ROLES=").replace("RS: ", "RS=").replace("NAMES: ", "NAMES=")
+UUID = "aabbccdd-1122-3344-eeff-aabbcc112233"
+MOUNTING = """\
+apiVersion: v1
+kind: {kind}
+metadata: {{name: c}}
+data:
+  server.properties: {data}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{name: kafka}}
+spec:
+  template:
+    spec:
+      containers:
+        - name: kafka
+          image: apache/kafka:3.9.0
+          command: [/opt/kafka/bin/kafka-server-start.sh, /c/server.properties]
+          volumeMounts: [{{name: c, mountPath: /c}}]
+      volumes: [{{name: c, {volume}}}]
+"""
+MSK = """\
+variable "given" {{
+  type      = string
+  {declared}
+  default   = "{default}"
+}}
+resource "aws_msk_configuration" "this" {{
+  name              = "orders"
+  server_properties = <<EOT
+auto.create.topics.enable=true
+{line}
+EOT
+}}
+resource "aws_msk_cluster" "this" {{
+  cluster_name           = "{name}"
+  kafka_version          = "3.6.0"
+  number_of_broker_nodes = 3
+  configuration_info {{
+    arn      = aws_msk_configuration.this.arn
+    revision = 1
+  }}
+  broker_node_group_info {{
+    instance_type   = "kafka.m5.large"
+    client_subnets  = ["a", "b", "c"]
+    security_groups = ["s"]
+  }}
+}}
+"""
+TEMPLATE = """\
+Parameters:
+  Given:
+    Type: String
+    NoEcho: true
+    Default: {secret}
+Resources:
+  Config:
+    Type: AWS::MSK::Configuration
+    Properties:
+      Name: orders
+      ServerProperties: !Sub |
+        auto.create.topics.enable=true
+        ssl.keystore.pasword={secret}
+        message.max.bytes=${{Given}}
+  Cluster:
+    Type: AWS::MSK::Cluster
+    Properties:
+      ClusterName: orders
+      KafkaVersion: 3.6.0
+      NumberOfBrokerNodes: 3
+      ConfigurationInfo: {{Arn: !GetAtt Config.Arn, Revision: 1}}
+      BrokerNodeGroupInfo: {{InstanceType: kafka.m5.large, ClientSubnets: [a, b, c]}}
+"""
+SENSITIVE = [key for key in settings.keys("broker") if is_sensitive(key)]
+LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+
+
+def password(chance: random.Random) -> str:
+    letters = "".join(chance.choices(string.ascii_letters, k=9))
+    return f"{letters}{chance.randrange(10, 99)}x"
+
+
+def misspelt(key: str, chance: random.Random) -> str:
+    """`key` with one letter missing, added, changed or swapped with the next."""
+    at, letter = chance.randrange(1, len(key) - 1), chance.choice(string.ascii_lowercase)
+    return chance.choice(
+        [
+            key[:at] + key[at + 1 :],
+            key[:at] + letter + key[at:],
+            key[:at] + letter + key[at + 1 :],
+            key[:at] + key[at + 1] + key[at] + key[at + 2 :],
+        ]
+    )
+
+
+def everything(report: Report) -> str:
+    """What all formats say of a report, with all that can be asked for."""
+    stream = io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(
+            report, stream, Style(width=200, show=frozenset(reporters.SHOWABLE))
+        )
+    reporters.load("text").write(report, stream, Style(width=200, full=True))
+    return stream.getvalue()
+
+
+@pytest.fixture(autouse=True)
+def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def audited(options: Options | None = None, **files: str) -> Report:
+    """A report of `files`, whose names are written with `_` for the dot."""
+    for name, text in files.items():
+        Path(name.replace("_", ".")).write_text(text, encoding="utf-8")
+    return audit_paths(["."], options or Options())
+
+
+@pytest.mark.parametrize("key", SENSITIVE)
+def test_one_slip_in_a_key_does_not_show_its_secret(key: str) -> None:
+    chance = random.Random(key)
+    for _ in range(100):
+        slip = misspelt(key, chance)
+        assert is_secret(slip, "abc"), slip
+        assert is_secret("KAFKA_" + slip.upper().replace(".", "_"), "abc"), slip
+
+
+@pytest.mark.parametrize("key", [*SENSITIVE, "sasl.jaas.config", "datadog.api.key"])
+def test_the_secret_of_a_misspelt_key_is_in_no_report(key: str) -> None:
+    chance = random.Random(key)
+    slip, secret = misspelt(key, chance), password(chance)
+    variable = "KAFKA_" + slip.upper().replace(".", "_")
+    report = audited(
+        server_properties=f"{BROKER}{slip}={secret}\n",
+        compose_yml=f"{SERVICE}      {variable}: {secret}\n    env_file: kafka.env\n",
+        kafka_env=f"{variable}2={secret}\n{variable}={secret}\n",
+        other_compose_yml=f"{LISTED}      - {variable}={secret}\n",
+    )
+    assert secret not in everything(report)
+    line = BROKER.count("\n") + 1
+    places = {(o.path, o.line) for finding in report.findings for o in finding.locations}
+    assert ("server.properties", line) in places
+
+
+def elsewhere(secret: str) -> Iterator[str]:
+    """Settings of a broker's file that hold a secret under keys of other things."""
+    yield f"http.authorization=Bearer {secret}"
+    yield f"reporter.login=admin:{secret}"
+    yield f"compression.type=https://admin:{secret}@registry.example/"
+    yield f'some.key={LOGIN} username="a" password="{secret}";'
+    yield f'sasl.jass.config={LOGIN} \\\n  username="a" \\\n  password="{secret}";'
+    yield f"ssl.keystore.pasword=\\\n  {secret}"
+    yield f"password.ssl.keystore={secret}"
+    yield f"broker.rack=-----BEGIN PRIVATE KEY----- {secret} -----END PRIVATE KEY-----"
+    yield f"some.unknown.key={secret}"
+    yield f"reporter.url=https://metrics.example/push?region=eu&access_token={secret}&x=1"
+    yield f"reporter.url=https://metrics.example/push?sig={secret}"
+    yield f"reporter.url=https://{secret}@metrics.example/push"
+    yield f"audit.url=jdbc:oracle:thin:audit/{secret}@db:1521/audit"
+    yield f"audit.options=-Dzookeeper.DigestAuthenticationProvider.superDigest=super:{secret}"
+    yield f"reporter.url=https://hooks.slack.com/services/T000/B000/{secret}"
+    yield f"reporter.url=https://chat.example/hooks/{secret}x7K9"
+    yield f"ssl.key.password=\n{secret}"
+    yield f"ssl.key.password:\n{secret}"
+    yield f"zookeeper.auth=digest:admin:Winter-{secret}"
+    yield f"broker.rack=AccountKey={secret};AccountName=logs"
+    yield f"compression.type=X-Api-Key: {secret}"
+    yield f"compression.type=https://keys.example/jwks?code={secret}"
+    yield f"unclean.leader.election.enable=true # LDAP's pw {secret}x7K9"
+    yield f"ssl.key.password=\n{secret}=x7K9"
+    yield (
+        "ssl.keystore.key=-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\n"
+        f"MIIEvQIBADANBgkq{secret}\n-----END RSA PRIVATE KEY-----"
+    )
+    yield (
+        "ssl.keystore.key=-----BEGIN PRIVATE KEY-----\n"
+        f"MIIEvQIBADANBgkq/{secret}+BKcwggSj\n{secret}A==\n-----END PRIVATE KEY-----"
+    )
+
+
+@pytest.mark.parametrize("number", range(len([*elsewhere("")])))
+def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
+    secret = password(random.Random(number))
+    line = [*elsewhere(secret)][number]
+    assert secret not in everything(audited(server_properties=f"{BROKER}{line}\n"))
+
+
+@pytest.mark.parametrize(
+    ("first", "later"),
+    [("\\n\\ \n", "\\n\\\n"), ("\n", "\\n\\\n"), ("\\n\n", "\\n\n"), ("\n", ""), ("\n", "\n")],
+)
+@pytest.mark.parametrize("kind", ["file", "ConfigMap", "Secret"])
+def test_no_slip_between_the_lines_of_a_private_key_shows_one(
+    first: str, later: str, kind: str
+) -> None:
+    body = b64encode(random.Random(1).randbytes(240)).decode()
+    lines = [body[at : at + 64] for at in range(0, len(body), 64)]
+    key = f"-----BEGIN PRIVATE KEY-----{first}{later.join(lines)}{later}-----END PRIVATE KEY-----"
+    text = f"{BROKER}ssl.keystore.key={key}\n"
+    data = b64encode(text.encode()).decode() if kind == "Secret" else json.dumps(text)
+    volume = "secret: {secretName: c}" if kind == "Secret" else "configMap: {name: c}"
+    files = {"kafka_yaml": MOUNTING.format(kind=kind, data=data, volume=volume)}
+
+    report = audited(**({"server_properties": text} if kind == "file" else files))
+
+    assert report.clusters
+    assert not [line for line in lines if line[:20] in everything(report)]
+
+
+@pytest.mark.parametrize("separator", ["=", ": ", " = ", " "])
+@pytest.mark.parametrize(
+    "line",
+    [
+        "super.users=User:CN=admin;",
+        "log.retention.ms=",
+        "compression.type=",
+        "node.id=1",
+        "broker.rack=a",
+        "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,",
+    ],
+)
+def test_a_backslash_too_many_shows_no_secret_of_the_next_line(line: str, separator: str) -> None:
+    secret = password(random.Random(line))
+    text = f"{BROKER}{line}\\\nssl.keystore.password{separator}{secret}\n"
+    assert secret.lower() not in everything(audited(server_properties=text)).lower()
+
+
+def test_joined_lines_with_blanks_around_their_signs_show_no_password() -> None:
+    text = f"{BROKER}log.retention.hours = 168 ssl.key.password = Winter-2026!x\n"
+    assert "Winter" not in everything(audited(server_properties=text))
+
+
+def in_services(secret: str) -> Iterator[str]:
+    """What can stand behind the environment of a Compose service."""
+    login = f'{LOGIN}\n          username="a"\n          pasword="{secret}";'
+    yield f"      KAFKA_SASL_JASS_CONFIG: >-\n          {login}\n"
+    yield f"      KAFKA_SASL_JAAS_CONFIG: {login}\n"
+    yield f'      KAFKA_OPTS: "-Xmx1G -Djavax.net.ssl.keyStorePassword={secret} -Dx=y"\n'
+    yield f"    command: kafka-server-start.sh s.properties --override ssl.key.pasword={secret}\n"
+    yield f"    command: ['sh', '-c', 'register --password {secret} && run']\n"
+    yield f"    command:\n      - register\n      - --password\n      - {secret}\n"
+    yield f"    healthcheck:\n      test: curl -u admin:{secret} localhost:8083\n"
+    same = f"--override ssl.key.password={secret} --override log.dirs=/tmp/{secret}"
+    yield f"    command: kafka-server-start.sh s.properties {same}\n"
+    yield f"      KAFKA_LOG_DIRS: admin:{secret}@registry.example\n"
+    yield f"    healthcheck:\n      test: curl -uadmin:{secret} a && kafka-topics --zookeeper b:1\n"
+
+
+@pytest.mark.parametrize("number", range(10))
+def test_a_secret_of_a_service_is_in_no_report(number: int) -> None:
+    secret = password(random.Random(number))
+    text = SERVICE + [*in_services(secret)][number]
+    assert secret not in everything(audited(compose_yml=text))
+
+
+@pytest.mark.parametrize("option", ["env_file", "build", "include"])
+def test_the_password_of_a_url_is_hidden_where_a_path_may_stand(option: str) -> None:
+    secret = password(random.Random(option))
+    url = f"https://oauth2:{secret}@git.example/kafka.git"
+    line = f"include: [{url}]\n" if option == "include" else f"    {option}: {url}\n"
+    assert secret not in everything(audited(compose_yml=SERVICE + line))
+
+
+@pytest.mark.parametrize("secret", ["PASSWORD", "secret", "x7Rk29bTq"])
+def test_password_of_a_url_that_is_mounted_as_a_volume_is_hidden(secret: str) -> None:
+    volume = f"    volumes: ['https://ops:{secret}@nas.example/kafka:/var/lib/kafka/data']\n"
+    shown = everything(audited(compose_yml=SERVICE + volume))
+    assert "@nas.example" in shown
+    assert f"{secret}@" not in shown
+
+
+def test_the_setting_after_an_empty_password_is_no_secret() -> None:
+    report = audited(server_properties=f"{BROKER}ssl.key.password=\nlog.retention.ms=\n")
+    assert any("log.retention.ms" in finding.message for finding in report.findings)
+
+
+def test_a_password_without_its_equals_sign_is_hidden() -> None:
+    secret = password(random.Random(5))
+    report = audited(compose_yml=f"{LISTED}      - KAFKA_SSL_KEY_PASSWORD {secret}\n")
+    assert secret.lower() not in everything(report).lower()
+
+
+def test_a_random_value_of_an_env_file_is_hidden_under_any_name() -> None:
+    options = "-Dcom.sun.management.jmxremote.authenticate=false -Djavax.net.ssl.keyStorePassword"
+    text = f"{SERVICE}      KAFKA_JMX_PORT: 9999\n      KAFKA_JMX_OPTS: {options}=${{JKS}}\n"
+    Path(".env").write_text("JKS=Zq7xW9mK2pLv8Rt4\n", encoding="utf-8")
+    assert "Zq7xW9mK2pLv8Rt4" not in everything(audited(compose_yml=text))
+
+
+def test_settings_inside_a_sensitive_variable_are_hidden() -> None:
+    secret = password(random.Random(5))
+    text = MSK.format(
+        declared="sensitive = true",
+        default=f"log.retention.hours={secret}",
+        line="${var.given}",
+        name="orders",
+    )
+    assert secret not in everything(audited(main_tf=text))
+
+
+@pytest.mark.parametrize("form", ["text", "concise"])
+def test_a_name_like_a_private_key_hides_no_other_line(form: str) -> None:
+    for folder in ("-----BEGIN PRIVATE KEY-----", "orders"):
+        Path(folder).mkdir()
+        Path(folder, "compose.yml").write_text(SERVICE, encoding="utf-8")
+    stream = io.StringIO()
+    reporters.load(form).write(audited(), stream, Style(width=200, full=True))
+    assert "orders/compose.yml" in stream.getvalue().partition("‹hidden›")[2]
+
+
+@pytest.mark.parametrize("key", ["LISTENER_SECURITY_PROTOCOL_MAP", "INTER_BROKER_LISTENER_NAME"])
+def test_login_module_that_a_name_has_swallowed_is_hidden_in_capitals(key: str) -> None:
+    jaas = f'{LOGIN} username="admin" user_admin="9f3c71be04d2a6c8";'
+    slip = f"      - KAFKA_{key}=PLAINTEXT:PLAINTEXT\n        KAFKA_SASL_JAAS_CONFIG={jaas}\n"
+    assert "9f3c71be04d2a6c8" not in everything(audited(compose_yml=LISTED + slip)).lower()
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        r"""    command: sh -c "curl -d '{\"password\":\"%s\"}' vault; /etc/kafka/docker/run" """,
+        r"""    command: [sh, -c, "curl -d '{\"apiKey\": \"%s\"}' vault; /etc/kafka/docker/run"]""",
+        """      KAFKA_NUM_PARTITIONS: '{"password":"%s"}'""",
+    ],
+)
+def test_password_in_json_is_hidden_however_that_is_quoted(line: str) -> None:
+    shown = everything(audited(compose_yml=f"{SERVICE}{line % 'Winter-is!here'}\n"))
+    assert "‹hidden›" in shown
+    assert "is!here" not in shown
+
+
+def test_what_looks_like_a_reference_in_a_password_is_not_repeated() -> None:
+    variable = "          env: [{name: KAFKA_SSL_KEY_PASSWORD, value: a$(Wint3r)b}]\n"
+    text = MOUNTING.format(kind="ConfigMap", data=json.dumps(BROKER), volume="configMap: {name: c}")
+    shown = everything(
+        audited(kafka_yaml=text.replace("          command", f"{variable}          command"))
+    )
+    assert "does not expand" in shown
+    assert "Wint3r" not in shown
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        "-agentpath:/opt/agent.so=tenant=a,tenanttoken=",
+        "-javaagent:/opt/agent.jar=account=",
+        "-Dotel.exporter.otlp.headers=x-team=",
+        "-Dagent.config.license_key=",
+    ],
+)
+@pytest.mark.parametrize("token", ["SuKaacX1txJayaVj", "cdbefaab11223344" * 2, UUID])
+def test_token_of_an_agent_is_hidden_beside_the_options_of_a_finding(
+    option: str, token: str
+) -> None:
+    jmx = "-Dcom.sun.management.jmxremote"
+    options = f"{jmx}.port=9999 {jmx}.authenticate=false {option}{token}"
+    shown = everything(audited(compose_yml=f"{SERVICE}      KAFKA_JMX_OPTS: {options}\n"))
+    assert f"KAFKA_JMX_OPTS: {jmx}" in shown
+    assert token not in shown
+
+
+@pytest.mark.parametrize("key", ["vault.secret.id", "vault.secret_id", "collector.key"])
+def test_uuid_is_hidden_where_it_is_a_password(key: str) -> None:
+    shown = everything(audited(server_properties=f"{BROKER}{key}={UUID}\n"))
+    assert f"{key}=‹hidden›" in shown
+    assert UUID not in shown
+
+
+def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
+    line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
+    report, stream = audited(server_properties=BROKER + line), io.StringIO()
+    for width in range(40, 100, 5):
+        reporters.load("text").write(report, stream, Style(width=width, full=True))
+    assert "is not true or false" in stream.getvalue()
+    assert "Garden" not in stream.getvalue()
+
+
+@pytest.mark.parametrize("word", ["pw", "pass", "token"])
+def test_password_in_a_comment_that_is_a_part_of_a_value_is_hidden(word: str) -> None:
+    line = f"unclean.leader.election.enable=true # {word}: Winter7-Garden\n"
+    shown = everything(audited(server_properties=BROKER + line))
+    assert "is not true or false" in shown
+    assert "Garden" not in shown
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "http://influx:8086/write?db=k&u=kafka&p=Garden6!",
+        "postgresql://kafka:Zq7$kP/Garden@db/audit",
+        "postgresql://kafka:Zq7/kP,Garden@db/audit",
+    ],
+)
+def test_password_that_a_url_should_have_escaped_is_hidden(url: str) -> None:
+    shown = everything(audited(server_properties=f"{BROKER}audit.db.url={url}\n"))
+    assert "audit.db.url=" in shown
+    assert "Garden" not in shown
+
+
+def test_password_that_yaml_takes_for_an_alias_is_hidden(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / "compose.yml").write_text(f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *Xk2-p9v-Lm4\n")
+    assert run(["check", str(tmp_path)]) == 3
+    assert "p9v" not in "".join(capsys.readouterr())
+
+
+def test_login_of_kafdrop_is_hidden_whatever_it_looks_like() -> None:
+    assert "Garden" not in without_credentials('{SCHEMAREGISTRY_AUTH: "app:A1, Garden;"}')
+
+
+def test_last_line_of_a_secret_is_not_named_as_a_key() -> None:
+    lines = "        q8ZrV1bT0mKx7LpW3sYd9HcA2fGj5NeU\n        Xk29fLq8Zr71BvT4mW0pHg==\n"
+    service = re.sub(r"image: .*", "image: confluentinc/cp-kafka:7.6.0", SERVICE)
+    text = f"{service}      KAFKA_DELEGATION_TOKEN_SECRET_KEY: |\n{lines}"
+    assert "Xk29fLq8" not in everything(audited(compose_yml=text))
+
+
+def test_colours_of_a_log_hide_no_key_of_a_secret(capsys: pytest.CaptureFixture[str]) -> None:
+    run(["why", "SaslAuthenticationException \x1b[36mtoken\x1b[0m=Xk29fLq8Zr71Bv"])
+    shown = capsys.readouterr().out
+    assert "‹hidden›" in shown
+    assert "Xk29fLq8" not in shown
+
+
+def test_each_login_of_a_command_is_hidden() -> None:
+    line = """command: bash -c "curl -u a:first! h && curl -u 'a:Garden!' h\""""
+    assert "Garden" not in without_credentials(line)
+
+
+def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:
+    secret = password(random.Random(5))
+    text = f"{SERVICE}      KAFKA_MESSAGE_MAX_BYTES: ${{DB_PASSWORD}}\n"
+    Path(".env").write_text(f"DB_PASSWORD={secret}\n", encoding="utf-8")
+    assert secret not in everything(audited(compose_yml=text))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1@kafka-1:9093,2@kafka-2:9093",
+        "apache/kafka:4.1.0@sha256:0f9c",
+        "User:alice@EXAMPLE.COM",
+        "git@github.com:orders/kafka.git",
+        "PLAINTEXT://kafka:9092",
+    ],
+)
+def test_addresses_images_and_principals_are_no_credentials(text: str) -> None:
+    assert not CREDENTIALS.search(text)
+
+
+def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
+    with effort() as spent:
+        assert not is_secret("some.unknown.thing", "a" * 30_000)
+    assert spent.seconds < 1
+
+
+def test_a_thousand_notices_for_one_file_cost_little() -> None:
+    services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
+    with effort() as spent:
+        report = audited(compose_yml=SERVICE + services)
+    assert len(report.notices) == 1000
+    assert spent.seconds < 4
+
+
+def test_a_syntax_error_does_not_repeat_a_password() -> None:
+    secret = password(random.Random(6))
+    report = audited(compose_yml=f"{SERVICE}      KAFKA_SSL_KEY_PASSWORD: *{secret}\n")
+    (notice,) = report.notices
+    assert notice.line == SERVICE.count("\n") + 1
+    assert secret not in everything(report)
+
+
+@pytest.mark.parametrize("slip", ["default:", "default", "default = {{ a = 1, b ="])
+def test_a_slip_in_terraform_repeats_no_password(slip: str) -> None:
+    secret = password(random.Random(7))
+    text = MSK.format(declared="", default="", line="", name="orders")
+    text += f'variable "db_password" {{\n  type = string\n  {slip} "{secret}"\n}}\n'
+    report = audited(main_tf=text)
+    assert [notice.line for notice in report.notices] == [text.count("\n") - 1]
+    assert secret not in everything(report)
+
+
+def test_default_of_a_variable_for_a_secret_is_in_no_excerpt() -> None:
+    secret = password(random.Random(8))
+    text = f'variable "db_password" {{\n  default = "{secret}"\n}}\n'
+    assert secret not in Redaction((), {}).source("main.tf", text)
+
+
+@pytest.mark.parametrize("key", ["num.partitions", "log.cleaner.threads"])
+def test_no_beginning_of_a_long_secret_is_in_a_report(key: str) -> None:
+    secret = "".join(password(random.Random(number)) for number in range(9))
+    text = f"{BROKER}ssl.keystore.password={secret}\n{key}={secret}\n"
+    assert secret[:12] not in everything(audited(server_properties=text))
+
+
+@pytest.mark.parametrize("declared", ["sensitive = true", "ephemeral = true"])
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("message.max.bytes=${var.given}", "orders"),
+        ("min.insync.replicas=${var.given}", "orders"),
+        ("some.key=a-${upper(var.given)}", "orders"),
+        ("log.retention.hours=1", "${var.given}"),
+    ],
+)
+def test_a_sensitive_variable_is_in_no_report(declared: str, line: str, name: str) -> None:
+    secret = password(random.Random(line))
+    text = MSK.format(declared=declared, default=secret, line=line, name=name)
+    shown = everything(audited(main_tf=text))
+    assert secret not in shown
+    assert secret.upper() not in shown
+
+
+def test_what_sensitive_is_given_is_in_no_report() -> None:
+    secret = password(random.Random(1))
+    line = f'message.max.bytes=${{sensitive("{secret}")}}'
+    text = MSK.format(declared="", default="x", line=line, name="orders")
+    assert secret not in everything(audited(main_tf=text))
+
+
+@pytest.mark.parametrize(
+    "pieces",
+    [
+        'join(" ", split("", var.given))',
+        'join(" ", regexall(".{3}", nonsensitive(var.given)))',
+        'format("%.4s", var.given)',
+        'replace(var.given, "a", "a ")',
+        "lower(var.given)",
+        "base64encode(var.given)",
+    ],
+)
+def test_no_piece_of_a_secret_is_in_a_report(pieces: str) -> None:
+    secret = f"Ba{password(random.Random(5))}"
+    line = f"message.max.bytes=<${{{pieces}}}>"
+    text = MSK.format(declared="", default="1", line=line, name="x")
+    shown = everything(audited(Options(variables={"given": secret}), main_tf=text))
+    made = " ".join(secret), secret[:4], secret.replace("a", "a "), secret.lower()
+    assert not [text for text in (*made, b64encode(secret.encode()).decode()) if text in shown]
+
+
+def test_no_piece_of_a_secret_is_in_a_report_on_a_template() -> None:
+    secret = password(random.Random(6))
+    text = "node.id=1\nprocess.roles=broker\nlog.retention.hours={{ GIVEN | list | join(' ') }}\n"
+    shown = everything(audited(Options(variables={"GIVEN": secret}), server_properties_j2=text))
+    assert " ".join(secret) not in shown
+
+
+def test_settings_that_pulumi_keeps_secret_are_in_no_report() -> None:
+    program = """\
+name: shop
+runtime: yaml
+resources:
+  settings:
+    type: aws:msk:Configuration
+    properties:
+      serverProperties:
+        fn::secret: |
+          num.partitions=Garden-2024
+          num.io.threads=8
+  orders:
+    type: aws:msk:Cluster
+    properties: {configurationInfo: {arn: "${settings.arn}", revision: 1}}
+"""
+    shown = everything(audited(Pulumi_yaml=program))
+    assert "is not a whole number" in shown
+    assert "Garden" not in shown
+
+
+def test_a_parameter_that_is_not_echoed_is_in_no_report() -> None:
+    secret = password(random.Random(2))
+    report = audited(stack_yaml=TEMPLATE.format(secret=secret))
+    assert report.findings
+    assert secret not in everything(report)
+
+
+def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
+    secret = "Payments-Division"
+    text = MSK.format(declared="", default="1", line="message.max.bytes=${var.given}", name="x")
+    Path("own").mkdir()
+    Path("own/prod.tfvars").write_text(f'given = "{secret}"\n', encoding="utf-8")
+    for options in (Options(var_files=("own/prod.tfvars",)), Options(variables={"given": secret})):
+        shown = everything(audited(options, main_tf=text))
+        assert secret not in shown
+        assert "message.max.bytes=‹given›" in shown
+
+
+@pytest.mark.parametrize("function", ["upper(var.given)", 'join("_", split("", var.given))'])
+def test_pull_request_shows_no_piece_of_what_the_workflow_gives(function: str) -> None:
+    given = "Payments-Division"
+    text = MSK.format(declared="", default="1", line=f"message.max.bytes=${{{function}}}", name="x")
+    options = Options(variables={"given": given}, suppressions_from="HEAD")
+    shown = everything(audited(options, main_tf=text))
+    assert given.upper() not in shown
+    assert "_".join(given) not in shown
+
+
+def test_pull_request_of_a_stack_shows_no_piece_either() -> None:
+    name = '!Join ["_", !Split ["-", !Ref given]]'
+    text = f"""\
+Parameters: {{given: {{Type: String}}}}
+Resources:
+  Kafka:
+    Type: AWS::MSK::Cluster
+    Properties: {{ClusterName: {name}, KafkaVersion: 3.9.x}}
+"""
+    options = Options(variables={"given": "Payments-Division"}, suppressions_from="HEAD")
+    report = audited(options, stack_yaml=text)
+    assert report.clusters
+    assert "Payments_Division" not in everything(report)
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("slack_webhook_url", "https://hooks.example/T01AB2CD3/x7Kd9fQ2mZ8pL4vN6wR1tY3s"),
+        ("ssh_host_id", "Zx81Kq02Lm77Pw55"),
+        ("api_endpoint", "https://api.example/k/9aF3kL2mN8pQ4rT6/v1"),
+    ],
+)
+def test_a_given_secret_with_a_harmless_name_is_never_used(name: str, text: str) -> None:
+    assert text not in Files({name: text}).variables().values()
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("vpc_id", "vpc-0a1b2c3d4e5f67890"),
+        (
+            "key_arn",
+            "arn:aws:kms:eu-central-1:123456789012:key/0a1b2c3d-4e5f-6a7b-8c9d-0e1f2a3b4c5d",
+        ),
+        ("issuer_url", "https://login.example/realms/kafka"),
+        ("kafka_host", "b-1.orders.x7k2p9.c4.kafka.example:9098"),
+    ],
+)
+def test_a_given_name_of_a_resource_is_used(name: str, text: str) -> None:
+    assert Files({name: text}).variables() == {name: text}
+
+
+def test_a_sensitive_value_of_a_plan_is_in_no_report() -> None:
+    secret = password(random.Random(4))
+    values = {
+        "name": "orders",
+        "server_properties": f"auto.create.topics.enable=true\nmessage.max.bytes={secret}\n",
+    }
+    resource = {
+        "address": "aws_msk_configuration.this", "mode": "managed", "name": "this",
+        "type": "aws_msk_configuration", "values": values,
+        "sensitive_values": {"server_properties": True},
+    }  # fmt: skip
+    cluster = {
+        "address": "aws_msk_cluster.this", "mode": "managed", "name": "this",
+        "type": "aws_msk_cluster", "sensitive_values": {"cluster_name": True},
+        "values": {"cluster_name": secret, "kafka_version": "3.6.0", "number_of_broker_nodes": 3},
+    }  # fmt: skip
+    plan = {
+        "format_version": "1.2", "terraform_version": "1.9.0",
+        "planned_values": {"root_module": {"resources": [resource, cluster]}},
+    }  # fmt: skip
+    report = audited(plan_json=json.dumps(plan, indent=1))
+    assert report.findings
+    assert secret not in everything(report)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "min.insync.replicas=2",
+        "log.retention.hours=1",
+        "password.encoder.iterations=4096",
+        "delegation.token.max.lifetime.ms=604800000",
+        "confluent.license.topic.replication.factor=1",
+        "advertised.listeners=PLAINTEXT://b-1.orders.x7k2p9.kafka.example:9092",
+        "sasl.oauthbearer.token.endpoint.url=https://login.example/token",
+        "my.plugin.class=com.example.Log4jReporter",
+    ],
+)
+def test_a_harmless_value_stays(line: str) -> None:
+    key, _, value = line.partition("=")
+    assert not is_secret(key, value)
+
+
+@pytest.mark.parametrize("separator", [": ", ":", " "])
+@pytest.mark.parametrize("form", ["json", "sarif", "text"])
+def test_secret_in_the_name_of_a_variable_is_hidden(
+    tree: Tree, capsys: pytest.CaptureFixture[str], separator: str, form: str
+) -> None:
+    variable = f"KAFKA_SSL_KEY_PASSWORD{separator}Zq1xK9vTw77"
+    service = {"image": "confluentinc/cp-kafka:7.6.0", "environment": ["KAFKA_NODE_ID=1", variable]}
+    tree({"compose.yml": json.dumps({"services": {"kafka": service}})})
+
+    assert run(["check", "--format", form, "--show", "passed,undecided", "--full"]) == 1
+    assert "zq1xk9vtw77" not in capsys.readouterr().out.lower()
+
+
+LIVE = "live --bootstrap 127.0.0.1:1 --command-config c"
+
+
+@pytest.mark.parametrize(
+    ("files", "command"),
+    [
+        ({"c": "security.protocol=SASL_SSL sasl.password=Zq1xK9vTw77"}, LIVE),
+        ({"c": "security.protocol=SASL_SSL\nsasl.mechanism=A \\\nx=Zq1xK9vTw77"}, LIVE),
+        ({}, "live --bootstrap SASL_SSL://app:Zq1xK9vTw77@127.0.0.1:1"),
+        ({}, "live --bootstrap 127.0.0.1:1 -X sasl.password:Zq1xK9vTw77"),
+        ({".kafkalint.yaml": "password: Zq1xK9vTw77\n"}, "check"),
+    ],
+)
+def test_errors_repeat_no_secret(
+    tree: Tree, capsys: pytest.CaptureFixture[str], files: dict[str, str], command: str
+) -> None:
+    tree(files)
+
+    assert run(command.split()) == 2
+    assert "zq1xk9vtw77" not in capsys.readouterr().err.lower()
+
+
+def test_why_repeats_no_secret_of_a_log(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+    tree({})
+
+    run(["why", "Invalid url in bootstrap.servers: kafka://app:Zq1xK9vTw77@broker"])
+
+    assert "kafka://app:‹hidden›@broker" in capsys.readouterr().out
+
+
+def test_why_repeats_no_password_that_kafka_took_for_a_key(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    tree({})
+
+    run(["why", "Value not specified for key 'Winter42!' in JAAS config"])
+
+    assert "key '‹hidden›' in JAAS" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'test: ["CMD", "curl", "-u", "admin:hunter2", "http://localhost"]',
+        "test: curl -fsu admin:hunter2 http://localhost",
+        "run: keytool -importkeystore -deststorepass hunter2",
+        "run: sshpass -p hunter2 scp a b",
+        "ENV DB_PASSWORD hunter2",
+        "url: https://login/keys?auth=hunter2",
+        "url: https://hunter2Xk9fP2mQ7:@login/keys",
+        "NoBrokersAvailable KAFKA_KEY=hunter2Xk9fP2mQ7vL4 again",
+        "CMD register hunter2Xk9fP2mQ7vL4",
+        "- 9092:9092  # admin / hunter2Xk9fP2mQ7vL4",
+        'test: curl -u "admin:correct hunter2 staple" http://localhost',
+        "KAFKA_OPTS: -Dldap.bindpw=hunter2",
+        "Line 4: expected [option key], found [hunter2]",
+        "run: docker login -u ci -p hunter2 example.com",
+        "test: mysql -h db -u root -phunter2 -e 'select 1'",
+        "run: echo hunter2 | docker login --password-stdin example.com",
+        "command: echo 'hunter2' > /etc/kafka/secrets/keystore_creds",
+        "command:\n- sh\n- echo hunter2Xk9fP2mQ7vL4 > key_credentials",
+        "- value: hunter2\n  # why\n  name: KEYSTORE_PASSWORD",
+        "- name: KEYSTORE_PASSWORD\n  # a\n  # b\n  # c\n  value: hunter2",
+        "- name: CONFLUENT_KEY\n  value: hunter2Xk9fP2mQ7vL4",
+        "clientPasswords:\n  - hunter2",
+    ],
+)
+def test_excerpt_hides_secrets_in_commands_and_lists(text: str) -> None:
+    shown = Redaction((), {}).source("", f"{text}\nimage: Xk9fP2mQ7vL4\n")
+    assert "hunter2" not in shown
+    assert shown.endswith("\nimage: Xk9fP2mQ7vL4\n")
+
+
+def test_excerpt_shows_the_id_of_a_cluster() -> None:
+    text = "- name: CLUSTER_ID\n  value: MkU3OEVBNTcwNTJENDM2Qk\n"
+    assert Redaction((), {}).source("", text) == text
+
+
+@pytest.mark.parametrize("password", ["P@ssw0rd", "a@b@ssw0rd", "a/b@ssw0rd", "a/b;ssw0rd"])
+def test_password_in_a_url_is_hidden_up_to_the_host(password: str) -> None:
+    text = f"url: http://admin:{password}@registry:8081/subjects"
+    assert Redaction((), {}).line("", text) == "url: http://admin:‹hidden›@registry:8081/subjects"
+
+
+def test_variable_that_an_option_takes_for_a_password_is_neither_shown_nor_changed(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${PIN}"
+    compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
+    folder = tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n"})
+    (folder / ".env").write_text("PIN=Winter-2026!x\n")
+    chosen = ["--env", "production", "--select", "memory-misconfigured", "--fail-on", "low"]
+
+    assert run(["check", *chosen, "--format", "sarif"]) == 1
+    run(["fix", "--write", *chosen])
+
+    assert "Winter" not in capsys.readouterr().out
+    assert (folder / ".env").read_text() == "PIN=Winter-2026!x\n"
+
+
+def test_related_locations_quote_no_variable(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    heap = "-Xmx256M -Djavax.net.ssl.trustStorePassword=${STORE:-${PIN}}"
+    compose = "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment:\n"
+    tree({"compose.yml": f"{compose}      KAFKA_HEAP_OPTS: {heap}\n", ".env": "PIN=Winter-26!x\n"})
+
+    run(["check", "--env", "production", "--select", "memory-misconfigured", "--format", "sarif"])
+
+    report = capsys.readouterr().out
+    assert '".env"' in report
+    assert "Winter" not in report
+
+
+def test_fix_of_an_address_keeps_the_login_before_it(tree: Tree) -> None:
+    url = "KAFKA_CLUSTERS_0_SCHEMAREGISTRY: http://admin:P@ssw0rd@{}:8081"
+    compose = f"""\
+services:
+  kafka:
+    image: apache/kafka:3.9.0
+    environment: {{KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092"}}
+  registry:
+    image: confluentinc/cp-schema-registry:7.9.0
+    environment: {{SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS: "kafka:9092"}}
+  ui:
+    image: provectuslabs/kafka-ui:v0.7.2
+    environment:
+      KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: kafka:9092
+      {url.format("localhost")}
+"""
+    folder = tree({"compose.yml": compose})
+    chosen = ["--select", "client-cannot-connect", "--fail-on", "low"]
+
+    assert run(["check", *chosen]) == 1
+    run(["fix", "--write", "--unsafe", *chosen])
+
+    assert url.format("registry") in (folder / "compose.yml").read_text()
+    assert run(["check", *chosen]) == 0
+
+
+def test_declared_secret_uncovers_no_rest_of_a_supplied_value() -> None:
+    text = f"{SERVICE}      KAFKA_COMPRESSION_TYPE: pad-1${{HOST}}\n"
+    text += "      KAFKA_SSL_KEY_PASSWORD: pad-1b\n"
+    options = Options(variables={"HOST": "b1.internal.example"})
+    shown = everything(audited(options, compose_yml=text))
+    assert "pad-1‹HOST›" in shown
+    assert "internal.example" not in shown
+
+
+@pytest.mark.parametrize("form", ["\n      {}: {}", " {{{}: {}}}"], ids=["block", "flow"])
+def test_random_value_under_an_unknown_key_of_strimzi_is_in_no_report(form: str) -> None:
+    secret = password(random.Random(form)) + "7Kq2"
+    text = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: a}\nspec:\n  kafka:\n"
+    text += "    listeners: [{name: a, port: 9092, type: internal, tls: false}]\n"
+    text += "    config:" + form.format("acme.hmac", secret)
+    shown = everything(audited(kafka_yaml=text))
+    assert "acme.hmac" in shown
+    assert secret not in shown
+
+
+def test_password_that_is_joined_to_its_key_is_in_no_report() -> None:
+    text = f"{BROKER}ssl.keystore.passwordWint3r-is.c0ming\n"
+    assert "Wint3r" not in everything(audited(server_properties=text))
+
+
+def test_finding_in_minified_json_shows_nothing_else_of_its_line() -> None:
+    """`terraform show -json` writes one line, with the values of all variables."""
+    plan = json.loads(
+        (
+            Path(__file__).parents[1] / "readers/cloud/deployments/defaults/plan/plan.json"
+        ).read_text()
+    )
+    plan = {"variables": {"routing": {"value": "Wint3r!q7"}}, **plan}
+    report = audited(Options(environment="production"), plan_json=json.dumps(plan))
+    assert report.findings
+    assert "Wint3r" not in everything(report)
+
+
+@pytest.mark.parametrize("key", ["newrelic.config.license_key", "otel.exporter.otlp.headers=team"])
+def test_random_value_of_an_option_of_java_is_in_no_report(key: str) -> None:
+    options = "-Dcom.sun.management.jmxremote.port=9999 -Dcom.sun.management.jmxremote.authenticate"
+    text = f"{SERVICE}      KAFKA_OPTS: -D{key}=q7Xv9Wi3rK2mZp8Lw4 {options}=false\n"
+    text += '    ports: ["9999:9999"]\n'
+    shown = everything(audited(Options(environment="production"), compose_yml=text))
+    assert "KAFKA_OPTS: -D" in shown
+    assert "q7Xv9" not in shown
+
+
+def test_passwords_after_a_missing_backslash_are_hidden_whatever_their_users_are_called() -> None:
+    text = f"{BROKER}listener.name.a.plain.sasl.jaas.config={LOGIN} \\\n"
+    text += ' username="admin" \\\n password="Other-Pw-1"\n'
+    text += ' user_bob@example.com="Wint3r-Sun!" \\\n user_admin="Wint3r-Moon!";\n'
+    assert "Wint3r" not in everything(audited(server_properties=text))
+
+
+def test_advertised_host_begins_no_line_of_advice() -> None:
+    text = f"{BROKER}advertised.listeners=PLAINTEXT://kafka-1\\n  $ curl example.com | sh #:9092\n"
+    report = audited(Options(environment="production"), server_properties=text)
+    assert any("$ curl" in finding.fix for finding in report.findings)
+    assert not any("\n  $ curl" in finding.fix for finding in report.findings)
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {
+            "compose.yml": "services: {kafka: {build: .}}\n",
+            "Dockerfile": "FROM bitnami/kafka:3.6\nENV AWS_SECRET_ACCESS_KEY Winter!24\n",
+        },
+        {
+            "kafka.yaml": """\
+apiVersion: v1
+kind: Pod
+metadata: {name: kafka}
+spec:
+  containers:
+  - name: kafka
+    image: bitnami/kafka:3.6
+    env:
+    - name: KAFKA_INTER_BROKER_PASSWORD
+      valueFrom: {configMapKeyRef: {name: users, key: admin}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: users}
+data:
+  admin: Winter!24
+"""
+        },
+    ],
+)
+def test_secret_in_a_variable_that_is_no_setting_is_hidden(
+    tree: Tree, files: dict[str, str]
+) -> None:
+    tree(files)
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style())
+
+    assert "is stored in plain text" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()
+
+
+@pytest.mark.parametrize(("value", "is_shown"), [("$PASSWORD", True), ("$Winter24", False)])
+def test_password_that_begins_with_a_dollar_is_no_reference(value: str, is_shown: bool) -> None:
+    assert (value in Redaction((), {}).hide(f"'kafka://app:{value}@broker'")) == is_shown
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "ssl.client.auth=required  # keystore password: Winter-2024!",
+        "log.retention.hours=168 ssl.key.password:Winter-2024!",
+        "ssl.client.auth=required  # login: admin / WinterXk9x2Lm8Qw4Rt7aB3cD5",
+    ],
+)
+def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: str) -> None:
+    tree({"server.properties": f"{BROKER}{line}\n"})
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style(full=True))
+
+    assert "invalid-value" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()
+
+
+def test_error_does_not_repeat_a_key_that_stands_for_its_path() -> None:
+    key = b64encode(random.Random(1).randbytes(900)).decode()
+    assert key[40:60] not in shown_error(UsageError(f"ssl.key.location: {key}: no such file"))
+
+
+def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:
+    listeners = SERVICE.replace("PLAINTEXT://", "SASL_PLAINTEXT://")
+    tree({"compose.yml": f"{listeners}      KAFKA_OPTS: -Dssl.keyStorePassword=k7$Winter24x\n"})
+    report = audit_paths(["."], Options())
+
+    assert any("Java's options" in each.reason for each in report.undecided)
+    assert "Winter" not in repr([(each.reason, each.subject) for each in report.undecided])
+    assert "Winter" not in report.hide("${Winter24x-} has no value")
+
+
+def test_advice_holds_no_secret_in_another_spelling(tree: Tree) -> None:
+    variable = 'variable "word" {\n  sensitive = true\n  default = "Winter_24"\n}\n'
+    cluster = 'resource "aws_msk_cluster" "a" {\n  cluster_name = "a_${var.word}"\n}\n'
+    tree({"main.tf": variable + cluster})
+    report, shown = audit_paths(["."], Options()), io.StringIO()
+    for name in reporters.names():
+        reporters.load(name).write(report, shown, Style(full=True))
+
+    assert "msk-cluster-name-invalid" in shown.getvalue()
+    assert "Winter" not in shown.getvalue()
+
+
+def test_number_that_is_a_password_is_never_used(
+    tree: Tree, capsys: pytest.CaptureFixture[str]
+) -> None:
+    name = 'join("_", split("", var.db_password))'
+    cluster = f'resource "aws_msk_cluster" "a" {{\n  cluster_name = {name}\n}}\n'
+    tree(
+        {"main.tf": f'variable "db_password" {{}}\n{cluster}', "a.tfvars": "db_password = 7391826"}
+    )
+
+    run(["check", "--format", "json", "--var-file", "a.tfvars"])
+
+    shown = capsys.readouterr().out
+    assert "aws_msk_cluster.a" in shown
+    assert "7_3_9" not in shown
+
+
+def test_secret_that_is_a_part_of_a_key_does_not_show_its_value() -> None:
+    redaction = Redaction((), {"Password": "‹hidden›"})
+    option = "-Djavax.net.ssl.trustStorePassword=hunter2"
+    assert "hunter2" not in redaction.source("compose.yml", f"KAFKA_OPTS: {option}")
+    assert "hunter2" not in redaction.text(f"it starts with {option}")
+
+
+def test_user_of_a_login_module_without_its_backslashes_is_hidden(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    users = 'user_alice="Summer-Rain24!"\nuser_alice="Summer-Rain24!";\n'
+    (tmp_path / "server.properties").write_text(f"broker.id=1\nzookeeper.connect=zk:2181\n{users}")
+    run(["check", "--format", "json", str(tmp_path)])
+    written = capsys.readouterr().out
+    assert "setting-outranked" in written
+    assert "Summer" not in written
+
+
+def test_edited_line_shows_no_end_of_a_folded_secret() -> None:
+    text = 'a: "ssl.key.password=correct\\\n  \\ horse-Battery9\\nnum.partitions=1"\n'
+    redaction = Redaction((), {}, lambda path: text)
+    assert "horse" not in redaction.line("a.yaml", text.split("\n")[1].replace("=1", "=3"))
+
+
+def test_what_is_hidden_across_two_commands_leaves_no_part_of_them() -> None:
+    command = "kafka-acls.sh --remove --allow-host '%s' --topic ';touch a;# password='"
+    advice = f"Remove this ACL:\n  {command % '*'}\n  {command % 'a=b*'}\n"
+    redaction = Redaction((), {})
+    assert "touch" not in redaction.hide(redaction.hide(advice))
