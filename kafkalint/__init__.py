@@ -1,3 +1,3 @@
-"""kafkalint tells whether an Apache Kafka deployment is fit for production."""
+"""Check whether an Apache Kafka deployment is ready for production."""
 
 __version__ = "0.1.0"

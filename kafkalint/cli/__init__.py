@@ -1,12 +1,12 @@
-"""The command line: arguments to a call of the audit, what came of it to an exit status.
+"""The command line and its exit statuses.
 
-0   nothing at or above --fail-on
+0   no finding at or above --fail-on
 1   findings
-2   wrong use: arguments, a client.properties, a rule file
-3   incomplete: nothing to check was found, or a Kafka file could not be read,
-    or a cluster did not tell everything
-70  a bug in kafkalint, and no findings in what it did not take
-130 interrupted, 141 the reader of the output went away
+2   usage error in the arguments, a client.properties or a rule file
+3   incomplete: nothing to check, an unreadable Kafka file, or a cluster that denied a request
+70  a bug in kafkalint, and no findings in the rest of the report
+130 interrupted
+141 the output pipe was closed
 """
 
 from __future__ import annotations
@@ -22,20 +22,22 @@ NO_READER = 141
 
 
 def main() -> NoReturn:
-    """The console script."""
+    """Run the console script."""
     import gc
 
     from kafkalint.core.process_limits import limit_processor_time, limited_memory
 
     gc.disable()  # a short life with few cycles: collecting costs more than it frees
-    if {"check", "fix", "why", "init"}.intersection(sys.argv[1:2]):  # a stranger's files
+    if {"check", "fix", "why", "init"}.intersection(
+        sys.argv[1:2]
+    ):  # commands that read untrusted files
         limit_processor_time()
     with limited_memory():
         _end(run(sys.argv[1:]))
 
 
 def _end(status: int) -> NoReturn:
-    """End at once: all that was read is given back together, not object by object."""
+    """Flush the output and exit without freeing every object, which is slow."""
     try:
         for stream in (sys.stdout, sys.stderr):
             if stream and not stream.closed:
@@ -46,7 +48,7 @@ def _end(status: int) -> NoReturn:
 
 
 def run(arguments: Sequence[str]) -> int:
-    """Carry out one command line and return its exit status; says why on standard error."""
+    """Run one command line and return its exit status. Errors go to standard error."""
     import io
 
     import click
@@ -61,7 +63,7 @@ def run(arguments: Sequence[str]) -> int:
             kafkalint.main(list(arguments), "kafkalint")
         with kafkalint.make_context("kafkalint", list(arguments)) as context:
             status = kafkalint.invoke(context)
-        if not sys.stdout.closed:  # as a language server has it at its end
+        if not sys.stdout.closed:  # the language server closes it
             sys.stdout.flush()
     except click.exceptions.Exit as leaving:
         return leaving.exit_code

@@ -151,10 +151,8 @@ def judged(
     rules: Sequence[Rule] | None = None,
 ) -> Report:
     """What is wrong with a running cluster, and where the files at `against` differ from it."""
-    from kafkalint.core import processor_time
     from kafkalint.readers.live import model, notices
 
-    processor_time.allow(0, len(snapshot.topics or ()))
     all_notices = [*notices.of(snapshot)]
     running = model.readable_cluster(snapshot, all_notices)
     if against:

@@ -17,7 +17,6 @@ from kafkalint.cli import BUG
 from kafkalint.cli.configured import configuration_of
 from kafkalint.cli.options import NEVER, Output
 from kafkalint.cli.terminal import prepare_stdout, stdout_style, write_stdout
-from kafkalint.core import processor_time
 from kafkalint.core.crashes import contained
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
@@ -102,11 +101,8 @@ def style(output: Output, how: Arguments) -> Style:
 def _write_each(report: Report, outputs: Sequence[Output], how: Arguments) -> None:
     """Write what can be written; report separately the crashes that stdout does not show."""
     shown: list[Notice] = []
-    files = sum(len(cluster.files) for cluster in report.clusters)
-    topics = sum(len(cluster.declared_topics) for cluster in report.clusters)
     for output in outputs:
         text = None
-        processor_time.allow(files, topics)
         with contained(report.notices, f"writing the {output.format} report"):
             text = _text(report, output, how)
         if text is not None:

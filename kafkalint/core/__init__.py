@@ -1,1 +1,1 @@
-"""Limits and escapes, so that no input and no bug costs more than the part it happens in."""
+"""Values, problems, errors, limits and escaping, shared by all other packages."""

@@ -46,7 +46,7 @@ class PatternError(ValueError):
 
 @lru_cache(maxsize=256)
 def admit(pattern: str) -> Pattern:
-    """`pattern`, compiled for an unanchored search. Raises PatternError."""
+    """Compile a pattern for an unanchored search. Raises PatternError if it could be slow."""
     if len(pattern) > MAX_PATTERN:
         raise PatternError(f"a pattern can have at most {MAX_PATTERN} characters")
     scan = _Scan()
@@ -67,10 +67,10 @@ def admit(pattern: str) -> Pattern:
 
 
 def matches(pattern: str, text: str) -> bool | None:
-    """Whether a text has a match of a pattern that need not be admitted; None where that is open.
+    """Return whether a possibly slow pattern matches; None if no cheap test decides it.
 
-    It has none if a character is missing that each match has, and one if the pattern matches
-    although no repetition gives back what it took. Both take little time.
+    It cannot match if the text lacks a required character, and it does if it matches without
+    backtracking.
     """
     pieces = list(_PIECE.finditer(pattern))
     if "".join([piece[0] for piece in pieces]) != pattern or len(text) > MAX_TEXT:
@@ -84,7 +84,7 @@ def matches(pattern: str, text: str) -> bool | None:
 
 
 def _required(pieces: list[re.Match[str]]) -> Iterator[str]:
-    """The characters and sets that are in no optional part of a pattern."""
+    """Yield the characters and sets that every match of a pattern contains."""
     optional = 0
     around: list[bool] = []
     is_optional = False
@@ -102,7 +102,7 @@ def _required(pieces: list[re.Match[str]]) -> Iterator[str]:
 
 
 class _Scan:
-    """Counts repetitions and choices, and refuses those that multiply."""
+    """Counts repetitions and alternatives, and rejects nested ones."""
 
     def __init__(self) -> None:
         self.unbounded = 0
@@ -149,7 +149,7 @@ class _Scan:
             self.unbounded += 1
 
     def longest(self) -> int:
-        """The longest text for which length^(unbounded + 1) x choices stays in the budget."""
+        """Return the longest text for which length^(unbounded + 1) x choices is in the budget."""
         longest = int((_WORK / self.choices) ** (1 / (self.unbounded + 1)))
         if longest < 64:
             raise PatternError("this pattern could take too long to match")

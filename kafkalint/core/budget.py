@@ -1,4 +1,4 @@
-"""What reading one deployment may cost: a few lines can stand for more than any machine holds."""
+"""A deterministic limit on evaluating one deployment, since small inputs can expand endlessly."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ MAX_CHARACTERS = 8_000_000
 
 
 class BudgetExceeded(Exception):
-    """Evaluating takes more than anything honest."""
+    """The evaluation needs more steps or text than any real deployment."""
 
 
 class Budget:
-    """What is left of the work that one deployment may take."""
+    """The steps and characters that the evaluation of one deployment may still use."""
 
     __slots__ = ("characters", "is_open", "steps")
 
@@ -21,13 +21,13 @@ class Budget:
         self.is_open = True  # until its exhaustion has been reported
 
     def spend(self, steps: int = 1) -> None:
-        """Raises BudgetExceeded where nothing is left. A negative amount gives nothing back."""
+        """Count evaluation steps; negative amounts are ignored. Raises BudgetExceeded."""
         self.steps -= max(steps, 0)
         if self.steps < 0:
             raise BudgetExceeded("takes too many steps to evaluate")
 
     def write(self, characters: int) -> None:
-        """The same for text that is made."""
+        """Count generated characters. Raises BudgetExceeded."""
         self.characters -= max(characters, 0)
         if self.characters < 0:
             raise BudgetExceeded("expands to too much text")

@@ -1,15 +1,14 @@
-"""What can go wrong, and the exit status that says so.
+"""The error hierarchy and its exit statuses.
 
     KafkalintError
     ├── UsageError            2   arguments, a client.properties
     │   └── FileError             a rule or .kafkalint.yaml, shown with line, column and caret
     └── InputError            3   an input that looks like Kafka and cannot be read
         ├── UnreadableError       permissions, encoding, not text
-        ├── SyntaxProblem         text that is not what its name says
-        └── LimitExceeded         deeper, larger or more devious than anything honest
+        ├── SyntaxProblem         invalid syntax
+        └── LimitExceeded         too deep, too large or too expensive
 
-TimeExceeded ends a part of the work that takes too long. Anything else is a bug in kafkalint,
-says that it is one, and exits with 70.
+Any other exception is a bug in kafkalint and exits with 70.
 """
 
 from __future__ import annotations
@@ -41,12 +40,12 @@ class KafkalintError(Exception):
 
 
 def did_you_mean(name: str, known: Iterable[str]) -> str:
-    """ "did you mean 'x'?", or "" where nothing that is `known` is close."""
+    """Return "did you mean 'x'?" for the closest of the `known` names, or "" if none is close."""
     import difflib
 
     names = sorted(known)
     close = difflib.get_close_matches(name, names, n=1)
-    close += [each for each in names if name and each.startswith(name)]
+    close += [candidate for candidate in names if name and candidate.startswith(name)]
     return f"did you mean '{close[0]}'?" if close else ""
 
 
@@ -55,7 +54,7 @@ class UsageError(KafkalintError):
 
 
 class FileError(UsageError):
-    """A file written for kafkalint is wrong; the message shows the place in it."""
+    """A rule or configuration file is invalid; the message shows the location."""
 
 
 class InputError(KafkalintError):
@@ -73,8 +72,4 @@ class SyntaxProblem(InputError):
 
 
 class LimitExceeded(InputError):
-    """The input is deeper, larger or more devious than anything honest, but other tools read it."""
-
-
-class TimeExceeded(BaseException):
-    """A part of the work takes too much processor time; no `except Exception` may go on with it."""
+    """The input exceeds a limit on depth, size or steps, although other tools may accept it."""

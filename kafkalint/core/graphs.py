@@ -1,4 +1,4 @@
-"""Things that belong together because each has something in common with another."""
+"""Graph algorithms."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ T = TypeVar("T")
 
 
 def linked(things: Sequence[T], links: Callable[[T], Iterable[Hashable]]) -> list[list[T]]:
-    """`things` in groups: those that share a link, directly or through others, together."""
+    """Group the items that share a link, directly or transitively."""
     leader = list(range(len(things)))
 
     def find(index: int) -> int:

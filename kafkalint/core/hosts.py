@@ -30,8 +30,8 @@ SERVERS = regex(
       (?P<servers> (?:[a-z_]+://)?[\w.-]+:\d+ (?:,\s*(?:[a-z_]+://)?[\w.-]+:\d+)* ) (?![\w/:.-])
     """
 )
-"""Where a variable, a command line or a configuration in one of them names the first address."""
-_SHORTEST = 4  # letters of a word that can be told from another one with a slip in it
+"""Matches the first bootstrap address in a variable, command line or embedded configuration."""
+_SHORTEST = 4  # shorter names are too similar to detect typos
 
 
 def is_zone_label(key: str) -> bool:
@@ -41,30 +41,30 @@ def is_zone_label(key: str) -> bool:
 
 
 def is_loopback(host: str) -> bool:
-    """Only the machine (or container) itself is behind it: localhost, 127.0.0.0/8, ::1."""
+    """Return whether a host is localhost, in 127.0.0.0/8, or ::1."""
     host = host.strip().lower()
     return host in _LOOPBACK or host.startswith("127.")
 
 
 def is_private(host: str) -> bool:
-    """Whether its name or address means something in its own network only."""
+    """Return whether a host name or address is valid only within a private network."""
     host = host.strip().lower()
     is_own = host.rpartition(".")[2] in _PRIVATE or "." not in host
     return is_own or _PRIVATE_ADDRESS.match(host) is not None
 
 
 def is_address(host: str) -> bool:
-    """Whether it is an IPv4 address, and no name."""
+    """Return whether a host is an IPv4 address."""
     return host.replace(".", "").isdecimal()
 
 
 def is_private_address(host: str) -> bool:
-    """Whether it is an address that other networks have as well."""
+    """Return whether a host is an address in a private range."""
     return _PRIVATE_ADDRESS.match(host) is not None
 
 
 def misspelt(host: str, names: Iterable[str]) -> str:
-    """The one of `names` that `host` misspells; "" if it is one of them, or like none."""
+    """Return the name of which `host` is a misspelling; "" if it is correct or resembles none."""
     known = [name.lower() for name in names]
     if host in known or "." in host:
         return ""
@@ -72,18 +72,18 @@ def misspelt(host: str, names: Iterable[str]) -> str:
 
 
 def _is_alike(one: str, other: str) -> bool:
-    """Whether a separator is the difference, or a letter too many, too few or at a wrong place.
+    """Return whether names differ by a separator, or by one added, missing or transposed letter.
 
-    Another letter or number is often another machine: kafka-a and kafka-b.
+    A replaced character does not count: kafka-a and kafka-b are different hosts.
     """
     words, others = (name.replace("_", "-").split("-") for name in (one, other))
     if len(words) != len(others):
         return "".join(words) == "".join(others)
     pairs = (sorted(pair, key=len) for pair in zip(words, others, strict=True))
-    return all(short == long or _is_slip(short, long) for short, long in pairs)
+    return all(short == long or _is_typo(short, long) for short, long in pairs)
 
 
-def _is_slip(short: str, long: str) -> bool:
+def _is_typo(short: str, long: str) -> bool:
     if len(short) < _SHORTEST:
         return False
     if len(short) == len(long):
@@ -96,6 +96,6 @@ _FILE_SERVER = regex(r"(?i)nfs|efs|cephfs|gluster|azure-?file|smb|cifs|sshfs")
 
 
 def file_server(name: Value[str]) -> Value[str]:
-    """The kind of file server that a storage class or volume driver is named after, if any."""
+    """Return the network file system that the name of a storage class or volume driver implies."""
     kind = _FILE_SERVER.search(name.or_else("") or "")
     return known(kind[0].lower(), *name.origins) if kind else absent()

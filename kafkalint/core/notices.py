@@ -4,14 +4,12 @@ from typing import NamedTuple
 
 
 class Notice(NamedTuple):
-    """Something the reader should know that is no finding.
+    """A remark about the audit itself.
 
-    `kind`: "unreadable" (a Kafka file that could not be read: the audit is incomplete),
-    "skipped" (left out on purpose, and why), "unresolved", "permission",
-    "compared" (the files that a running cluster was compared with),
-    "suppression" (a comment that would accept a finding and does not count),
-    "base" (the revision to compare with is not here),
-    "bug" (a part of the audit crashed, see `bugs`).
+    Attributes:
+        kind: "unreadable" or "permission" (both make the audit incomplete), "skipped" (excluded on
+            purpose), "unresolved", "compared" (the result of a comparison), "suppression" (one
+            that has no effect), "base" (the base revision is missing) or "bug" (a crash).
     """
 
     kind: str

@@ -15,9 +15,9 @@ T = TypeVar("T")
 
 @cache
 def data_path(name: str) -> str:
-    """The folder `rules` or `schemas`.
+    """Return the path of the directory `rules` or `schemas`.
 
-    Raises RuntimeError where kafkalint was installed without it.
+    Raises RuntimeError if the installation lacks it.
     """
     package = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))
     packaged = os.path.join(package, "shipped", name)
@@ -30,26 +30,23 @@ def data_path(name: str) -> str:
 
 
 def data_dir(name: str) -> Path:
-    """The same as a Path, whose module takes longer to load than a file to be judged."""
+    """Return `data_path(name)` as a Path."""
     from pathlib import Path
 
     return Path(data_path(name))
 
 
 def read_data(name: str, *below: str) -> bytes:
-    """The content of a file below the folder `name`.
-
-    Raises FileNotFoundError where there is none.
-    """
+    """Return the content of a file below `rules` or `schemas`. Raises FileNotFoundError."""
     with open(os.path.join(data_path(name), *below), "rb", buffering=0) as file:
         return file.read()
 
 
 @cache
 def json_table(*path: str) -> dict[str, Any]:
-    """The mapping in a JSON file below `schemas`, read once: callers must not change it.
+    """Load a JSON file below `schemas/data`. The result is cached, so do not modify it.
 
-    Raises FileNotFoundError where there is no such file.
+    Raises FileNotFoundError.
     """
     import json
 
@@ -58,9 +55,10 @@ def json_table(*path: str) -> dict[str, Any]:
 
 
 def described(kind: Callable[..., T], folder: str, name: str) -> T:
-    """The named tuple in `schemas/data/<folder>/<name>.json`, where it may be `like` another one.
+    """Load `schemas/data/<folder>/<name>.json` as a named tuple of type `kind`.
 
-    Lists become what the fields are by default. Raises FileNotFoundError where there is no file.
+    The key `like` inherits from another file. Lists take the type of the field's default.
+    Raises FileNotFoundError.
     """
     data = dict(json_table(folder, f"{name}.json"))
     while "like" in data:

@@ -1,4 +1,4 @@
-"""Limits of memory and processor time, so that no input takes all that the machine has."""
+"""Limits on the memory and processor time of the whole process."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ MOST_SECONDS = 600
 
 @contextmanager
 def limited_memory() -> Iterator[None]:
-    """Have what takes more than MOST_BYTES fail with a MemoryError, where the system can."""
+    """Raise MemoryError above MAX_BYTES, if the operating system supports the limit."""
     try:
         import resource
 
@@ -30,10 +30,7 @@ def limited_memory() -> Iterator[None]:
 
 
 def limit_processor_time() -> None:
-    """End the process with status 3 after MOST_SECONDS, whatever it does, where the system can.
-
-    Each part of a check has a limit of its own, which leaves a report. This one is for the rest.
-    """
+    """Exit with status 3 after MAX_SECONDS of processor time, if the system supports the limit."""
     with suppress(ImportError, ValueError, OSError):
         import resource
 

@@ -18,7 +18,7 @@ class Record:
 
 @dataclass_transform(eq_default=False, field_specifiers=(field,))
 class Syntax:
-    """The same for the parts of a syntax tree, which may change while it grows."""
+    """A mutable dataclass with identity equality, for the nodes of syntax trees."""
 
     def __init_subclass__(cls) -> None:
         dataclass(eq=False, repr=False)(cls)

@@ -1,8 +1,4 @@
-"""Regular expressions that are compiled when they are first used.
-
-There are a hundred of them, a file needs a few, and compiling all would take as long as
-everything else that a start does.
-"""
+"""Regular expressions that are compiled on first use, which halves the start-up time."""
 
 from __future__ import annotations
 
@@ -13,7 +9,7 @@ _METHODS = ("search", "match", "fullmatch", "split", "findall", "finditer", "sub
 
 
 class _LazyPattern:
-    """Stands for a pattern, and takes over its methods once one of them is wanted."""
+    """A proxy that compiles its pattern when an attribute is first accessed."""
 
     def __init__(self, text: str | bytes, flags: int) -> None:
         self._text = text
@@ -26,5 +22,5 @@ class _LazyPattern:
 
 
 def regex(text: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
-    """What `re.compile` gives, made later; a mistake in `text` shows when it is used."""
+    """Return a lazy `re.compile(text, flags)`. An invalid pattern raises on first use."""
     return cast("re.Pattern[AnyStr]", _LazyPattern(text, flags))

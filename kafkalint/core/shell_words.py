@@ -1,4 +1,4 @@
-"""Text from outside as words of a command, which sh, bash, zsh and fish all read alike."""
+"""Quoting of untrusted text that is safe in sh, bash, zsh and fish."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _ESCAPE = regex(r"\\(?=[\\']|\Z)")
 
 
 def quote(text: str) -> str:
-    """`text` as one word. Without quotes, zsh expands `=ls`, and fish `%self`."""
+    """Quote text as one shell word. Without quotes, zsh expands `=ls`, and fish `%self`."""
     return "\\\\".join(
         f"'{part}'" if part[:1] in ("=", "%") and shlex.quote(part) == part else shlex.quote(part)
         for part in _ESCAPE.split(text)
@@ -20,5 +20,5 @@ def quote(text: str) -> str:
 
 
 def join(words: Iterable[str]) -> str:
-    """A command of these words."""
+    """Return a command line with each word quoted."""
     return " ".join(map(quote, words))

@@ -14,14 +14,14 @@ from typing import Any, Generic, NamedTuple, TypeVar
 T_co = TypeVar("T_co", covariant=True)
 
 HIDDEN = "‹hidden›"
-"""What is shown in the place of a secret."""
+"""The text that replaces a secret."""
 MASK = "\ue000"
-"""What stands for each character of a secret in a text whose places still count."""
+"""Replaces each character of a secret where columns must be preserved."""
 _MOST_QUOTED = 60
 
 
 def quotable(text: str, otherwise: str) -> str:
-    """`text` for a message, or `otherwise` where it is long: half a secret is not known as one."""
+    """Return `text` if it is short, else `otherwise`: a truncated secret escapes redaction."""
     return text if len(text) <= _MOST_QUOTED else otherwise
 
 
@@ -35,7 +35,7 @@ class Span(NamedTuple):
 
 
 class Origin(NamedTuple):
-    """A place where something was written: a file and a span in it, or only a logical place."""
+    """The location of a value: a span in a file, or a logical location in a running cluster."""
 
     path: str
     span: Span | None = None
@@ -48,7 +48,7 @@ class Origin(NamedTuple):
 
 
 class Provenance(Enum):
-    """How a value came about."""
+    """The source of a value."""
 
     EXPLICIT = "explicit"
     IMAGE = "image default"
@@ -60,7 +60,7 @@ class Provenance(Enum):
     UNKNOWN = "unknown"
 
 
-_ABSENT, _UNKNOWN = Provenance.ABSENT, Provenance.UNKNOWN  # looking a member up costs more
+_ABSENT, _UNKNOWN = Provenance.ABSENT, Provenance.UNKNOWN  # enum member lookup is slow
 _IMAGE, _PLATFORM, _KAFKA = Provenance.IMAGE, Provenance.PLATFORM, Provenance.KAFKA
 _DERIVED = Provenance.DERIVED
 
@@ -105,14 +105,17 @@ class Value(Generic[T_co]):
 
     @property
     def is_known(self) -> bool:
+        """Whether it has data."""
         return self.provenance is not _UNKNOWN and self.provenance is not _ABSENT
 
     @property
     def is_absent(self) -> bool:
+        """Whether it is not set and has no default."""
         return self.provenance is _ABSENT
 
     @property
     def is_unknown(self) -> bool:
+        """Whether the inputs do not determine it."""
         return self.provenance is _UNKNOWN
 
     @property
@@ -122,39 +125,39 @@ class Value(Generic[T_co]):
         return provenance is _KAFKA or provenance is _IMAGE or provenance is _PLATFORM
 
     def is_replaced_by(self, other: Value[Any]) -> bool:
-        """Both are written for the same thing, and say something different."""
+        """Return whether both values are explicit and their data differs."""
         both = self.provenance, other.provenance
         return both == (Provenance.EXPLICIT, Provenance.EXPLICIT) and self.data != other.data
 
     def or_else(self, data: Any) -> Any:
-        """The data where it is known, else `data`."""
+        """Return the data if it is known, otherwise `data`."""
         provenance = self.provenance
         return data if provenance is _UNKNOWN or provenance is _ABSENT else self.data
 
     def need(self) -> T_co:
-        """The data. Raises Undecided where there is none, which ends the fact that asks."""
+        """Return the data. Raises Undecided if it is absent or unknown."""
         if not self.is_known:
             raise Undecided(self.reason or "not set", *self.origins)
         return self.data
 
     def get(self) -> Any:
-        """The same, but None where the value is absent."""
+        """Return the data, or None if it is absent. Raises Undecided if it is unknown."""
         return None if self.is_absent else self.need()
 
     def at(self, origins: tuple[Origin, ...]) -> Value[T_co]:
-        """The same value, pointing elsewhere."""
+        """Return a copy with other origins."""
         return Value(self.data, origins, self.provenance, self.reason, self.sensitive)
 
     def with_data(self, data: Any) -> Value[Any]:
-        """Other data that is known, or not, for the same reason and from the same places."""
+        """Return a copy with other data."""
         return Value(data, self.origins, self.provenance, self.reason, self.sensitive)
 
     def as_secret(self) -> Value[T_co]:
-        """The same value, never to be shown."""
+        """Return a copy that is marked as sensitive."""
         return Value(self.data, self.origins, self.provenance, self.reason, sensitive=True)
 
     def map(self, function: Callable[[T_co], Any]) -> Value[Any]:
-        """`function` of the data where it is known; absent and unknown stay what they are."""
+        """Apply `function` to known data; return an absent or unknown value unchanged."""
         provenance = self.provenance
         if provenance is _UNKNOWN or provenance is _ABSENT:
             return self
@@ -170,25 +173,25 @@ class Value(Generic[T_co]):
 def known(
     data: Any, *origins: Origin, provenance: Provenance = Provenance.DERIVED, reason: str = ""
 ) -> Value[Any]:
-    """A value that we worked out ourselves, from what stands at `origins`."""
+    """Return a known value that is derived from the text at `origins`."""
     return Value(data, origins, provenance, reason)
 
 
 def absent(*origins: Origin) -> Value[Any]:
-    """Not set and not defaulted; `origins` is the closest thing that exists."""
+    """Return a value that is not set and has no default, located at its closest parent."""
     return Value(None, origins, Provenance.ABSENT)
 
 
 def unknown(reason: str, *origins: Origin) -> Value[Any]:
-    """Set, or possibly set, to something that these inputs cannot resolve."""
+    """Return a value that the inputs do not determine."""
     return Value(None, origins, Provenance.UNKNOWN, reason)
 
 
 def derive(function: Callable[..., Any], *values: Value[Any]) -> Value[Any]:
-    """`function` of the data of `values`, carrying all their origins.
+    """Apply `function` to the data of `values`, and keep all their origins.
 
-    The first value that is not known makes the result unknown.
-    A single default stays a default, so that messages can say where it came from.
+    The result is unknown if any value is absent or unknown. A single default stays a default, so
+    that messages can state its source.
     """
     for value in values:
         provenance = value.provenance
@@ -205,22 +208,22 @@ def derive(function: Callable[..., Any], *values: Value[Any]) -> Value[Any]:
 
 
 def all_origins(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
-    """The origins of all `values`, in order, each once."""
+    """Return the distinct origins of `values`, in order."""
     return tuple(dict.fromkeys([origin for value in values for origin in value.origins]))
 
 
 def all_of(values: Iterable[Value[bool]]) -> Value[bool]:
-    """Kleene's AND: false as soon as one is false (with just the culprits' origins)."""
+    """Return the three-valued AND. A false result has only the origins of the false values."""
     return _quantify(values, decisive=False)
 
 
 def any_of(values: Iterable[Value[bool]]) -> Value[bool]:
-    """Kleene's OR: true as soon as one is true (with just the witnesses' origins)."""
+    """Return the three-valued OR. A true result has only the origins of the true values."""
     return _quantify(values, decisive=True)
 
 
 def negate(value: Value[bool]) -> Value[bool]:
-    """Kleene's NOT."""
+    """Return the three-valued NOT."""
     return value.map(lambda data: not data)
 
 

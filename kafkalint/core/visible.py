@@ -1,4 +1,4 @@
-"""Text from outside, so that a terminal, a log or a viewer shows all of it and obeys none of it."""
+"""Escaping of untrusted text, so that it cannot control a terminal, a CI job or a viewer."""
 
 from __future__ import annotations
 
@@ -28,10 +28,9 @@ _QUARTERS = regex("[0-9a-f]{4}")
 
 
 def visible(text: str, keep: str = "") -> str:
-    r"""`text` with control, bidirectional and invisible characters as escapes (`\x1b`, `\u202e`).
+    """Escape control, bidirectional and invisible characters, except those in `keep`.
 
-    Those in `keep` stay. Text in any language, and emoji, are as they were. So is one character of
-    what a CI job would take for a command (`#\x23[error]`).
+    CI commands such as "##[error]" get one character escaped. Letters and emoji are unchanged.
     """
     rest = text.replace("\n", " ") if "\n" in keep else text
     if rest.isascii() and rest.isprintable() and "##" not in text and "::" not in text:
@@ -43,17 +42,17 @@ def visible(text: str, keep: str = "") -> str:
 
 
 def unlike_advice(text: str) -> str:
-    """`text`, behind an ellipsis where it begins like a command or advice."""
+    """Prefix an ellipsis to text that starts like a command or a fix in a report."""
     return f"…{text.lstrip()}" if _LIKE_ADVICE.match(text) else text
 
 
 def visible_name(text: str) -> str:
-    """A name or a path from outside, as a line may begin with it."""
+    """Escape an untrusted name or path that may start a line."""
     return unlike_advice(visible(text))
 
 
 def visible_json(text: str) -> str:
-    r"""JSON that means the same, with such characters as its own escapes (`\u009b`)."""
+    """Return equivalent JSON in which control and invisible characters are escaped."""
     return _UNSEEN.sub(
         lambda match: (
             match[0] if match[0] == "\n" else _QUARTERS.sub(r"\\u\g<0>", _utf16(match[0]))
@@ -71,7 +70,7 @@ def _escape(character: str) -> str:
 
 
 def visible_texts(data: Any) -> Any:
-    """Plain data as JSON takes it, every text in it `visible`; line breaks and tabs stay."""
+    """Apply `visible` to every string in JSON-like data, keeping line breaks and tabs."""
     if isinstance(data, str):
         return visible(data, keep="\n\t")
     if isinstance(data, dict):

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property, partial
 from typing import NamedTuple
 
-from kafkalint.core import crashes, processor_time
+from kafkalint.core import crashes
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Problem
@@ -101,7 +101,6 @@ def judge(
         if is_auto:
             judgement.environments[id(cluster)] = chosen
         with crashes.contained(judgement.notices, "judging it", cluster.anchor.path):
-            processor_time.require()
             own = _ClusterJudge(cluster, chosen.name, judgement.notices, is_shown)
             own.judge_all(rules)
             other = _with_other(chosen, own, rules) if is_auto and not decided else chosen

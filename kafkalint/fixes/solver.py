@@ -9,8 +9,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from kafkalint.core import shell_words
-from kafkalint.core.errors import InputError, KafkalintError, TimeExceeded
-from kafkalint.core.processor_time import limited
+from kafkalint.core.errors import InputError, KafkalintError
 from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes import cluster_commands, edits, proof
 from kafkalint.fixes.changes import Change, changes
@@ -128,8 +127,7 @@ class Solver:
         paths = self._files_around(finding)
         if paths not in self._provers:
             self._provers[paths] = EditProver(self, paths)
-            with suppress(TimeExceeded), limited():  # what is proven by then can be shown
-                self._provers[paths].prove(self._groups[paths])
+            self._provers[paths].prove(self._groups[paths])
         return self._provers[paths]
 
     @cached_property

@@ -10,8 +10,6 @@ from itertools import groupby
 from operator import itemgetter
 from typing import Any
 
-from kafkalint.core import processor_time
-from kafkalint.core.errors import TimeExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, replace
 from kafkalint.core.regex import regex
@@ -170,13 +168,13 @@ class Redaction:
 
     def line(self, path: str, text: str) -> str:
         """A line of the file `path`, as it is or edited, without any secret."""
-        masked = self._source("", text)  # first, as a fragment may be a part of a secret's key
+        masked = self.source("", text)  # first, as a fragment may be a part of a secret's key
         for piece in self._secret_fragments(path):
             masked = masked.replace(piece, MASK * len(piece))
         return self.text(_MASKED.sub(HIDDEN, masked))
 
     def _lone_line(self, text: str) -> str:
-        return self.text(_MASKED.sub(HIDDEN, self._source("", text)))
+        return self.text(_MASKED.sub(HIDDEN, self.source("", text)))
 
     def _secret_fragments(self, path: str) -> list[str]:
         """What a file has of secrets on lines that do not show by themselves that they hold one."""
@@ -192,17 +190,7 @@ class Redaction:
         return self._fragments[path]
 
     def _limited_source(self, path: str, text: str) -> str:
-        """The content of a file with MASK for every character of a secret, and "\\n" for breaks.
-
-        All of it is masked where looking for secrets takes too much processor time.
-        """
-        try:
-            with processor_time.limited():
-                return self._source(path, text)
-        except TimeExceeded:
-            return "\n".join(MASK * len(line) for line in split_lines(text))
-
-    def _source(self, path: str, text: str) -> str:
+        """The content of a file with MASK for every character of a secret, and "\\n" for breaks."""
         lines = split_lines(self._secrets.sub(lambda match: _masked(match[0]), text))
         written = split_lines(text)  # a known secret may be a part of another one's key
         places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
@@ -307,7 +295,7 @@ class _Sources(Mapping[str, str]):
         self._source = source
 
     def __getitem__(self, path: str) -> str:
-        return self._source(path, self._texts[path])
+        return self.source(path, self._texts[path])
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._texts)

@@ -11,8 +11,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
-from kafkalint.core import processor_time
-from kafkalint.core.errors import InputError, LimitExceeded, TimeExceeded, UsageError
+from kafkalint.core.errors import InputError, LimitExceeded, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
@@ -53,7 +52,7 @@ _RENAME = "reports cannot show its name as it is: rename it"
 _IGNORED = "ignored by Git; pass the file itself as PATH to check it"
 _OF_TERRAFORM = regex(r"\.(?:tf|tofu)(?:\.json)?\Z")
 _MOST_IGNORED = 10
-_MOST_BYTES, _MOST_SECONDS = 200_000_000, 60
+_MOST_BYTES = 200_000_000
 """Copies and links cost a repository nothing, so what is read of them has a limit."""
 _TOO_MUCH = "too many large files to read them all: name fewer, or leave some out with --exclude"
 
@@ -110,17 +109,13 @@ def discover(
     contents = {report_path(path): data for path, data in (contents or {}).items()}
     boundary = boundary or Boundary([*paths, *contents])
     search = _Search(claims, exclude or Excluded(), contents, gitignore, boundary, purpose)
-    try:
-        with processor_time.limited(_MOST_SECONDS):
-            search.look_at_contents()
-            for path in paths:
-                search.look(path)
-            search.drop_second_names()
-            if beside:
-                search.look_beside()
-            search.look_around(context)
-    except TimeExceeded:
-        search.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
+    search.look_at_contents()
+    for path in paths:
+        search.look(path)
+    search.drop_second_names()
+    if beside:
+        search.look_beside()
+    search.look_around(context)
     if not search.claimed:
         search.report_ignored()
     files = sorted(search.claimed.values())
@@ -136,11 +131,6 @@ def looks_like_kafka(path: str) -> bool:
 def is_read_by_name(path: str) -> bool:
     """Whether a tool deploys what is in the file `path` because of its name."""
     return _READ_BY_NAME.search(path) is not None
-
-
-def _seconds_used() -> float:
-    """Processor time of this process and of Git's, which it has started."""
-    return sum(os.times()[:4])
 
 
 def _is_broker(path: str) -> bool:
@@ -174,7 +164,6 @@ class _Search:
         self.ignored: list[str] = []
         self.packed_charts: list[str] = []
         self.size = 0
-        self.end = _seconds_used() + _MOST_SECONDS
 
     def look_at_contents(self) -> None:
         """Look at the contents that were given instead of files."""
@@ -325,7 +314,7 @@ class _Search:
         if path in self.contents:
             return False
         try:
-            if self.size > _MOST_BYTES or _seconds_used() > self.end:
+            if self.size > _MOST_BYTES:
                 self.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
                 return False
             content = self.boundary.content(path)

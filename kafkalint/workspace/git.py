@@ -13,7 +13,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache, lru_cache
 
-from kafkalint.core import processor_time
 from kafkalint.core.regex import regex
 from kafkalint.workspace import disk
 
@@ -384,16 +383,15 @@ def _run(
     environment = {k: v for k, v in os.environ.items() if k not in _OF_ONE_REPOSITORY}
     options = [word for setting in _SETTINGS for word in ("-c", setting)]
     try:
-        with processor_time.of_program():
-            process = subprocess.run(
-                [program, *options, *arguments],
-                cwd=folder or ".",
-                env={**environment, **_ENVIRONMENT},
-                input=stdin,
-                capture_output=True,
-                timeout=_SECONDS,
-                check=False,
-            )
+        process = subprocess.run(
+            [program, *options, *arguments],
+            cwd=folder or ".",
+            env={**environment, **_ENVIRONMENT},
+            input=stdin,
+            capture_output=True,
+            timeout=_SECONDS,
+            check=False,
+        )
     except (OSError, ValueError, subprocess.TimeoutExpired):
         return None
     return process.stdout if process.returncode in success else None

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 import json
 import subprocess
 import sys
@@ -14,10 +13,6 @@ import pytest
 
 from kafkalint import reporters
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import audit
-from kafkalint.core import processor_time
-from kafkalint.core.errors import TimeExceeded
-from kafkalint.fixes.solver import EditProver
 from kafkalint.model import Cluster
 from kafkalint.model.facts import SUBJECTS
 from kafkalint.model.facts.availability import failure_outcomes
@@ -29,7 +24,6 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.live.snapshot import Acl, Broker, Config, Partition, Snapshot, Topic
 from kafkalint.readers.live.snapshot_files import to_json
 from kafkalint.reporters.redaction import Redaction
-from kafkalint.workspace import discovery, disk, git
 
 Tree = Callable[[Mapping[str, str]], Path]
 
@@ -131,84 +125,15 @@ def test_a_fact_that_crashes_leaves_the_other_rules(
     }
 
 
-def endless(*_: Any, **__: Any) -> Any:
-    while True:
-        pass
-
-
-class TestProcessorTime:
-    """Whatever takes too much of it ends, and the rest is reported."""
-
-    @pytest.fixture(autouse=True)
-    def _little(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(processor_time, "SECONDS", 2)
-        monkeypatch.setattr(processor_time, "_left", 0)
-
-    def assert_incomplete(self, outcome: Outcome, path: str) -> None:
-        assert not outcome.crashes
-        notices = [each for each in outcome.report["notices"] if each["kind"] == "unreadable"]
-        assert [notice["path"] for notice in notices] == [path]
-        assert "takes too much processor time" in notices[0]["message"]
-        assert "--exclude" in notices[0]["message"]
-
-    def test_a_file_that_a_source_does_not_finish_leaves_the_others(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        read = compose.read
-
-        def reading(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-            for file in files:
-                if file.path == "payments/compose.yml":
-                    endless()
-            return read(files, workspace)
-
-        monkeypatch.setattr(compose, "read", reading)
-        outcome = Outcome(capsys)
-
-        self.assert_incomplete(outcome, "payments/compose.yml")
-        assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
-
-    def test_a_rule_that_does_not_end_leaves_the_other_clusters(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        subjects = SUBJECTS["listener"]
-
-        def listeners(cluster: Cluster) -> Any:
-            return endless() if "payments/compose.yml" in cluster.files else subjects(cluster)
-
-        monkeypatch.setitem(SUBJECTS, "listener", listeners)
-        outcome = Outcome(capsys)
-
-        self.assert_incomplete(outcome, "payments/compose.yml")
-        assert outcome.paths("client-listener-plaintext") == {"orders/compose.yml"}
-        assert outcome.paths("auto-create-topics-enabled")
-
-    def test_clusters_for_which_no_time_is_left_make_the_report_incomplete(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        monkeypatch.setattr(processor_time, "SECONDS", 0)
-        monkeypatch.setattr(processor_time, "SECONDS_A_FILE", 0)
-
-        assert Outcome(capsys).status == 3
-
-    def test_looking_for_files_ends_wherever_it_is(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        monkeypatch.setattr(discovery, "_MOST_SECONDS", 0.1)
-        monkeypatch.setattr(disk, "entries", endless)
-
-        assert Outcome(capsys).status == 3
-
+class TestLimits:
     @pytest.mark.parametrize("step", ["__init__", "report"])
-    def test_nothing_is_shown_where_hiding_secrets_does_not_end(
+    def test_nothing_is_shown_if_redaction_fails(
         self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], step: str
     ) -> None:
-        monkeypatch.setattr(audit, "_REDACTION_SECONDS", 0.5)
-        monkeypatch.setattr(Redaction, step, endless)
+        monkeypatch.setattr(Redaction, step, crash)
         outcome = Outcome(capsys)
 
-        self.assert_incomplete(outcome, "")
-        assert (outcome.status, outcome.report["clusters"]) == (3, [])
+        assert (outcome.status, outcome.report["clusters"]) == (70, [])
 
     @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no such limit")
     @pytest.mark.parametrize("command", ["check", "fix"])
@@ -225,57 +150,6 @@ class TestProcessorTime:
 
         assert done.returncode == 3
         assert "too much processor time" in done.stderr
-
-    def test_time_that_other_threads_take_is_not_counted(self) -> None:
-        processor_time.allow(files=1)
-        with processor_time.limited():
-            processor_time._stop(0, None)  # the timer goes off before this thread used its share
-
-    def test_git_is_not_started_once_programs_have_taken_the_time(self) -> None:
-        busy = "import time\nwhile time.process_time() < 0.3: pass"
-        with pytest.raises(TimeExceeded), processor_time.limited(0.2):
-            with processor_time.of_program():
-                subprocess.run([sys.executable, "-c", busy], check=True)
-            git.tracked_files(".")
-
-    def test_time_that_runs_out_while_garbage_is_collected_ends_the_block(self) -> None:
-        def slow(phase: str, _: object) -> None:
-            while processor_time._now() < processor_time._end + 0.05:
-                pass  # an exception here would be lost
-
-        gc.callbacks.append(slow)
-        try:
-            with pytest.raises(TimeExceeded), processor_time.limited():
-                gc.collect()
-                endless()
-        finally:
-            gc.callbacks.remove(slow)
-
-    def test_an_end_that_is_lost_comes_again(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        lost: list[sys.UnraisableHookArgs] = []
-        monkeypatch.setattr(sys, "unraisablehook", lost.append)
-
-        class Slow:
-            __del__ = endless
-
-        with pytest.raises(TimeExceeded), processor_time.limited():
-            Slow()
-            endless()
-        assert [each.exc_type for each in lost] == [TimeExceeded]
-
-    def test_many_files_take_minutes_at_most(self) -> None:
-        processor_time.allow(files=1_000_000)
-        assert processor_time._left == processor_time.MOST_SECONDS
-
-    def test_a_fix_that_takes_too_long_to_prove_is_left_to_people(
-        self, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-    ) -> None:
-        monkeypatch.setattr(EditProver, "prove", endless)
-        outcome = Outcome(capsys)
-
-        assert outcome.status == 1
-        assert outcome.paths("client-listener-plaintext")
-        assert not any(finding["edits"] for finding in outcome.report["findings"])
 
 
 def test_subjects_that_cannot_be_listed_leave_the_others(

@@ -26,8 +26,6 @@ from kafkalint.workspace.workspace import Files, report_path
 
 _MOST_NAMED = 10
 """How many of the files that a cluster was compared with are named."""
-_REDACTION_SECONDS = 30
-"""Where hiding secrets takes longer, nothing of the report is shown."""
 
 
 class Options(Record):
@@ -177,7 +175,7 @@ def _report(
     read: Read | None = None,
 ) -> Report:
     redaction, cut_short = None, Report(options.environment, options.environment_chosen_by)
-    with crashes.contained(cut_short.notices, "looking for secrets", seconds=_REDACTION_SECONDS):
+    with crashes.contained(cut_short.notices, "looking for secrets"):
         pieces = files.supplied_pieces() if options.suppressions_from else {}
         others = {**pieces, **dict.fromkeys(files.concealed, HIDDEN), **files.supplied_texts()}
         redaction = Redaction(clusters, others, files.content, files.contents())
@@ -230,7 +228,7 @@ def _report(
         rules=tuple(rule.id for rule in rules),
         texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
     )
-    with crashes.contained(cut_short.notices, "hiding secrets", seconds=_REDACTION_SECONDS):
+    with crashes.contained(cut_short.notices, "hiding secrets"):
         report = redaction.report(report)
     if cut_short.notices:
         return cut_short

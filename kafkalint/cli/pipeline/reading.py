@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from kafkalint import readers
 from kafkalint.cli.pipeline import indirect_files
-from kafkalint.core import crashes, processor_time
+from kafkalint.core import crashes
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
@@ -76,7 +76,6 @@ def read_clusters(
     )
     notices += discovered.notices
     files.is_excerpt = bool(discovered.named_files)
-    processor_time.allow(len(discovered.files))
     claimed: dict[str, list[SourceFile]] = {name: [] for name in known}
     for take in (indirect_files.rendered, indirect_files.listed):
         for name, taken in take(discovered, excluded, files, claims, notices):

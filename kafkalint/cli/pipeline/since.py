@@ -22,7 +22,6 @@ from kafkalint.cli.pipeline.audit import Options, audit_paths, load_rules
 from kafkalint.cli.pipeline.comparison import PRODUCTION, Comparison, files_of, name_of
 from kafkalint.cli.pipeline.reading import STANDARD_INPUT
 from kafkalint.core import crashes as bugs
-from kafkalint.core import processor_time
 from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
@@ -89,7 +88,6 @@ class Earlier:
             return report
         comparison = Comparison(earlier, report, revision, git.changes(commit) or {})
         clusters = lost_records.with_earlier(comparison)
-        processor_time.allow(len(clusters))  # other files may have taken all that there was
         judged = evaluation.judge(
             clusters, rules, AUTO, configured=lambda copy: report.environment_of(clusters[copy])
         )

@@ -97,7 +97,7 @@ def test_a_reader_that_takes_too_much_memory_leaves_the_other_files(tree: Tree) 
     assert report["findings"]
     (notice,) = report["notices"]
     assert notice["path"] == "main.tf"
-    assert "too much processor time or memory" in notice["message"]
+    assert "too much memory" in notice["message"]
 
 
 def test_many_entries_of_the_configuration_take_little_time(tree: Tree) -> None:
