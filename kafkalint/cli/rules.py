@@ -59,7 +59,9 @@ def command(ctx: click.Context, /, **params: Any) -> None:
     `kafkalint explain RULE` describes one of them.
     """
     args = Arguments(**params)
-    rules = catalogue.load(args.rules_dirs, args.select, args.ignore, configuration_of(ctx))
+    rules = catalogue.load(
+        args.rules_dirs, args.select, args.ignore, configuration_of(ctx).judge_by
+    )
     # There is no cluster here to choose an environment for.
     environment = "production" if args.environment == AUTO else args.environment
     if args.format_ == "text":

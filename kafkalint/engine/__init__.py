@@ -1,1 +1,1 @@
-"""Rules: their files, and judging clusters by them."""
+"""Loading and evaluation of rules, readiness, suppressions, baselines and comparisons."""

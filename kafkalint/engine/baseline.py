@@ -1,8 +1,7 @@
-"""Findings that were accepted in a file.
+"""Baselines: files of accepted findings.
 
-A finding is known again by its problem, its file and its subjects, never by its line. It counts as
-new if one of these is new, if it is worse than before, or if there are more of its kind. A file
-that has disappeared and a new one with the same findings are one file that was moved.
+A finding matches by problem, file and subject, never by line. It is new if it does not match, is
+more severe, or occurs more often. A new file with the findings of a deleted one counts as renamed.
 """
 
 from __future__ import annotations
@@ -42,11 +41,12 @@ class Known(msgspec.Struct, frozen=True, order=True, omit_defaults=True):
 
     @property
     def key(self) -> _Key:
+        """The fields by which a finding matches it."""
         return (self.place, self.rule, self.subject, self.problem)
 
 
 class _File(msgspec.Struct):
-    """What a baseline's file holds."""
+    """The JSON structure of a baseline file."""
 
     version: int
     files: frozenset[str]
@@ -54,10 +54,11 @@ class _File(msgspec.Struct):
 
 
 class Baseline(Record):
-    """Known findings. Their files, and all `files` that were checked, start from `folder`.
+    """A set of accepted findings. Paths are relative to `folder`.
 
-    `source` says where they come from ("accepted in baseline.json"); `path` is their own file.
-    Findings of `mandatory` rules and groups are always new.
+    Attributes:
+        source: The label in reports: "accepted in baseline.json".
+        mandatory: The rules and groups whose findings cannot be accepted.
     """
 
     source: str
@@ -69,7 +70,7 @@ class Baseline(Record):
     notices: tuple[Notice, ...] = ()
 
     def apply(self, report: Report) -> Report:
-        """`report`, in which known findings are not new. Says how many of its file are gone."""
+        """Return the report with accepted findings marked as old, and a notice for stale ones."""
         moved, rules, left = self._moved(report), {*report.rules}, _Remaining(self)
         report = without(
             report,
@@ -85,6 +86,7 @@ class Baseline(Record):
         return replace(report, notices=[*report.notices, *self.notices, *self._stale(gone)])
 
     def is_mandatory(self, finding: Finding) -> bool:
+        """Return whether the configuration forbids accepting a finding."""
         return finding.matches(self.mandatory)
 
     def _stale(self, number: int) -> Iterator[Notice]:
@@ -97,7 +99,7 @@ class Baseline(Record):
         return place in self.files and not disk.exists(str(Path(self.folder, place)))
 
     def _moved(self, report: Report) -> dict[str, str]:
-        """New files to the ones that disappeared with the same findings, each at most once."""
+        """Map new files to deleted files that had the same findings."""
         gone: defaultdict[tuple[str, str], set[str]] = defaultdict(set)
         for known in self.findings:
             if self._is_gone(known.place):
@@ -111,7 +113,7 @@ class Baseline(Record):
                 for mark in finding.marks:
                     shared[place].update(gone.get((finding.rule.id, mark), ()))
         pairs = sorted(
-            (-number, -_common_end(new, old), new, old)
+            (-number, -_common_suffix_length(new, old), new, old)
             for new, olds in shared.items()
             for old, number in olds.items()
         )
@@ -135,14 +137,14 @@ class _Remaining:
             self._opens[known.key].update(known.opens)
 
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
-        """Whether all subjects of `finding` are here, as badly wrong; they are not any more."""
+        """Consume the entries that accept all subjects of a finding; return whether they exist."""
         place, opened = _place(finding, self._folder), {*openings(finding)}
         place = moved.get(place, place)
         keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
         for key in keys if finding.code else ():
             self._inherit(key)
         for key, number in Counter(keys).items():
-            alike = sum(each >= finding.severity for each in self.severities[key])
+            alike = sum(severity >= finding.severity for severity in self.severities[key])
             if alike < number or not opened <= self._opens[key]:
                 return False
         for key in keys:
@@ -158,7 +160,7 @@ class _Remaining:
 
 
 def without(report: Report, is_known: Callable[[Finding], bool], source: str) -> Report:
-    """`report`, in which known findings are not new; `source` says where they are known from."""
+    """Return the report with known findings marked as old, labelled with `source`."""
     findings = [
         finding._replace(new=False)
         if finding.suppressed is None and finding.new and is_known(finding)
@@ -169,7 +171,7 @@ def without(report: Report, is_known: Callable[[Finding], bool], source: str) ->
         report,
         findings=tuple(findings),
         known_from=" or ".join(filter(None, (report.known_from, source))),
-        environments={  # what another choice would change is not known for new findings
+        environments={  # the counts for the other environment include old findings
             cluster: environment._replace(other="", other_counts={})
             for cluster, environment in report.environments.items()
         },
@@ -177,7 +179,7 @@ def without(report: Report, is_known: Callable[[Finding], bool], source: str) ->
 
 
 def known(report: Report, empty: Baseline) -> Baseline:
-    """`empty` with all findings that count in `report`."""
+    """Return the baseline `empty` filled with the active findings of a report."""
     findings = [
         Known(
             _place(finding, empty.folder),
@@ -196,14 +198,14 @@ def known(report: Report, empty: Baseline) -> Baseline:
 
 
 def empty(path: str, mandatory: Container[str] = ()) -> Baseline:
-    """The baseline of the file `path`, before it has any findings."""
+    """Return a baseline without findings for the file at `path`."""
     name = path.replace(os.sep, "/")
     folder = str(Path(path).parent)
     return Baseline(f"accepted in {name}", folder=folder, path=name, mandatory=mandatory)
 
 
 def write(baseline: Baseline) -> None:
-    """Write it to its file, a finding on each line. Raises UsageError."""
+    """Write a baseline to its file, one finding per line. Raises UsageError."""
     files = _listed(sorted(baseline.files))
     findings = _listed(baseline.findings)
     text = f'{{\n"version": {VERSION},\n"files": {files},\n"findings": {findings}\n}}\n'
@@ -219,10 +221,7 @@ def _listed(items: Iterable[object]) -> str:
 
 
 def read(path: str, revision: str = "", mandatory: Container[str] = ()) -> Baseline:
-    """The baseline in the file `path`, as it is in a Git `revision` if one is given.
-
-    Raises UsageError for a file that is none.
-    """
+    """Load a baseline file, from a Git `revision` if given. Raises UsageError if it is invalid."""
     known = empty(path, mandatory)
     content = _content(path)
     if revision:
@@ -264,20 +263,21 @@ def _parsed(content: bytes, empty: Baseline) -> Baseline:
 
 
 def _place(finding: Finding, folder: str) -> str:
-    """The file that a finding is in, from `folder`, or the id of the running cluster."""
+    """Return a finding's file relative to `folder`, or the id of its running cluster."""
     path = finding.locations[0].path
-    return _from(folder, path) if path else finding.cluster.id
+    return _relative(folder, path) if path else finding.cluster.id
 
 
 def _files(report: Report, folder: str) -> frozenset[str]:
-    return frozenset(_from(folder, file) for cluster in report.clusters for file in cluster.files)
+    return frozenset(
+        _relative(folder, file) for cluster in report.clusters for file in cluster.files
+    )
 
 
-def _from(folder: str, path: str) -> str:
+def _relative(folder: str, path: str) -> str:
     return os.path.relpath(path, folder).replace(os.sep, "/") if folder else path
 
 
-def _common_end(one: str, other: str) -> int:
-    """How many parts two paths have in common at their ends."""
+def _common_suffix_length(one: str, other: str) -> int:
     pairs = zip(reversed(one.split("/")), reversed(other.split("/")), strict=False)
     return next((count for count, (a, b) in enumerate(pairs) if a != b), len(one))

@@ -1,9 +1,9 @@
-"""The rules at hand: those that ship with kafkalint and those of the user's own folders."""
+"""Loading and selection of built-in and custom rules."""
 
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from kafkalint.core.errors import FileError, InputError, UsageError, did_you_mean
@@ -15,32 +15,31 @@ from kafkalint.workspace.boundary import Boundary
 if TYPE_CHECKING:
     from pathlib import Path
 
-    from kafkalint.cli.config.configuration import Configuration
-
 _FORMER_GROUPS = {"compose": "containers", "hygiene": "settings"}
-"""Groups that were renamed: command lines and files of users go on working."""
+"""Old names of groups, which remain valid."""
 
 
 def load(
     folders: Sequence[str] = (),
     select: Sequence[str] = (),
     ignore: Sequence[str] = (),
-    configuration: Configuration | None = None,
+    configure: Callable[[Sequence[Rule]], None] = lambda rules: None,
     base: str = "",
 ) -> list[Rule]:
-    """Built-in rules and those in `folders`, narrowed to the ids and groups asked for.
+    """Load the built-in rules and those in `folders`, filtered by `select` and `ignore`.
 
-    `configuration` sets severities. `base` is as for `Boundary`: a stranger wrote what came later.
+    `configure` is applied to all rules before they are filtered. `base` is passed to `Boundary`.
 
-    Raises FileError for a broken rule, UsageError for a folder, id or group that is not there.
+    Raises:
+        FileError: If a rule is invalid.
+        UsageError: If a directory or selector does not exist.
     """
     rules = built_in()
     for folder in folders:
         rules += user_rules(folder, {rule.id: rule for rule in rules}, base)
-    if configuration is not None:
-        configuration.judge_by(rules)
+    configure(rules)
     known = selectors(rules, (*select, *ignore))
-    select, ignore = _current(select, known), _current(ignore, known)
+    select, ignore = _resolve_renamed_groups(select, known), _resolve_renamed_groups(ignore, known)
     for name in (*select, *ignore):
         if name not in known:
             raise no_such(name, known)
@@ -67,18 +66,17 @@ def _narrow(rule: Rule, select: set[str], ignore: set[str]) -> bool:
     return len(rule.disabled_codes) < len(rule.codes)
 
 
-def _current(names: Sequence[str], known: set[str]) -> list[str]:
-    """The names, with today's name for a group that was renamed."""
+def _resolve_renamed_groups(names: Sequence[str], known: set[str]) -> list[str]:
     return [name if name in known else _FORMER_GROUPS.get(name, name) for name in names]
 
 
 def find(name: str, rules: Iterable[Rule]) -> Rule | None:
-    """The rule called `name`."""
+    """Return the rule with an id, or None."""
     return next((rule for rule in rules if rule.id == name), None)
 
 
 def built_in() -> list[Rule]:
-    """The rules that ship with kafkalint, by group and id."""
+    """Load the built-in rules, sorted by group and id."""
     root = data_path("rules")
     rules: list[Rule] = []
     for group in sorted(os.listdir(root)):
@@ -91,12 +89,12 @@ def built_in() -> list[Rule]:
 
 
 def user_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
-    """The rules in `folder` and below, checked entirely. Raises FileError, UsageError."""
+    """Load and validate the custom rules below a directory. Raises FileError or UsageError."""
     from pathlib import Path
 
     root = Path(folder)
     try:
-        boundary = Boundary([folder], base=base)  # a checkout may hold links to what is no rule
+        boundary = Boundary([folder], base=base)  # symbolic links must not lead outside
         paths = sorted(_rule_files(root, boundary))
     except OSError:
         raise UsageError(f"rules folder '{folder}' does not exist") from None
@@ -128,7 +126,7 @@ def _rule_files(folder: Path, boundary: Boundary) -> Iterator[Path]:
 
 
 def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
-    """The rule in the file `path`, checked against the schema and the model. Raises FileError."""
+    """Load a custom rule and validate it against the schema and the model. Raises FileError."""
     from kafkalint.syntax.checked_yaml import validate
 
     try:
@@ -148,6 +146,6 @@ def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
 
 
 def no_such(name: str, known: Iterable[str]) -> UsageError:
-    """No rule and no group in `known` is called `name`."""
+    """Return the usage error for an unknown selector, with a suggestion from `known`."""
     remedy = did_you_mean(name, known) or "`kafkalint rules` lists them"
     return UsageError(f"unknown rule or group '{name}'", remedy=remedy)

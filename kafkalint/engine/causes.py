@@ -1,4 +1,4 @@
-"""What findings follow from: causes that reports show once, as `causes.yaml` lists them."""
+"""Root causes that group and order related findings, loaded from `causes.yaml`."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _BROADEST = ("cluster", "partition-problem")
 
 
 class Cause(NamedTuple):
-    """A cause. Without a `title`, the finding whose rule comes first in `rules` speaks for all."""
+    """A root cause. Without a `title`, the finding of the first of its `rules` represents it."""
 
     id: str
     impact: str
@@ -26,21 +26,23 @@ class Cause(NamedTuple):
     when: Expression | None = None
     title: str = ""
     fix: str = ""
-    is_reported_once: bool = False  # all its findings are about the same fault
+    is_reported_once: bool = False  # all its findings describe the same problem
     is_split_by_requirement: bool = False
     chosen: Expression | None = None
-    """Whether those who run the cluster decided so: single faults come before it."""
+    """The condition under which it looks deliberate, and is therefore reported later."""
 
     def holds_for(self, cluster: Cluster) -> bool:
+        """Return whether the cause applies to a cluster."""
         return self.when is None or self.when.run(environment(cluster=cluster)) is True
 
     def was_chosen_for(self, cluster: Cluster) -> bool:
+        """Return whether the cause looks deliberate in a cluster."""
         return self.chosen is not None and self.chosen.run(environment(cluster=cluster)) is True
 
 
 @cache
 def load() -> tuple[Cause, ...]:
-    """Every cause, in the order in which they take findings."""
+    """Return all causes in order of precedence."""
     written = rule_file.ours(read_data("schemas", "data", "causes.yaml").decode())
     return tuple(
         Cause(
@@ -60,12 +62,12 @@ def load() -> tuple[Cause, ...]:
 
 @cache
 def rules() -> frozenset[str]:
-    """The ids of all rules whose findings may follow from a cause."""
+    """Return the ids of all rules that belong to a cause."""
     return frozenset(rule for cause in load() for rule in cause.rules)
 
 
 def cause_of(finding: Finding) -> Cause | None:
-    """The cause that `finding` follows from, None where it stands for itself."""
+    """Return the root cause of a finding, or None if it is independent."""
     for cause in load():
         if finding.rule.id in cause.rules and cause.holds_for(finding.cluster):
             return cause
@@ -73,9 +75,9 @@ def cause_of(finding: Finding) -> Cause | None:
 
 
 def order(finding: Finding) -> tuple[object, ...]:
-    """By impact and severity; explicit mistakes before omissions, single mistakes first.
+    """Return the sort key: impact, severity, explicit before default, then location.
 
-    In a running cluster, which has no lines, what concerns most comes first.
+    In a running cluster, cluster-wide findings come first.
     """
     place, kind = finding.locations[0], finding.rule.kind
     breadth = 0 if place.path or kind not in _BROADEST else _BROADEST.index(kind) - 2
@@ -84,25 +86,21 @@ def order(finding: Finding) -> tuple[object, ...]:
 
 
 def urgency(finding: Finding) -> int:
-    """The place of its impact among the others. What is minor even in production can wait."""
+    """Return the index of a finding's impact; suggestions count as maintenance."""
     severities = (finding.severity, finding.problem.severity.get("production"))
     is_minor = all(severity is Severity.LOW for severity in severities)
     return IMPACTS.index("upkeep" if is_minor and finding.impact != "broken" else finding.impact)
 
 
-def _needs_tapping(finding: Finding) -> bool:
-    """Whether only an attacker on the network path gains by it: an open door is worse."""
+def _requires_eavesdropping(finding: Finding) -> bool:
     return finding.rule.group == "encryption" or finding.rule.id == "zk-client-plaintext"
 
 
 def lead(findings: Iterable[Finding]) -> list[Finding]:
-    """`findings`, which are sorted by impact, with what is new to the reader first.
+    """Reorder findings that are sorted by impact into the order of the report.
 
-    First comes what is broken, then what loses data, opens a door or stops the cluster because
-    of an explicit setting, or is critical. After these outages comes what is general: what is only
-    missing, apart from access control, or was chosen by those who run the cluster. Last comes what
-    tells a fault again that was shown: a cluster without access control fails ten rules, and one
-    of them says so.
+    Broken components come first, then critical or explicitly configured risks, then omissions and
+    deliberate choices. Repetitions of an earlier cause follow these.
     """
     places: dict[tuple[int, int], list[Finding]] = {}
     shown: set[tuple[int, str]] = set()
@@ -119,7 +117,7 @@ def lead(findings: Iterable[Finding]) -> list[Finding]:
                 finding.is_default
                 and finding.severity is not Severity.CRITICAL
                 and impact != broken
-                and (impact != exposure or _needs_tapping(finding))
+                and (impact != exposure or _requires_eavesdropping(finding))
             )
             delay = delay or int(is_chosen or is_missing)
             impact = outage if delay else impact

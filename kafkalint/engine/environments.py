@@ -1,4 +1,4 @@
-"""For which environment a cluster is judged where the user leaves that to kafkalint."""
+"""Detection of a cluster's environment for `--env auto`."""
 
 from __future__ import annotations
 
@@ -12,23 +12,20 @@ from kafkalint.workspace.environment_files import PRODUCTION, telling_word
 
 
 def choose(cluster: Cluster) -> Environment:
-    """Development where the path or the advertised addresses say so, otherwise production."""
+    """Return development if the path or advertised addresses indicate it, else production."""
     if cluster.running is not None:
         return Environment("production", "it is a running cluster")
     return _by_path(cluster) or _by_addresses(cluster)
 
 
 def of_workflow(cluster: Cluster) -> Environment | None:
-    """Development for what a workflow starts, whatever the user says of the others."""
+    """Return development for a service container of a CI job, otherwise None."""
     reason = "a workflow starts it for its tests"
     return Environment("development", reason) if cluster.is_job_service else None
 
 
 def _by_path(cluster: Cluster) -> Environment | None:
-    """What the last telling word of the path means.
-
-    One file for production, such as an overlay, is enough to make the cluster one for production.
-    """
+    """Return the environment that the path indicates. One production file is decisive."""
     for path in (*cluster.files, cluster.path):
         word = telling_word(path if path == cluster.path else path.rpartition("/")[2])
         if word.lower() in PRODUCTION:
@@ -38,11 +35,11 @@ def _by_path(cluster: Cluster) -> Environment | None:
 
 
 def _by_addresses(cluster: Cluster) -> Environment:
-    """Development for brokers in Compose that clients can only reach on this machine."""
+    """Return development for Compose brokers that only local clients can reach."""
     nodes = brokers(cluster)
     if cluster.platform != "compose" or not nodes:
         return Environment("production", "no sign of development")
-    outside = [each.advertised_host for node in nodes for each in _advertised_outside(node)]
+    outside = [listener.advertised_host for node in nodes for listener in _advertised_outside(node)]
     if not outside:
         is_one = sum(copies(node).or_else(2) for node in nodes) == 1
         reason = "it advertises no address for clients outside Docker"
@@ -59,7 +56,7 @@ def _by_addresses(cluster: Cluster) -> Environment:
 
 
 def _advertised_outside(broker: Node) -> list[Listener]:
-    """Its listeners for clients outside Docker: the address is no container's."""
+    """Return the listeners whose advertised host is not a container name."""
     containers = [node.container for node in broker.cluster.nodes if node.container is not None]
     inside = {"", *(name.lower() for container in containers for name in container.names)}
     return [

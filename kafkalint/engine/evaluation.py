@@ -1,4 +1,4 @@
-"""Clusters and rules to findings, what stayed undecided, and what passed."""
+"""Evaluation of rules on clusters."""
 
 from __future__ import annotations
 
@@ -26,15 +26,16 @@ from kafkalint.model import Cluster, Entity, facts
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 
 IsShown = Callable[[Cluster, Sequence[Origin]], bool]
-"""Whether the report shows what is found in a cluster at these places."""
+"""Decides whether the report includes a result at these locations of a cluster."""
 
 
 class Judgement(NamedTuple):
-    """Findings: as `causes.lead` sorts them. The others: by cluster and rule.
+    """The results of all rules on all clusters.
 
-    `implied` are the failures that are no findings because another rule speaks for them.
-    `notices` are the checks that crashed, `environments` are those that
-    were chosen here, by `id(cluster)`.
+    Attributes:
+        implied: Failures that are omitted because they yield to another finding.
+        notices: The checks that crashed.
+        environments: The detected environments, by `id(cluster)`.
     """
 
     findings: list[Finding]
@@ -46,7 +47,7 @@ class Judgement(NamedTuple):
 
 
 class _Subject:
-    """What rules are judged on: an entity, and the environment in which it is their subject."""
+    """An entity and the expression scope in which it is the subject."""
 
     def __init__(self, kind: str, entity: Entity, prepared: ExpressionScope) -> None:
         self.kind = kind
@@ -55,12 +56,12 @@ class _Subject:
 
     @cached_property
     def name(self) -> str:
-        """What it is called; most subjects need it for several rules, or for none."""
+        """Its name in reports."""
         return subject_names.describe(self.kind, self.entity)
 
     @property
     def mark(self) -> str:
-        """What identifies it across runs."""
+        """Its identity across runs."""
         return subject_names.stable(self.kind, self.entity, self.name, self.environment["cluster"])
 
 
@@ -87,10 +88,9 @@ def judge(
     is_shown: IsShown = lambda cluster, locations: True,
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
 ) -> Judgement:
-    """Judge every cluster by every rule; `environment_name` may be AUTO.
+    """Evaluate every rule on every cluster.
 
-    Then the environment that is `configured` for a cluster counts before any guess. What is not
-    shown is not counted either.
+    If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
     """
     judgement = Judgement([], [], [], [], [], {})
     suppressions = suppressions or Suppressions()
@@ -101,8 +101,8 @@ def judge(
         if is_auto:
             judgement.environments[id(cluster)] = chosen
         with crashes.contained(judgement.notices, "judging it", cluster.anchor.path):
-            own = _ClusterJudge(cluster, chosen.name, judgement.notices, is_shown)
-            own.judge_all(rules)
+            own = _ClusterEvaluator(cluster, chosen.name, judgement.notices, is_shown)
+            own.evaluate_all(rules)
             other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
             judgement.passed.extend(own.passed)
             judgement.findings.extend(own.findings(suppressions))
@@ -114,10 +114,12 @@ def judge(
     return judgement
 
 
-def _with_other(chosen: Environment, judge: _ClusterJudge, rules: Sequence[Rule]) -> Environment:
-    """`chosen` with what the other choice would report; only rules that are off are judged anew."""
+def _with_other(
+    chosen: Environment, evaluator: _ClusterEvaluator, rules: Sequence[Rule]
+) -> Environment:
+    """Add the finding counts that the cluster would have in the alternative environment."""
     other = "development" if chosen.name == "production" else "production"
-    counts = judge.counts_for(other, [rule for rule in rules if not _is_on(rule, chosen.name)])
+    counts = evaluator.counts_for(other, [rule for rule in rules if not _is_on(rule, chosen.name)])
     return chosen._replace(other=other, other_counts=counts)
 
 
@@ -126,7 +128,7 @@ def _is_on(rule: Rule, environment_name: str) -> bool:
 
 
 def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
-    """`findings`, with those of one rule at one place in several clusters as one: the worst."""
+    """Merge findings that several clusters have at one location, keeping the first."""
     merged: dict[object, Finding] = {}
     for finding in findings:
         place = finding.locations[0]
@@ -144,8 +146,8 @@ def _merged(findings: Iterable[Finding]) -> Iterable[Finding]:
     return merged.values()
 
 
-class _ClusterJudge:
-    """Judges one cluster."""
+class _ClusterEvaluator:
+    """Collects the results for one cluster."""
 
     def __init__(
         self,
@@ -158,14 +160,14 @@ class _ClusterJudge:
         self._name = environment_name
         self._notices = notices
         self._is_shown = is_shown
-        self._things = {cluster.anchor, *(node.anchor for node in cluster.nodes)}
+        self._entity_anchors = {cluster.anchor, *(node.anchor for node in cluster.nodes)}
         self._failed: list[_Outcome] = []
         self._unreported: list[_Outcome] = []  # failures that are off in this environment
         self._undecided: list[_Outcome] = []
         self.passed: list[Passed] = []
 
-    def judge_all(self, rules: Sequence[Rule]) -> None:
-        """Judge everything in the cluster by those of `rules` that are on."""
+    def evaluate_all(self, rules: Sequence[Rule]) -> None:
+        """Evaluate the rules that are enabled in the cluster's environment."""
         by_kind: dict[str, list[Rule]] = {}
         for rule in rules:
             if _is_on(rule, self._name) and (rule.check or self._matters(rule.impact)):
@@ -174,26 +176,23 @@ class _ClusterJudge:
             with crashes.contained(
                 self._notices, f"listing each {kind}", self._cluster.anchor.path
             ):
-                self._judge(kind, concerned)
+                self._evaluate_kind(kind, concerned)
 
     def _matters(self, impact: str) -> bool:
         # A cluster that a CI job starts for a few minutes only has to work.
         return impact == "broken" or not self._cluster.is_job_service
 
     def counts_for(self, other: str, rules: Sequence[Rule]) -> Counter[Severity]:
-        """How many findings there would be in another environment, by severity.
-
-        `rules` are those that this one did not judge.
-        """
-        judge = _ClusterJudge(self._cluster, other, [], self._is_shown)
-        judge.judge_all(rules)
+        """Count the findings by severity for another environment, also evaluating `rules`."""
+        evaluator = _ClusterEvaluator(self._cluster, other, [], self._is_shown)
+        evaluator.evaluate_all(rules)
         for case in (*self._failed, *self._unreported):
             severity = case.rule.problem(case.code).severity_on(case.scope, other)
             if severity is not None:
-                judge._failed.append(case._replace(severity=severity))
-        return Counter(cases[0].severity for cases in judge._kept() if cases[0].severity)
+                evaluator._failed.append(case._replace(severity=severity))
+        return Counter(cases[0].severity for cases in evaluator._kept() if cases[0].severity)
 
-    def _judge(self, kind: str, rules: Sequence[Rule]) -> None:
+    def _evaluate_kind(self, kind: str, rules: Sequence[Rule]) -> None:
         if not facts.is_kind(kind):
             raise rules[0].error(("for",), f"unknown kind '{kind}'")
         for entity in facts.subjects(kind, self._cluster):
@@ -202,7 +201,6 @@ class _ClusterJudge:
             self._evaluate(rules, _Subject(kind, entity, prepared))
 
     def _evaluate(self, rules: Sequence[Rule], subject: _Subject) -> None:
-        """Judge one subject: most rules hold or do not apply, which has to cost next to nothing."""
         scope = subject.environment
         for rule in rules:
             allow_work(scope)
@@ -273,23 +271,23 @@ class _ClusterJudge:
         )
 
     def findings(self, suppressions: Suppressions, implied: bool = False) -> list[Finding]:
-        """The failures that no other rule speaks for, or the others; those of one place as one."""
+        """Return the reported or the implied failures, with one finding per location."""
         if suppressions.entries:
             self._failed = [_with_reason(case, suppressions) for case in self._failed]
         ordinals: dict[str, int] = {}
         return [self._finding(cases, ordinals, suppressions) for cases in self._kept(implied)]
 
     def _kept(self, implied: bool = False) -> Iterable[list[_Outcome]]:
-        """The failures that no other rule speaks for, or the others; each place together."""
+        """Return the reported or the implied failures, grouped by location."""
         reported = _ReportedSubjects(self._failed)
         return self._shown(case for case in self._failed if reported.already(case) is implied)
 
     def _shown(self, cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
-        groups = _by_place(cases)
+        groups = _by_location(cases)
         return (group for group in groups if self._is_shown(self._cluster, _locations(group)))
 
     def undecided(self) -> list[Undecided]:
-        """What stayed undecided, that of one place and reason as one."""
+        """Return undecided checks, grouped by location and reason."""
         return [
             Undecided(
                 cases[0].rule,
@@ -337,7 +335,7 @@ class _ClusterJudge:
             marks=tuple(sorted({case.subject.mark for case in cases})),
             impact=problem.impact_on(first.scope),
             is_default=self._cluster.running is None
-            and all(self._things.issuperset(case.evidence.written) for case in cases),
+            and all(self._entity_anchors.issuperset(case.evidence.written) for case in cases),
         )
 
 
@@ -371,11 +369,10 @@ class _ReportedSubjects:
         )
 
 
-def _by_place(cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
-    """Cases of one rule, severity and reason whose primary location is the same.
+def _by_location(cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
+    """Group outcomes by problem, severity, reason and primary location.
 
-    A running cluster has no lines that several subjects share: there, those go together of which
-    the same is said.
+    A running cluster has no lines, so its outcomes are grouped by the values in their message.
     """
     groups: dict[tuple[object, ...], list[_Outcome]] = {}
     for case in cases:
@@ -387,7 +384,7 @@ def _by_place(cases: Iterable[_Outcome]) -> Iterable[list[_Outcome]]:
 
 
 def _message_values(case: _Outcome) -> tuple[str, ...]:
-    """What the message of a failure says of its subject, but for names."""
+    """Return the values in a failure's message, except the subject's name."""
     if case.severity is None:
         return ()
     entity = case.subject.entity

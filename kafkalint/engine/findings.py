@@ -1,4 +1,4 @@
-"""What an audit says: findings, what stayed undecided, what passed, and notices."""
+"""The results of an audit: findings, undecided and passed checks, and the report."""
 
 from __future__ import annotations
 
@@ -23,11 +23,10 @@ if TYPE_CHECKING:
 
 
 ENVIRONMENTS = ("production", "test", "development", "large-scale")
-"""What a deployment can be for."""
 FOR_PRODUCTION = frozenset({"production", "large-scale"})
 
 AUTO = "auto"
-"""In the place of an environment: each cluster's own, as its files suggest."""
+"""Selects the environment of each cluster by detection."""
 
 
 class Severity(IntEnum):
@@ -40,6 +39,7 @@ class Severity(IntEnum):
 
     @property
     def word(self) -> str:
+        """The name in lower case."""
         return _WORDS[self]
 
 
@@ -47,11 +47,11 @@ _WORDS = ("", "low", "medium", "high", "critical")
 
 
 _COMMANDS = 3
-"""So many are listed, however alike they are."""
+"""More similar commands than this are shown as a loop."""
 
 
 class Edit(NamedTuple):
-    """Lines `line` to `end_line` of a file (none where that is `line - 1`) become `new`."""
+    """A replacement of lines `line` to `end_line`; an insertion if `end_line` is `line - 1`."""
 
     path: str
     line: int
@@ -61,10 +61,7 @@ class Edit(NamedTuple):
 
 
 class Solution(NamedTuple):
-    """How to cure a finding; secrets are hidden.
-
-    `manual` are changes that no edit or command here makes: "min.insync.replicas=2 on kafka1".
-    """
+    """The edits, commands and manual changes that fix a finding, with secrets hidden."""
 
     edits: tuple[Edit, ...] = ()
     commands: tuple[str, ...] = ()
@@ -72,7 +69,7 @@ class Solution(NamedTuple):
 
     @property
     def is_whole(self) -> bool:
-        """No secret is hidden in the edits, so that a program can apply them."""
+        """Whether the edits contain no hidden secret, so that a program can apply them."""
         return not any(HIDDEN in line for edit in self.edits for line in (*edit.old, *edit.new))
 
     def lines(self) -> list[str]:
@@ -90,9 +87,9 @@ class Solution(NamedTuple):
 
 
 def _with_loop(commands: Sequence[str]) -> Sequence[str]:
-    """One loop instead of many commands that differ in nothing but one name."""
+    """Replace many commands that differ in one word by a shell loop."""
     words = [shlex.split(command) for command in commands]
-    if len(words) <= _COMMANDS or len({len(each) for each in words}) > 1:
+    if len(words) <= _COMMANDS or len({len(command) for command in words}) > 1:
         return commands
     columns = list(zip(*words, strict=True))
     names = [column for column in columns if len(set(column)) > 1]
@@ -103,21 +100,22 @@ def _with_loop(commands: Sequence[str]) -> Sequence[str]:
 
 
 class Solver(Protocol):
-    """What finds the edits and commands for a finding (`kafkalint.fixes`)."""
+    """Computes the solutions of findings; implemented in `kafkalint.fixes`."""
 
-    def solve(self, finding: Finding) -> Solution: ...
+    def solve(self, finding: Finding) -> Solution:
+        """Return the solution of one finding."""
 
-    def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]: ...
+    def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]:
+        """Return solutions for findings of one rule whose edits do not conflict."""
 
 
 class Finding(NamedTuple):
-    """A rule that a subject of a cluster fails.
+    """A problem of one or more subjects, ready to print.
 
-    `locations` are the origins of just the values that decided it, the primary one first.
-    `message` and `fix` are ready to print; secrets in them are hidden.
-    `suppressed` is the justification of an inline suppression, None where there is none.
-    `also_in` are further clusters that fail the rule at the same place: a module or a base file
-    is wrong once, however many clusters are made of it. `impact` is as in rules.
+    Attributes:
+        locations: The origins of the deciding values, the primary one first.
+        suppressed: The reason of the suppression that accepts it, or None.
+        also_in: Other clusters with the same problem at the same location, as in a shared module.
     """
 
     rule: Rule
@@ -131,7 +129,7 @@ class Finding(NamedTuple):
     suppressed: str | None = None
     needs_base: bool = False  # a pull request can have arranged that it is suppressed
     new: bool = True
-    subjects: tuple[dict[str, Any], ...] = ()  # what the rule was judged on, as it sees them
+    subjects: tuple[dict[str, Any], ...] = ()  # the expression scope of each subject
     solver: Solver | None = None
     marks: tuple[str, ...] = ()  # what identifies its subjects across runs, sorted
     also_in: tuple[Cluster, ...] = ()
@@ -182,16 +180,13 @@ class Finding(NamedTuple):
 
     @property
     def solution(self) -> Solution:
-        """Edits and commands. The first finding of a cluster that is asked has to read again."""
+        """The edits and commands. The first access for a cluster parses its files again."""
         return self.solver.solve(self) if self.solver is not None else Solution()
 
     @property
     def fingerprint(self) -> str:
-        """The rule, the problem and the subjects in 32 hexadecimal digits, for programs.
-
-        Neither lines nor folders change it, so equal findings of several files have the same.
-        """
-        from hashlib import sha256  # loads OpenSSL, which people's reports can do without
+        """A hash of rule, problem and subjects in 32 hexadecimal digits, independent of paths."""
+        from hashlib import sha256  # slow to import, and text reports do not need it
 
         parts = (self.rule.id, self.problem_key, *self.marks)
         return sha256("\n".join(filter(None, parts)).encode()).hexdigest()[:32]
@@ -218,10 +213,9 @@ class Passed(NamedTuple):
 
 
 class Environment(NamedTuple):
-    """What a cluster was judged for and why.
+    """The environment of a cluster and the reason for it.
 
-    `other` is what it might be for as well, and `other_counts` are the findings that it would
-    have then, by severity; both are empty where the user chose.
+    If it was detected, `other` is the alternative and `other_counts` its findings by severity.
     """
 
     name: str
@@ -232,36 +226,36 @@ class Environment(NamedTuple):
 
     @property
     def is_production(self) -> bool:
+        """Whether the production requirements apply."""
         return self.name in FOR_PRODUCTION
 
 
 class Report(Record):
-    """Everything one run says.
+    """The result of one run.
 
-    `environment` is the one that the user chose, or AUTO; then `environments` has that of each
-    cluster, by `id(cluster)`.
+    `environment` is the user's choice. If it is AUTO, `environments` has one per `id(cluster)`.
     """
 
     environment: str
     chosen_by: str  # "--env", "KAFKALINT_ENV", "default"
     clusters: tuple[Cluster, ...] = ()
     findings: tuple[Finding, ...] = ()  # as `causes.lead` sorts them; suppressed ones included
-    implied: tuple[Finding, ...] = ()  # what others speak for: shown once these are gone
+    implied: tuple[Finding, ...] = ()  # failures that yield to another finding
     undecided: tuple[Undecided, ...] = ()
     passed: tuple[Passed, ...] = ()
     notices: list[Notice] = field(default_factory=list)  # a reporter adds where it crashes
-    rules: tuple[str, ...] = ()  # the ids of all that were judged
+    rules: tuple[str, ...] = ()  # the ids of the evaluated rules
     texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
     environments: Mapping[int, Environment] = field(default_factory=dict)
     checklists: Mapping[int, Checklist] = field(default_factory=dict)  # by `id(cluster)`
     is_emptied: bool = False  # an earlier revision had clusters: to have none now is no mistake
     known_from: str = ""  # why findings are not new: "accepted in baseline.json"
-    hide: Callable[[str], str] = str  # for what is worked out only when the report is written
+    hide: Callable[[str], str] = str  # redacts text that a reporter computes
     hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
     hide_finding: Callable[[Finding], Finding] = lambda finding: finding
 
     def environment_of(self, cluster: Cluster) -> Environment:
-        """What a cluster of the report was judged for."""
+        """Return the environment of a cluster of the report."""
         return self.environments.get(id(cluster)) or Environment(self.environment, self.chosen_by)
 
     def checklist_of(self, cluster: Cluster) -> Checklist:
@@ -271,7 +265,7 @@ class Report(Record):
     def verdict_of(self, cluster: Cluster) -> Verdict:
         """Return whether a cluster of the report is fit for its environment."""
         is_required = self.environment_of(cluster).is_production
-        statuses = {each.status for each in self.checklist_of(cluster).values() if is_required}
+        statuses = {row.status for row in self.checklist_of(cluster).values() if is_required}
         if Status.NOT_MET in statuses or id(cluster) in self._with_serious_findings:
             return Verdict.NOT_READY
         return Verdict.UNCONFIRMED if Status.UNKNOWN in statuses else Verdict.READY
@@ -288,7 +282,7 @@ class Report(Record):
 
     @property
     def accepted(self) -> tuple[Finding, ...]:
-        """The findings that were there before."""
+        """The findings that the baseline or the base revision already has."""
         return tuple(f for f in self.findings if f.suppressed is None and not f.new)
 
     @property
@@ -297,7 +291,7 @@ class Report(Record):
         return tuple(f for f in self.findings if f.suppressed is not None)
 
     def by_cluster(self) -> list[Report]:
-        """One report for each cluster."""
+        """Split the report into one per cluster."""
         parts: defaultdict[int, tuple[list[Any], ...]] = defaultdict(lambda: ([], [], []))
         for finding in self.findings:
             for cluster in finding.clusters:
@@ -320,7 +314,7 @@ class Report(Record):
 
     @property
     def crashes(self) -> list[Notice]:
-        """The bugs of kafkalint that took a part of the audit or of a report."""
+        """The notices about bugs in kafkalint."""
         return [notice for notice in self.notices if notice.kind == "bug"]
 
     @property

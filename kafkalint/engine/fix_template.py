@@ -29,9 +29,9 @@ CHANGES = ("set", "override", "service", "argument")
 
 
 class Entry(NamedTuple):
-    """What one key is changed to; `old` is the element of a list that `new` replaces.
+    """A requested change of one key; `old` is the list element that `new` replaces.
 
-    For the target "alert", `key` is a signal on which there has to be one.
+    For the target "alert", `key` is the signal that needs an alert.
     """
 
     target: str  # one of CHANGES, or "alert"
@@ -67,6 +67,7 @@ class Paragraph:
         return [scope for scope in scopes if self.when.run(scope) is not False]
 
     def render(self, scopes: Sequence[Environment]) -> str:
+        """Return the text and its block, or "" if it applies to no subject."""
         if not (scopes := self.subjects(scopes)):
             return ""
         return _joined(self.text.render(scopes).strip(), self.block(scopes))
@@ -197,7 +198,7 @@ class FixTemplate:
         return effect
 
     def changes(self, environment: Environment) -> tuple[Entry, ...]:
-        """What is to be changed for one subject, without what comes out empty."""
+        """Return the changes for one subject, omitting those with an empty or unknown value."""
         filled = [_fill(pattern, environment) for pattern in self.entries]
         return tuple(
             dict.fromkeys(
@@ -209,10 +210,10 @@ class FixTemplate:
         )
 
     def commands_for(self, environment: Environment) -> tuple[str, ...]:
-        """The commands for one subject of a running cluster, without those that are unclear.
+        """Return the commands for one subject of a running cluster, with values shell-quoted.
 
-        What is filled in is quoted, as a consumer group may have any name. A template that is
-        nothing but an expression gives whole commands, one a line, which its fact has quoted.
+        Commands with an unknown value are omitted. A template that is a single expression supplies
+        whole commands, one per line, which must already be quoted.
         """
         lines: list[str] = []
         for command in self.commands:
@@ -250,7 +251,7 @@ def _fill(pattern: _Pattern, environment: Environment) -> Entry | None:
 
 
 def _text(template: Template, environment: Environment) -> str:
-    """The filled-in text, "" where a part of it is absent or unknown."""
+    """Render a template, or return "" if one of its values is absent or unknown."""
     for expression, _ in template.expressions:
         allow_work(environment)
         result = expression.run(environment)
@@ -260,7 +261,7 @@ def _text(template: Template, environment: Environment) -> str:
 
 
 def _quoted(command: Template, environment: Environment) -> str:
-    """The command, with everything that is filled in quoted for the shell."""
+    """Render a command with its values quoted for the shell."""
     return "".join(
         piece if isinstance(piece, str) else shell_words.quote(piece(environment))
         for piece in command.pieces

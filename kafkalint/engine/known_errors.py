@@ -1,4 +1,4 @@
-"""What error texts mean and which rules find their causes, as `errors.yaml` lists them."""
+"""Recognition of error messages, with their meanings and causes from `errors.yaml`."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class Text:
             self._starts.append(self._starts[-1] + len(piece[0]))
 
     def find(self, phrase: str) -> int:
-        """Where the phrase begins, at the start of a word; -1 without it."""
+        """Return the offset at which a phrase starts a word, or -1."""
         first, *others = _parts(phrase)
         start = self._compared.find(first)
         while start >= 0:
@@ -67,7 +67,7 @@ class Text:
         return self._places[piece] + start - self._starts[piece]
 
     def _begins_word(self, place: int) -> bool:
-        """KafkaJSGroupCoordinatorNotFound has five words."""
+        """Return whether a word starts at an offset, also within CamelCase."""
         around = f" {self._text} "
         before, letter, after = around[place], around[place + 1], around[place + 2]
         return not (before.isalnum() and letter.isalnum()) or (
@@ -77,23 +77,23 @@ class Text:
 
 @cache
 def _parts(phrase: str) -> tuple[str, ...]:
-    """`*` stands for some characters."""
+    """Split a phrase at its `*` wildcards and normalize the parts."""
     return tuple("".join(_COMPARED.findall(part)).lower() for part in phrase.split("*"))
 
 
 class PossibleCause(NamedTuple):
-    """`rules` are the ids of those that find it; `advice` is for what they cannot tell."""
+    """A cause of an error, with the selectors that detect it and advice for a manual check."""
 
     text: str
     rules: tuple[str, ...]
     advice: str
     signs: tuple[str, ...]  # phrases of texts in which it is the likeliest cause
-    is_special: bool  # it is no cause of texts without these phrases
+    is_special: bool  # it applies only to texts with one of the signs
     is_advertised: bool  # present if a broker advertises the address in the error
 
 
 class KnownError(NamedTuple):
-    """An error; the causes stand in the order of how often they are the reason."""
+    """An error message and its causes, the most frequent first."""
 
     title: str
     meaning: str
@@ -101,13 +101,15 @@ class KnownError(NamedTuple):
     causes: tuple[PossibleCause, ...]
 
     def place_in(self, text: Text) -> int:
-        """Where the first of the phrases begins; -1 without one."""
-        return min((place for each in self.phrases if (place := text.find(each)) >= 0), default=-1)
+        """Return the offset of the first of its phrases in a text, or -1."""
+        return min(
+            (place for phrase in self.phrases if (place := text.find(phrase)) >= 0), default=-1
+        )
 
 
 @cache
 def load() -> tuple[KnownError, ...]:
-    """Every known error, special ones before general ones."""
+    """Load all known errors, specific ones before general ones."""
     written = rule_file.ours(read_data("schemas", "data", "errors.yaml").decode())
     codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
     return tuple(
@@ -136,16 +138,15 @@ def load() -> tuple[KnownError, ...]:
 
 
 def find(text: str) -> dict[KnownError, str]:
-    """The known errors in `text` with their lines, special ones first.
+    """Return the known errors in a log with the line of each, specific ones first.
 
-    What is logged as information counts only if nothing else in the text is an error. Logs repeat
-    their lines with other numbers; the first of each is enough.
+    INFO and DEBUG lines count only if no other line matches.
     """
     first: dict[str, str] = {}
     for line in _LINE_BREAK.split(text):
         first.setdefault(_NUMBERS.sub("", line), line[:_LONGEST])
     lines = list(first.values())
-    return _find([line for line in lines if not _informs(line)]) or _find(lines)
+    return _find([line for line in lines if not _is_informational(line)]) or _find(lines)
 
 
 def _find(lines: Iterable[str]) -> dict[KnownError, str]:
@@ -161,7 +162,7 @@ def _find(lines: Iterable[str]) -> dict[KnownError, str]:
 
 
 def closest(text: str) -> list[KnownError]:
-    """The errors that share the rarest words with `text`, as guesses if `find` has none."""
+    """Return the errors that share the rarest words with a text."""
     vocabulary = _vocabulary()
     frequency = Counter(word for words in vocabulary.values() for word in words)
     query = _words(text)
@@ -183,7 +184,7 @@ def _vocabulary() -> dict[KnownError, frozenset[str]]:
                 (
                     error.title,
                     *error.phrases,
-                    *(text for each in error.causes for text in (each.text, *each.signs)),
+                    *(text for cause in error.causes for text in (cause.text, *cause.signs)),
                 )
             )
         )
@@ -196,12 +197,14 @@ def _words(text: str) -> frozenset[str]:
 
 
 def _causes(error: KnownError, text: Text) -> tuple[PossibleCause, ...]:
-    """Those of `error` that fit the text, the likeliest first."""
-    signalled = [each for each in error.causes if any(text.find(sign) >= 0 for sign in each.signs)]
-    others = [each for each in error.causes if each not in signalled and not each.is_special]
+    """Return the causes that fit a text, the likeliest first."""
+    signalled = [
+        cause for cause in error.causes if any(text.find(sign) >= 0 for sign in cause.signs)
+    ]
+    others = [cause for cause in error.causes if cause not in signalled and not cause.is_special]
     return (*signalled, *others)
 
 
-def _informs(line: str) -> bool:
+def _is_informational(line: str) -> bool:
     level = _LEVEL.search(line)
     return bool(level[1] if level else _SETTING.match(line))

@@ -234,7 +234,9 @@ def _authentication(cluster: Cluster) -> Assessment:
     if anonymous := _failing(reachable, is_closed):
         return _not_met("anonymous", listeners=tuple(dict.fromkeys(x.name for x in anonymous)))
     _need(map(is_closed, reachable))
-    for_clients = [each for each in reachable if each.is_client.or_else(True)] or reachable
+    for_clients = [
+        listener for listener in reachable if listener.is_client.or_else(True)
+    ] or reachable
     methods = {_method(listener) for listener in for_clients}
     return (
         _met("authenticated", methods=tuple(sorted(methods))) if methods else _met("only-loopback")
@@ -277,13 +279,17 @@ def _storage(cluster: Cluster) -> Assessment:
         if directory.node.software == "kafka"
     ]
     if cluster.running is not None:
-        temporary = [each for each in directories if data_directories.is_temporary(each).data]
+        temporary = [
+            directory for directory in directories if data_directories.is_temporary(directory).data
+        ]
         if temporary:
             return _not_met("storage-temporary", paths=_paths(temporary))
         return _from_files("storage", cluster, "storage-hidden")
     if lost := _failing(directories, data_directories.is_persistent):
         kind = data_directories.storage_kind(lost[0]).data
-        alike = [each for each in lost if data_directories.storage_kind(each).data == kind]
+        alike = [
+            directory for directory in lost if data_directories.storage_kind(directory).data == kind
+        ]
         return _not_met(_STORAGE_EVIDENCE.get(kind, "storage-temporary"), paths=_paths(alike))
     if not directories:
         raise Undecided("the log directories are not in these files")
@@ -321,7 +327,9 @@ def _from_files(name: str, cluster: Cluster, otherwise: str) -> Assessment:
 
 
 def _reachable(candidates: Iterable[Listener]) -> list[Listener]:
-    return [each for each in candidates if not is_bound_to_loopback(each).or_else(False)]
+    return [
+        listener for listener in candidates if not is_bound_to_loopback(listener).or_else(False)
+    ]
 
 
 def _failing(entities: Iterable[Any], holds: Callable[[Any], Value[bool]]) -> list[Any]:

@@ -60,4 +60,4 @@ def load() -> Mapping[str, Requirement]:
 
 def of_rule(rule_id: str) -> Requirement | None:
     """Return the requirement that a rule checks, or None if it checks something else."""
-    return next((each for each in load().values() if rule_id in each.rules), None)
+    return next((entry for entry in load().values() if rule_id in entry.rules), None)

@@ -25,12 +25,13 @@ LANGUAGES = ("en", "ko")
 
 
 class Example(NamedTuple):
-    """A deployment and what the rule says of it: "good", "bad" or "undecided".
+    """A deployment in a rule file, with the verdict "good", "bad" or "undecided".
 
-    `files` are names to texts; in a bad one a comment `finding: rule-id` stands on the line
-    above each finding, and `by_hand` says why no edit cures it, where none does. `check` is
-    the file that is checked, "" for all of them. What a running cluster is found to be wrong in
-    has no line: `finds` are the logical places of its findings.
+    Attributes:
+        files: The content of each file. A `finding:` comment precedes each expected finding.
+        check: The file to audit, or "" for all.
+        finds: The logical locations of the expected findings in a running cluster.
+        by_hand: The reason why no edit fixes it, if none does.
     """
 
     verdict: str
@@ -44,15 +45,16 @@ class Example(NamedTuple):
 
 
 class Rule:
-    """A rule file. Expressions are compiled when they are first asked for.
+    """A rule file. Expressions are compiled on first use.
 
-    `impact` is one of IMPACTS; `kind` is what `for:` says; `group` is the folder; `severity` has
-    every environment, None where it is off; `yields_to` are the ids of rules whose finding
-    already says it.
+    Attributes:
+        kind: The kind of subject, from `for`.
+        group: The name of its directory.
+        yields_to: The ids of rules whose findings replace its own.
     """
 
     def __init__(self, path: str, group: str, text: str, built_in: bool = True) -> None:
-        """Reads the head of `text`, the content of the file `path`. Raises FileError."""
+        """Parse the head of `text`, the content of the file `path`. Raises FileError."""
         self.path = path
         self.group = group
         self.built_in = built_in
@@ -121,24 +123,27 @@ class Rule:
 
     @property
     def written_in(self) -> str:
-        """The file of a project's own rule, whose words are not kafkalint's; else ""."""
+        """The path of a custom rule, or "" for a built-in one."""
         return "" if self.built_in else visible(self.path)
 
     @cached_property
     def is_preview(self) -> bool:
-        """New in this minor version of kafkalint: an upgrade must not fail checks by itself."""
+        """Whether it is new in this minor version, and therefore fails no check yet."""
         return rule_file.text(self._head, "since") == __version__.rpartition(".")[0]
 
     @cached_property
     def title(self) -> str:
+        """The English title."""
         return rule_file.text(self._head, "title")
 
     @cached_property
     def when(self) -> Expression | None:
+        """The condition under which it applies, if any."""
         return self._field("when").expression() if "when" in self._head else None
 
     @cached_property
     def require(self) -> Expression:
+        """The condition that a subject of a simple rule must meet."""
         return self._field("require").expression()
 
     @cached_property
@@ -165,6 +170,7 @@ class Rule:
 
     @property
     def why(self) -> str:
+        """The consequence of violating it, in English."""
         return self.problem().why
 
     @property
@@ -174,6 +180,7 @@ class Rule:
 
     @property
     def references(self) -> tuple[str, ...]:
+        """Links to documentation."""
         return rule_file.texts(self._body, "references")
 
     @property
@@ -183,10 +190,11 @@ class Rule:
 
     @cached_property
     def examples(self) -> tuple[Example, ...]:
+        """The deployments that test it."""
         return tuple(_example(entry) for entry in rule_file.entries(self.prose, "examples"))
 
     def mentions(self, setting: str) -> bool:
-        """Whether it names the setting in its expressions, text or references, not in examples."""
+        """Return whether the rule file contains a setting outside its examples."""
         text = self._text.partition("\nexamples:")[0]
         return re.search(rf"(?<![A-Za-z\d.]){re.escape(setting)}(?!\.?\w)", text) is not None
 
@@ -233,7 +241,7 @@ class Rule:
     def error(
         self, path: checked_yaml.Path, message: str, start: int = 0, end: int = 0
     ) -> FileError:
-        """A mistake at offsets of the value at `path` in the file, shown there."""
+        """Return an error that points at offsets in the value at `path` of the rule file."""
         return checked_yaml.error(self.path, self._text, path, message, start, end)
 
 

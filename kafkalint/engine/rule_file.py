@@ -104,36 +104,36 @@ def body(content: str) -> Mapping:
 
 @cache  # `fix` and the language server load the rules again for every check
 def head(content: str) -> Mapping:
-    """The keys that stand before `why:` in a rule of ours: all that it takes to judge."""
+    """Parse the keys before `why:` in a built-in rule, which suffice to evaluate it."""
     return ours(content.partition(_PROSE)[0])
 
 
 def ours(content: str) -> Mapping:
-    """Everything in a rule of ours, by PyYAML's C parser: no mistake in it has to be located."""
+    """Parse YAML that ships with kafkalint, quickly and without positions."""
     settings: Mapping = yaml.load(content, yaml.CBaseLoader)
     return settings
 
 
 def mapping(values: Mapping, key: str) -> Mapping:
-    """The mapping at `key`, empty where there is none."""
+    """Return the mapping at `key`, or an empty one."""
     value = values.get(key)
     return value if isinstance(value, dict) else {}
 
 
 def text(mapping: Mapping, key: str) -> str:
-    """The text at `key`, "" where there is none."""
+    """Return the string at `key`, or "" if there is none."""
     value = mapping.get(key)
     return value if isinstance(value, str) else ""
 
 
 def texts(mapping: Mapping, key: str) -> tuple[str, ...]:
-    """The texts of the list at `key`; empty where there is none."""
+    """Return the strings in the list at `key`."""
     value = mapping.get(key)
     return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()
 
 
 def entries(mapping: Mapping, key: str) -> tuple[Mapping, ...]:
-    """The mappings of the list at `key`; empty where there is none."""
+    """Return the mappings in the list at `key`."""
     value = mapping.get(key)
     return (
         tuple(item for item in value if isinstance(item, dict)) if isinstance(value, list) else ()

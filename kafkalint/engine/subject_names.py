@@ -1,4 +1,4 @@
-"""What the subjects of rules are called in reports."""
+"""Names of rule subjects in reports and baselines."""
 
 from __future__ import annotations
 
@@ -9,11 +9,7 @@ from kafkalint.model.facts import once
 
 
 def describe(kind: str, subject: Entity) -> str:
-    """What a subject is called: "topic orders", "listener PLAINTEXT of kafka1".
-
-    Names that include the kind stand alone: "the ZooKeeper ensemble", "topics using broker
-    defaults".
-    """
+    """Return a subject's name with its kind: "topic orders", "listener PLAINTEXT of kafka1"."""
     own = getattr(subject, "described", None)
     if isinstance(own, str):
         return own
@@ -27,25 +23,22 @@ _TITLES = ("broker ", "controller ")  # what nodes of a running cluster are call
 
 
 def stable(kind: str, subject: Entity, name: str, cluster: Cluster) -> str:
-    """What tells a subject from others in the next run, also of other clusters in its file."""
+    """Return an identifier of a subject that is stable across runs and unique in its file."""
     own = kind if isinstance(subject, Cluster) and cluster.nodes else name
-    place, is_node = _place(cluster)
+    place, is_node = _local_name(cluster)
     is_unique = is_node and (isinstance(subject, Node) or hasattr(subject, "node"))
     return own if is_unique or not place else f"{own} in {place}"
 
 
 @once
-def _place(cluster: Cluster) -> tuple[str, bool]:
-    """The name of a cluster in its file; whether it has none, and that of a node stands for it.
-
-    Other nodes come and go.
-    """
+def _local_name(cluster: Cluster) -> tuple[str, bool]:
+    """Return a cluster's name within its file, and whether that is the name of its first node."""
     name = cluster.id.partition("#")[2].partition(",")[0]
     return name, any(node.name == name for node in cluster.nodes)
 
 
 def of_all(kind: str, names: Sequence[str]) -> str:
-    """Several subjects of one kind in one text: "topics orders, payments"."""
+    """Join the names of subjects of one kind: "topics orders, payments"."""
     texts = list(dict.fromkeys(names))
     if len(texts) == 1:
         return texts[0]

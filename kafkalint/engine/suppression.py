@@ -1,4 +1,4 @@
-"""Which findings are accepted, by comments in the checked files or by the configuration."""
+"""Suppression of findings by comments and by the configuration."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class Entry(NamedTuple):
     reason: str
 
     def accepts(self, selectors: Sequence[str], subject: str, path: str) -> bool:
-        """Whether it is for one of `selectors`, a subject ("topic orders") and a file."""
+        """Return whether it matches one of `selectors`, a subject ("topic orders") and a file."""
         from fnmatch import fnmatchcase
 
         return (
@@ -37,11 +37,13 @@ class Entry(NamedTuple):
 
 
 class Suppressions:
-    """The suppressions of the files in which there are findings.
+    """The suppressions of one audit. `notices` collects those that match but are invalid.
 
-    `text_of` gives the text of a file that was read. None count for rules and groups that are
-    `mandatory`. `entries` are those of the file `configuration`. `notices` are about suppressions
-    that would accept a finding and do not count.
+    Args:
+        text_of: Returns the content of a checked file.
+        mandatory: The selectors that cannot be suppressed.
+        entries: The suppressions in the configuration file.
+        configuration: The path of that file.
     """
 
     def __init__(
@@ -60,7 +62,7 @@ class Suppressions:
         self._used: set[tuple[str, Comment] | Entry] = set()
 
     def reason_for(self, selectors: Sequence[str], subject: str, path: str) -> str | None:
-        """Why the configuration accepts what is wrong with a subject; None where it does not."""
+        """Return the reason of the configured suppression that matches, or None."""
         for entry in self.entries:
             if entry.accepts(selectors, subject, path):
                 self._used.add(entry)
@@ -71,7 +73,7 @@ class Suppressions:
         return None
 
     def reason(self, selectors: Sequence[str], path: str, line: int) -> str | None:
-        """Why a finding at a place is accepted; None where it counts."""
+        """Return the reason of the comment that suppresses a finding at a line, or None."""
         names = {*selectors, "*"}
         ignored = []
         for comment, wrong in self._comments(path):
@@ -92,12 +94,12 @@ class Suppressions:
     def _ignore(self, path: str, line: int, why: str) -> None:
         self.notices.add(Notice("suppression", path, line, f"suppression ignored: {why}"))
 
-    def unused(self, paths: Iterable[str], judged: Container[str]) -> Iterator[Notice]:
-        """Comments in `paths` that accept nothing, where all rules that they name were `judged`."""
+    def unused(self, paths: Iterable[str], decided: Container[str]) -> Iterator[Notice]:
+        """Yield a notice for each comment that matched nothing although its rules were decided."""
         for path in paths:
             for comment, _ in self._comments(path):
                 if (path, comment) not in self._used and all(
-                    name.partition("/")[0] in judged for name in comment.names
+                    name.partition("/")[0] in decided for name in comment.names
                 ):
                     message = "suppression without effect: there is no such finding here"
                     yield Notice("suppression", path, comment.number, message)
@@ -121,15 +123,15 @@ class Suppressions:
             for reason in filter(None, reasons):
                 yield Notice("suppression", path, comment.number, f"suppression ignored: {reason}")
 
-    def unused_entries(self, judged: Container[str]) -> Iterator[Notice]:
-        """Entries of the configuration that accept nothing, though their rules were `judged`."""
+    def unused_entries(self, decided: Container[str]) -> Iterator[Notice]:
+        """Yield a notice for each entry that matched nothing although its rule was decided."""
         for entry in self.entries:
-            if entry not in self._used and entry.rule.partition("/")[0] in judged:
+            if entry not in self._used and entry.rule.partition("/")[0] in decided:
                 message = "suppression without effect: there is no such finding"
                 yield Notice("suppression", self._configuration, entry.number, message)
 
     def _comments(self, path: str) -> list[tuple[Comment, str]]:
-        """The comments of a file, each with why it does not count, "" where it does."""
+        """Return the comments of a file, each with the reason why it is invalid, or ""."""
         if path not in self._files:
             text = self._text_of(path) or ""
             written = comments(text) if "kafkalint:" in text else []
@@ -149,7 +151,7 @@ def _misplacement(comment: Comment, path: str, text: str) -> str:
 
 
 def problem(reason: str) -> str:
-    """Why something that is accepted for `reason` counts all the same; "" where it does not."""
+    """Return why a suppression's reason is invalid (missing or expired), or "" if it is valid."""
     until = _UNTIL.search(reason)
     if not any(map(str.isalnum, _UNTIL.sub("", reason))):
         return "it has no reason; write one after the bracket"

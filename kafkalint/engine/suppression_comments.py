@@ -23,7 +23,7 @@ _COMMENT = regex(
 )
 _ONLY_COMMENT = regex(r"\s*(?:#|//|;|--|/\*|<!--)")
 _RESOURCE = regex(r"(?:^|\*/)\s*(?:resource|module|data)\b(?=[\s/]*[\"\w{/])")
-"""The first line of a block of Terraform, where indentation says nothing."""
+"""Starts a Terraform block, regardless of its indentation."""
 
 
 class Comment(NamedTuple):
@@ -38,9 +38,11 @@ class Comment(NamedTuple):
 
 
 def comments(text: str) -> list[Comment]:
-    """The suppressions of a file, those for the fewest lines and then the nearest first."""
+    """Parse the suppression comments of a file, the narrowest and nearest first."""
     lines = split_lines(text)
-    return sorted(_comments(lines), key=lambda each: (each.last - each.first, -each.number))
+    return sorted(
+        _comments(lines), key=lambda comment: (comment.last - comment.first, -comment.number)
+    )
 
 
 def _comments(lines: Sequence[str]) -> Iterator[Comment]:
@@ -65,15 +67,15 @@ def _comments(lines: Sequence[str]) -> Iterator[Comment]:
                 own.append(Comment(number, 0, 0, match["scope"], names, reason))
         above += own
         if not is_comment:
-            for each in above:
-                each = each._replace(first=number, last=number)
-                if each.scope:
-                    blocks.append((indent, each))
+            for comment in above:
+                comment = comment._replace(first=number, last=number)
+                if comment.scope:
+                    blocks.append((indent, comment))
                 else:
-                    yield each
+                    yield comment
             above = []
-    for _, each in blocks:
-        yield each._replace(last=last)
+    for _, comment in blocks:
+        yield comment._replace(last=last)
 
 
 def _indent(line: str) -> int:

@@ -95,7 +95,7 @@ def _taken_ports(container: Container, text: str) -> Problems:
 
 
 def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
-    """A command that ZooKeeper answers, since 3.5.3, only if its whitelist has it."""
+    """Yield a problem for a four-letter command that is not whitelisted (ZooKeeper 3.5.3+)."""
     command, image = _FOUR_LETTERS.search(text), container.image
     since = _WITH_WHITELIST.get(image.family) if image else None
     if command is None or image is None or since is None:
@@ -108,10 +108,7 @@ def _forbidden_command(node: Node, container: Container, text: str) -> Problems:
 
 
 def _waits_for_itself(node: Node, container: Container, text: str) -> Problems:
-    """A check that only succeeds once voters are found which Swarm hides until it has succeeded.
-
-    From Kafka 3.5 a combined node opens its ports for clients once a controller is elected.
-    """
+    """Yield a problem if the check needs voters that Swarm hides until they are healthy."""
     is_combined = all_of([is_controller(node), is_broker(node)]).or_else(False)
     if node.cluster.platform != "swarm" or not is_combined:
         return

@@ -57,7 +57,7 @@ def _conflict(need: _Need, other: _Need) -> Problem:
 
 
 def _own_copies(member: Node | RelatedService) -> Problems:
-    """Copies of one service that have fewer ports of the host than there are of them."""
+    """Yield a problem if a service has more replicas than published host ports."""
     container = member.container
     if container is None or not has_own_network(container):
         return

@@ -21,7 +21,7 @@ _PARTS = ("", "CLIENT_", "PROPERTIES_")
 
 
 def own_setting(container: Container, prefix: str, key: str) -> Value[str] | None:
-    """A setting of the connection whose variables begin with `prefix`; None if it is not set."""
+    """Return a setting of the connection whose variables start with `prefix`, or None."""
     names = {f"{prefix}{part}{key}" for part in _PARTS}
     return next(
         (variable.value for variable in container.variables if variable.name in names), None

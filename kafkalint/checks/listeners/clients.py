@@ -210,10 +210,7 @@ def _takes_no_scheme(container: Container) -> bool:
 
 
 def _protocol(name: str, prefix: str, container: Container) -> Value[str]:
-    """The protocol of the connection whose address is in the variable; unknown where a file says.
-
-    Confluent's images write the whole configuration from their variables.
-    """
+    """Return the security protocol of a connection; unknown if a file may set it."""
     if prefix and (written := own_setting(container, prefix, "SECURITY_PROTOCOL")):
         return written.map(lambda text: text.strip().upper())
     image = container.image

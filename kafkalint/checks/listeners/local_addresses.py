@@ -107,7 +107,7 @@ def _is_used(listener: Listener) -> bool:
 
 @once
 def _names_in_use(cluster: Cluster) -> frozenset[str]:
-    """Listeners that a related service connects to: one broker of them leads it to all others."""
+    """Return the names of the listeners that related services bootstrap from."""
     return frozenset(
         listener.name
         for node in brokers(cluster)

@@ -226,7 +226,7 @@ def _is_at(host: str, port: int, other: RelatedService, client: Container) -> bo
 
 
 def _named_brokers(container: Container) -> Iterator[tuple[Variable, str, Match[str]]]:
-    """The variables that are called after Kafka, with the first broker in each."""
+    """Return the variables that are called after Kafka, with the first broker in each."""
     for variable in container.variables:
         url = _URL.match(str(variable.value.or_else("") or ""))
         if url and _KAFKA.search(variable.name) and not url["scheme"]:
@@ -236,7 +236,7 @@ def _named_brokers(container: Container) -> Iterator[tuple[Variable, str, Match[
 def _named_services(
     client: RelatedService, container: Container
 ) -> Iterator[tuple[Variable, str, Match[str]]]:
-    """The variables that are called like a service of another role, with the address in each."""
+    """Yield the variables that are named after another service, with their addresses."""
     for variable in container.variables:
         text = str(variable.value.or_else("") or "")
         for role, mark in _SERVICES.items() if ":" in text else ():

@@ -63,7 +63,7 @@ def listener_config(node: Node) -> Problems:
 
 
 def _written(node: Node, key: str) -> Value[str] | None:
-    """The value of `key`, if it is set here without placeholders."""
+    """Return the value of `key`, if it is set here without placeholders."""
     value = node.settings.get(key)
     if value is None or not value.is_known or placeholder(value.data):
         return None

@@ -251,7 +251,7 @@ def _usual_voters(cluster: Cluster) -> dict[str, str]:
 
 @once
 def _voter_lists(cluster: Cluster) -> dict[str, dict[str, str]]:
-    """The address of each static voter by its ID, by the node that lists them."""
+    """Return the address of each static voter by its ID, by the node that lists them."""
     lists = {}
     for node in cluster.nodes:
         text = node.settings.get(_VOTERS, absent()).or_else("")

@@ -116,18 +116,18 @@ def _misnumbered(node: Node, lines: Mapping[str, Value[str]]) -> Problems:
 
 @once
 def _ids_by_host(cluster: Cluster) -> dict[str, tuple[str, str]]:
-    """The name and the ID of each server whose ID is known, by each name of its container."""
+    """Return the name and ID of each server, by host name."""
     return {
-        host.lower(): (each.name, str(own).strip())
-        for each in zookeepers(cluster)
-        if (own := node_id(each).or_else("")) and each.container
-        for host in each.container.names
+        host.lower(): (server.name, str(own).strip())
+        for server in zookeepers(cluster)
+        if (own := node_id(server).or_else("")) and server.container
+        for host in server.container.names
     }
 
 
 def _standalone_servers(node: Node) -> Problems:
     """Servers that run alone, each with data of its own, and that brokers take for one ensemble."""
-    servers_here = [each.container.names for each in zookeepers(node.cluster) if each.container]
+    servers_here = [peer.container.names for peer in zookeepers(node.cluster) if peer.container]
     own = node.container.names if node.container else ()
     for broker in brokers(node.cluster):
         written = text_of(broker, "zookeeper.connect")

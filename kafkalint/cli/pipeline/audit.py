@@ -106,7 +106,7 @@ def load_rules(options: Options) -> Sequence[Rule]:
     with git.tree(revision) if folders and revision else nullcontext("") as root:
         if root:  # a pull request cannot weaken a rule that it breaks
             folders = tuple(git.folder_in(root, folder) for folder in folders)
-        chosen = (options.select, options.ignore, options.configuration)
+        chosen = (options.select, options.ignore, options.configuration.judge_by)
         return catalogue.load(folders, *chosen, base=revision)
 
 

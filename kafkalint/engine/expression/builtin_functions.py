@@ -16,7 +16,7 @@ from kafkalint.engine.expression.operations import mismatch, not_known, plain
 
 
 class Function(NamedTuple):
-    """`parameters` and `result` are types of the checker: string, int, number, list, any…"""
+    """A built-in function, with the type names of its parameters and result."""
 
     run: Callable[..., Any]
     parameters: tuple[str, ...]
@@ -58,7 +58,7 @@ def _matches(text: str, pattern: str) -> Any:
 
 
 def _members(name: str, items: Any) -> Any:
-    """A list of the plain members, or a Value that says why they are not known."""
+    """Return the plain elements of a list, or the Value that makes it unknown."""
     if type(items) is Value:
         return not_known(items)
     if type(items) not in _SEQUENCES:
@@ -98,7 +98,7 @@ def _extreme(name: str, choose: Callable[..., Any]) -> Callable[[Any], Any]:
 
 
 def show(data: Any) -> str:
-    """Data as a message shows it: lists joined, "?" where unknown, secrets hidden."""
+    """Format data for a message: lists are joined, unknowns are "?", secrets are hidden."""
     if type(data) is Value and data.is_known:
         # On one line: a line of its own would pass for advice.
         return HIDDEN if data.sensitive else visible(show(data.data))

@@ -1,7 +1,6 @@
-"""Names, fields and types of an expression, checked before anything runs.
+"""Static checks of the names, fields and types in an expression.
 
-A rule that passes here cannot meet an unknown name or field, and its operators are given
-what they work on. What the annotations leave open (`any`) is left to run time.
+Values of type `any` are checked at run time.
 """
 
 from __future__ import annotations
@@ -24,12 +23,12 @@ _ORDERED = frozenset({"int", "double"})
 
 
 def kinds() -> list[str]:
-    """The kinds of subjects, sorted."""
+    """Return the sorted kinds of subjects."""
     return sorted(facts.SUBJECTS)
 
 
 def scope(kind: str, variable: str) -> Scope | None:
-    """The variables of a rule `for: kind`; None where there is no such kind."""
+    """Return the variables of a rule for a kind of subject, or None if the kind is unknown."""
     subject = expression_types.subject_type(kind)
     if subject is None:
         return None
@@ -39,7 +38,7 @@ def scope(kind: str, variable: str) -> Scope | None:
 
 
 def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
-    """The type of `tree`. Raises ExpressionError where it does not fit together."""
+    """Return the type of an expression. Raises ExpressionError for a type error."""
     actual = _type(tree, names)
     if wanted != "any" and actual.kind not in (wanted, "any"):
         raise ExpressionError(f"expected {wanted}, got {actual}", tree.start, tree.end)
@@ -95,7 +94,7 @@ def _index(tree: syntax.Index, names: Scope) -> Type:
 
 
 def _setting(tree: syntax.Index, owner: type) -> Type:
-    """The type of a setting; its key must exist in some version of Kafka."""
+    """Return the type of a setting, which must exist in some version of Kafka."""
     from kafkalint.knowledge.definitions import settings
 
     scope = {"Node": "broker", "Topic": "topic"}.get(owner.__name__)
@@ -120,7 +119,7 @@ _KAFKA_TYPES = {
 
 
 def _looks_like_kafka(key: str) -> bool:
-    """ZooKeeper's own keys are free: camel case, or with no dot at all."""
+    """Return False for ZooKeeper's keys, which are in camel case or have no dot."""
     return "." in key and key == key.lower() and not key.startswith("server.")
 
 
@@ -130,7 +129,7 @@ def _expect(actual: Type, wanted: str, tree: syntax.Tree) -> None:
 
 
 def _operation(tree: syntax.Call, types: list[Type]) -> Type:
-    """The type of what an operator gives, or of a list."""
+    """Return the result type of an operator or a list literal."""
     sign = tree.function
     if sign == "[]":
         items = {*types} - {NULL}

@@ -26,7 +26,7 @@ _TOO_MUCH = unknown(f"more than {BUDGET} evaluation steps")
 
 
 def compile_tree(tree: syntax.Tree) -> syntax.Run:
-    """Gives `tree` and everything in it a `run`, and returns that of `tree`."""
+    """Set the `run` closure of every node of a tree, and return that of the root."""
     tree.run = _COMPILE[type(tree)](tree)
     return tree.run
 
@@ -50,7 +50,7 @@ def _name(tree: syntax.Name) -> syntax.Run:
 
 
 def _select(tree: syntax.Select) -> syntax.Run:
-    """The most frequent node by far, most often of a variable: these calls are spelt out."""
+    """Compile a field access. Calls are inlined because it is the most frequent node."""
     getters: dict[type, field_access.Getter] = {}
     target = compile_tree(tree.target)
     name = tree.target.name if isinstance(tree.target, syntax.Name) else ""
@@ -169,7 +169,7 @@ def _call(tree: syntax.Call) -> syntax.Run:
 
 
 def _function(tree: syntax.Call) -> Function:
-    """The function that a call means. Raises ExpressionError where there is none."""
+    """Return the function that a call refers to. Raises ExpressionError if there is none."""
     table = METHODS if tree.method else FUNCTIONS
     function = table.get(tree.function)
     if function is None:
@@ -179,7 +179,7 @@ def _function(tree: syntax.Call) -> Function:
             tree.start,
             tree.start + len(tree.function),
         )
-    wanted, actual = (len(each) - tree.method for each in (function.parameters, tree.arguments))
+    wanted, actual = (len(items) - tree.method for items in (function.parameters, tree.arguments))
     if actual != wanted:
         message = f"'{tree.function}' takes {wanted} argument(s), not {actual}"
         raise ExpressionError(message, tree.start, tree.end)
@@ -216,7 +216,7 @@ def _is_set_setting(argument: syntax.Index, function: Callable[[Any], Any]) -> s
 
 
 def elements(items: Any, environment: syntax.Environment) -> Any:
-    """The items to go over, paid for from the budget; a Value where they are not known."""
+    """Return the elements to iterate and charge them to the budget; a Value if they are unknown."""
     if type(items) is dict:
         items = tuple(items)
     elif type(items) not in _SEQUENCES:
@@ -233,11 +233,11 @@ _RESULT: dict[str, Callable[[list[Any]], Any]] = {
     "filter": tuple,
     "map": tuple,
 }
-"""What comes of the elements that were kept, where none has decided before."""
+"""The result of each macro from the collected elements, if none ended it early."""
 
 
 def _macro(tree: syntax.Macro) -> syntax.Run:
-    """Of `all` and `exists` one element can decide; the others are unknown if one of them is."""
+    """Compile a macro. An unknown element makes it unknown, unless another one decides it."""
     target, body, variable = compile_tree(tree.target), compile_tree(tree.body), tree.variable
     result, is_map = _RESULT[tree.kind], tree.kind == "map"
     decisive = {"all": False, "exists": True}.get(tree.kind, tree)

@@ -1,4 +1,4 @@
-"""What is wrong with an expression, and where in its text."""
+"""Errors in expressions."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ class ExpressionError(Exception):
         self.end = max(end, start + 1)
 
     def shifted(self, offset: int) -> ExpressionError:
-        """The same, in a text in which the expression stands `offset` further on."""
+        """Return a copy whose offsets are increased by `offset`."""
         return ExpressionError(self.message, self.start + offset, self.end + offset)
 
 
 def suggest(what: str, name: str, choices: Iterable[str]) -> str:
-    """ "Topic has no 'replicationfactor'; did you mean 'replication_factor'? it has: …"."""
+    """Return the message for an unknown field, with the closest and the available names."""
     known = sorted(choices)
     listed = f"available: {', '.join(known)}" if len(known) <= 40 else ""
     more = " ".join(filter(None, (did_you_mean(name, known), listed)))

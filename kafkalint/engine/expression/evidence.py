@@ -19,11 +19,13 @@ _LISTS = (tuple, list, frozenset, set)
 
 
 class Evidence:
-    """What decided a result: the places, why defaults are what they are, and secrecy.
+    """The origins and sensitivity of the values that decided a result.
 
-    `written` are places of explicit values and of those derived from them,
-    `supplied` stand in for defaults and absent values, `things` for entities themselves.
-    `reasons` are short sentences on the defaults: "Kafka 4.1 defaults to log.retention.hours=168".
+    Attributes:
+        written: Origins of explicit and derived values.
+        supplied: Origins that represent defaults and absent values.
+        things: Origins of entities.
+        reasons: Sources of defaults: "Kafka 4.1 defaults to log.retention.hours=168".
     """
 
     __slots__ = ("reasons", "sensitive", "supplied", "things", "written")
@@ -37,11 +39,11 @@ class Evidence:
 
     @property
     def origins(self) -> tuple[Origin, ...]:
-        """All places, the telling ones first; entities only where there is nothing better."""
+        """The origins of the values, explicit ones first; without any, those of the entities."""
         return tuple({**self.written, **self.supplied}) or tuple(self.things)
 
     def add(self, value: Value[Any], place: Origin | None) -> None:
-        """Take note of a value read from the thing at `place`."""
+        """Record a value that was read from the entity at `place`."""
         self.sensitive = self.sensitive or value.sensitive
         missing = value.provenance is Provenance.ABSENT
         kept = self.supplied if missing or value.is_default else self.written
@@ -51,7 +53,7 @@ class Evidence:
             self.reasons[value.reason] = None
 
     def meet(self, entities: Any) -> None:
-        """Take note of entities (or anything else that is no Value)."""
+        """Record the origins of one or several entities."""
         for entity in entities if type(entities) in _LISTS else (entities,):
             if type(entity) is Value:
                 self.add(entity, None)
@@ -89,7 +91,7 @@ def _field(
 
 
 def _owner_place(tree: syntax.Tree, environment: syntax.Environment) -> Origin | None:
-    """The place of the closest entity on the way to `tree`, which has none itself."""
+    """Return the origin of the closest entity in a chain of field accesses."""
     while isinstance(tree, (syntax.Select, syntax.Index)):
         tree = tree.target
         place = field_access.place(tree.run(environment))
@@ -99,7 +101,7 @@ def _owner_place(tree: syntax.Tree, environment: syntax.Environment) -> Origin |
 
 
 def _call(tree: syntax.Call, environment: syntax.Environment, evidence: Evidence) -> None:
-    """Of a result that is not known just the operands that are not."""
+    """Gather the operands of a call; only the unknown ones if its result is unknown."""
     undecided = type(tree.run(environment)) is Value
     for operand in tree.arguments:
         if not undecided or type(operand.run(environment)) is Value:

@@ -1,4 +1,4 @@
-"""An expression: its text, what it gives for an environment, and what decided that."""
+"""Compiled expressions and their evaluation scopes."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ class Expression:
         return self.text
 
     def evidence(self, environment: Environment) -> Evidence:
-        """What decided the result."""
+        """Return the origins of the values that decide the result."""
         evidence = Evidence()
         allow_work(environment)
         gather(self.tree, environment, evidence)
         return evidence
 
     def evaluate(self, variables: Environment) -> Value[Any]:
-        """The result with the origins, reasons and secrecy of what decided it."""
+        """Return the result as a Value, with the origins and sensitivity of the deciding values."""
         prepared = environment(**variables)
         result = self.run(prepared)
         evidence = self.evidence(prepared)
@@ -55,17 +55,17 @@ class Expression:
 
 
 def environment(**variables: Any) -> Environment:
-    """`variables`, ready for `run`."""
+    """Return an evaluation scope with these variables and a full step budget."""
     return {"#": [compiler.BUDGET], **variables}
 
 
 def allow_work(prepared: Environment) -> None:
-    """Give an environment its full budget of work again."""
+    """Reset the step budget of an evaluation scope."""
     prepared["#"][0] = compiler.BUDGET
 
 
 def _settled(items: tuple[Any, ...]) -> Any:
-    """A list without Values in it, or the unknown one that it holds."""
+    """Unwrap the Values in a list, or return the first unknown one."""
     plain = tuple(
         _settled(item) if type(item) is tuple else operations.plain(item) for item in items
     )

@@ -18,7 +18,7 @@ _PLAIN = (int, float, str, bool, tuple, list, frozenset, set)
 
 
 def getter(kind: type, field: str) -> Getter | None:
-    """The function that reads `field` of an instance of `kind`; None where it has none."""
+    """Return the function that reads a field or fact of a class, or None if there is none."""
     if kind is dict:
         return lambda items: items.get(field, operations.ABSENT)
     if kind in _PLAIN:
@@ -29,14 +29,14 @@ def getter(kind: type, field: str) -> Getter | None:
 
 
 def own_annotations(kind: type) -> dict[str, Any]:
-    """The annotations in the body of `kind` itself."""
+    """Return the annotations of a class without inherited ones."""
     annotations: dict[str, Any] = vars(kind).get("__annotations__", {})
     return annotations
 
 
 @cache
 def attributes(kind: type) -> dict[str, Any]:
-    """The annotated attributes and the properties of `kind`, with their annotations."""
+    """Return the public attributes and properties of a class, with their annotations."""
     fields: dict[str, Any] = {}
     for base in reversed(kind.__mro__):
         fields.update(own_annotations(base))
@@ -47,9 +47,9 @@ def attributes(kind: type) -> dict[str, Any]:
 
 
 def setting(entity: Any, key: str) -> Any:
-    """`entity["some.key"]`: what holds for a node or topic, what is written for the others.
+    """Return the effective setting of a node or topic, or the explicit one of other entities.
 
-    None where the entity has no settings.
+    Returns None if the entity has no settings.
     """
     if hasattr(entity, "software"):
         return _effective()(entity, key)
@@ -75,7 +75,7 @@ def _topic_setting() -> Callable[[Any, str], Any]:
 
 
 def is_set(entity: Any, key: str) -> Any:
-    """Whether `key` of `entity` is set explicitly: True, False or an unknown Value."""
+    """Return whether a setting is explicit: True, False or an unknown Value."""
     from kafkalint.model.facts.settings import effective_settings
 
     if key in entity.settings:
@@ -87,7 +87,7 @@ def is_set(entity: Any, key: str) -> Any:
 
 
 def place(entity: Any) -> Any:
-    """The origin that stands for a thing of the model itself; None for anything else."""
+    """Return the origin of a model entity, or None for other data."""
     kind = type(entity)
     if kind in _PLAIN or kind is Value or kind is dict:
         return None

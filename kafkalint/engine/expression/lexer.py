@@ -48,7 +48,7 @@ class Token(NamedTuple):
 
 
 def tokens(text: str) -> list[Token]:
-    """All tokens of `text`, the last one of kind "end". Raises ExpressionError."""
+    """Split an expression into tokens, ending with one of kind "end". Raises ExpressionError."""
     if len(text) > MAX_LENGTH:
         raise ExpressionError(f"longer than {MAX_LENGTH} characters", 0)
     result: list[Token] = []

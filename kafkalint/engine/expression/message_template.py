@@ -35,7 +35,7 @@ _NAMES = ("name", "owner", "service")
 _PHRASE = regex(r"[a-z]+(?: [a-z]{2,})+")
 """Words of a sentence rather than a name: "transactions fail"."""
 _NOUN = regex(r"(?i)\b(?:(?:controller |TLS )?listener|topic|group|connector) \Z")
-"""What may stand before a name, and before several with an s."""
+"""Matches a noun that takes the plural before a list of names."""
 
 
 class Template:
@@ -80,9 +80,9 @@ class Template:
         self.pieces.append(text[position:])
 
     def render(self, environments: Sequence[Environment]) -> str:
-        """The text for one subject, or for several that share a finding.
+        """Render the text for the subjects of a finding, listing the values that differ.
 
-        Their values are listed: below each other where one has a line of a block to itself.
+        A placeholder that is alone on its line lists one value per line.
         """
         if len(environments) == 1:
             only = environments[0]
@@ -112,7 +112,7 @@ class Template:
         return quoted_name(text, self._names[shown]) if shown in self._names else text
 
     def values(self, environment: Environment) -> tuple[str, ...]:
-        """What the placeholders are filled in with for one subject."""
+        """Return the text of each placeholder for one subject."""
         return tuple(piece(environment) for piece in self.pieces if not isinstance(piece, str))
 
     def _listed(self, shown: _Placeholder, environments: Sequence[Environment]) -> str:
@@ -157,7 +157,7 @@ def _plural(match: re.Match[str]) -> str:
 
 
 def _is_series(texts: Sequence[str]) -> bool:
-    """Whether these are three names or more that count up: "kafka-0", "kafka-1", "kafka-2"."""
+    """Return whether there are three or more consecutive names: kafka-0, kafka-1, kafka-2."""
     stem = texts[0].rstrip(_DIGITS) if len(texts) > 2 else ""
     number = texts[0][len(stem) :] if any(map(str.isalpha, stem)) else ""
     if not 0 < len(number) < 10:
@@ -166,7 +166,7 @@ def _is_series(texts: Sequence[str]) -> bool:
 
 
 def _is_one_of_several(listed: str) -> bool:
-    """Whether these are one thing of a series: "log.dirs of broker 1 to broker 3"."""
+    """Return whether a list is grammatically singular: "log.dirs of broker 1 to broker 3"."""
     return " of " in listed and ", " not in listed
 
 
@@ -187,27 +187,27 @@ class _Placeholder:
             raw = tree.raw
             self.text = lambda environment: show(raw(environment))
         else:
-            self.text = lambda environment: _worked_out(expression, environment)
+            self.text = lambda environment: _evaluated(expression, environment)
             self._evidence = expression.evidence
 
     def __call__(self, environment: Environment) -> str:
         return self.hidden(self.text(environment), environment)
 
     def hidden(self, text: str, environment: Environment) -> str:
-        """The `text` that it gave for a subject, or what stands for a secret."""
+        """Return the escaped text, or the redaction marker if it derives from a secret."""
         text = visible(text) if self.is_inline else text
         if self._evidence is None or text in ("?", "not set"):
             return text
         return HIDDEN if self._evidence(environment).sensitive else text
 
 
-def _worked_out(expression: Expression, environment: Environment) -> str:
+def _evaluated(expression: Expression, environment: Environment) -> str:
     allow_work(environment)
     return show(expression.run(environment))
 
 
 def _is_path(tree: Tree) -> bool:
-    """Just a field or setting: it shows that one value, and no evidence has to be sought."""
+    """Return whether an expression only accesses a field or a setting."""
     while not isinstance(tree, Name):
         if isinstance(tree, Index) and not isinstance(tree.key, Literal):
             return False

@@ -27,7 +27,7 @@ DIVIDED_BY_ZERO = unknown("a division by zero")
 
 
 def not_known(*operands: Any) -> Value[Any]:
-    """The first unknown operand, else "not set" for an absent one."""
+    """Return the first unknown operand, or an unknown "not set" for an absent one."""
     for operand in operands:
         if type(operand) is Value and operand.provenance is not _ABSENT:
             return operand
@@ -35,19 +35,19 @@ def not_known(*operands: Any) -> Value[Any]:
 
 
 def plain(element: Any) -> Any:
-    """The data of a known Value; anything else as it is. Lists may hold Values."""
+    """Unwrap a known Value; return anything else unchanged."""
     if type(element) is Value and element.provenance not in _NOT_KNOWN:
         return element.data
     return element
 
 
 def missing(operand: Any) -> bool:
-    """A null, or a Value that is absent."""
+    """Return whether an operand is null or absent."""
     return operand is None or (type(operand) is Value and operand.provenance is _ABSENT)
 
 
 def type_name(data: Any) -> str:
-    """The name of the data's type in the language."""
+    """Return the CEL name of the data's type."""
     kind = type(data)
     names = {int: "int", float: "double", str: "string", bool: "bool", type(None): "null"}
     if kind in names:
@@ -58,13 +58,13 @@ def type_name(data: Any) -> str:
 
 
 def mismatch(sign: str, *operands: Any) -> Value[Any]:
-    """The unknown that stands for "no matching overload"."""
+    """Return the unknown result for operands of the wrong type."""
     kinds = " and ".join(type_name(operand) for operand in operands)
     return unknown(f"'{sign}' does not work on {kinds}")
 
 
 def equal(left: Any, right: Any) -> Any:
-    """`left == right`: True, False, or an unknown Value. Absent equals null, and nothing else."""
+    """Evaluate `==` to True, False or an unknown Value. Absent equals only null."""
     kind = type(left)
     if kind is type(right) and kind in (str, int, bool, float):
         return left == right
@@ -103,12 +103,13 @@ def _equal_lists(left: tuple[Any, ...], right: tuple[Any, ...]) -> Any:
 
 
 def unequal(left: Any, right: Any) -> Any:
+    """Evaluate `!=` to True, False or an unknown Value."""
     same = equal(left, right)
     return not same if type(same) is bool else same
 
 
 def contains(item: Any, items: Any) -> Any:
-    """`item in items`: an element of a list, a key of a map."""
+    """Evaluate `in` for the elements of a list or the keys of a map."""
     if type(items) is Value or _is_unknown(item):
         return not_known(items, item)
     if type(items) is dict:
@@ -158,6 +159,7 @@ def _arithmetic(
 
 
 def add(left: Any, right: Any) -> Any:
+    """Evaluate `+` for numbers, strings and lists."""
     if type(left) is str and type(right) is str:
         return left + right
     if type(left) in _SEQUENCES and type(right) in _SEQUENCES:
@@ -166,7 +168,7 @@ def add(left: Any, right: Any) -> Any:
 
 
 def _divide(left: int, right: int) -> Any:
-    """Truncates toward zero."""
+    """Divide, truncating toward zero."""
     if right == 0:
         return DIVIDED_BY_ZERO
     quotient = abs(left) // abs(right)
@@ -174,7 +176,7 @@ def _divide(left: int, right: int) -> Any:
 
 
 def _remainder(left: int, right: int) -> Any:
-    """Has the sign of `left`; overflows where the division does."""
+    """Return the remainder with the sign of `left`; it overflows if the division does."""
     if right == 0:
         return DIVIDED_BY_ZERO
     if left == _LOWEST and right == -1:
@@ -192,7 +194,7 @@ def _divide_doubles(left: float, right: float) -> float:
 
 
 def negate(operand: Any) -> Any:
-    """`-operand`."""
+    """Evaluate unary `-`."""
     if type(operand) is int:
         return -operand if operand != _LOWEST else OVERFLOW
     if type(operand) is float:
@@ -201,14 +203,14 @@ def negate(operand: Any) -> Any:
 
 
 def inverse(operand: Any) -> Any:
-    """`!operand`."""
+    """Evaluate `!`."""
     if type(operand) is bool:
         return not operand
     return not_known(operand) if type(operand) is Value else mismatch("!", operand)
 
 
 def element(items: Any, key: Any) -> Any:
-    """`items[key]` of a list (by position) or a map (absent where the key is not there)."""
+    """Evaluate `items[key]` for a list or map. A missing key is absent."""
     if type(items) is Value or type(key) is Value:
         return not_known(items, key)
     if type(items) is dict:

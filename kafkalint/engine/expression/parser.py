@@ -30,7 +30,7 @@ _BINDING = {
 
 
 def parse(text: str) -> syntax.Tree:
-    """The tree of `text`. Raises ExpressionError with the place of the first mistake."""
+    """Parse an expression. Raises ExpressionError at the first syntax error."""
     parser = _Parser(text)
     tree = parser.expression()
     parser.expect("end", "an operator or the end")
@@ -79,7 +79,7 @@ class _Parser:
             raise ExpressionError(f"nested deeper than {MAX_DEPTH} levels", self._token.start)
 
     def _operation(self, loosest: int = 1) -> syntax.Tree:
-        """Operands and the operators between them that bind at least as tightly as `loosest`."""
+        """Parse binary operations with a precedence of at least `loosest`."""
         left = self._unary()
         while (binding := _BINDING.get(self._token.kind, 0)) >= loosest:
             sign = self._advance().kind
@@ -108,7 +108,7 @@ class _Parser:
         return operand
 
     def _signed(self, operators: list[Token]) -> syntax.Tree:
-        """A minus directly before a number belongs to the number, which may be -2^63."""
+        """Parse a negative number as one literal, so that -2^63 does not overflow."""
         token = self._token
         if token.kind == "literal" and type(token.value) in (int, float):
             sign = operators.pop()

@@ -43,16 +43,18 @@ _PLAIN |= {type(None): NULL, object: ANY}
 
 
 def list_of(item: Type) -> Type:
+    """Return the type of a list with elements of type `item`."""
     return Type("list", (item,))
 
 
 def of_thing(kind: type) -> Type:
+    """Return the type of instances of a model class."""
     return Type("thing", (), kind)
 
 
 @cache
 def fields(kind: type) -> dict[str, Type]:
-    """Everything that can be read from an instance of `kind`: attributes, properties, facts."""
+    """Return the types of the attributes, properties and facts of a class."""
     types = {
         name: read(annotation, _home(kind, name))
         for name, annotation in field_access.attributes(kind).items()
@@ -65,7 +67,7 @@ def fields(kind: type) -> dict[str, Type]:
 
 
 def _home(kind: type, name: str) -> dict[str, Any]:
-    """The globals of the module in which the attribute is annotated."""
+    """Return the globals of the module that annotates an attribute."""
     for base in kind.__mro__:
         if name in field_access.own_annotations(base) or name in vars(base):
             return vars(sys.modules[base.__module__])
@@ -73,7 +75,7 @@ def _home(kind: type, name: str) -> dict[str, Any]:
 
 
 def subject_type(kind: str) -> Type | None:
-    """The type of the subjects of a kind; None where there is no such kind."""
+    """Return the type of a kind of subject, or None if the kind is unknown."""
     function = facts.SUBJECTS.get(kind)
     if function is None:
         return None
@@ -82,12 +84,12 @@ def subject_type(kind: str) -> Type | None:
 
 
 def read(annotation: Any, home: dict[str, Any]) -> Type:
-    """The type that an annotation means; `home` holds the names of its module."""
+    """Convert a Python annotation to a type, resolving names in the globals `home`."""
     return _read(eval(annotation, {}, _Names(home)) if isinstance(annotation, str) else annotation)
 
 
 class _Names(dict[str, Any]):
-    """The names of a module, in which those that it imports for typing only are missing."""
+    """A module's globals, extended by the entities that it imports only for type checking."""
 
     def __missing__(self, name: str) -> Any:
         waiting: list[type] = [Entity]
@@ -100,9 +102,8 @@ class _Names(dict[str, Any]):
 
 
 def _read(annotation: Any) -> Type:
-    """ "Value[tuple[str, ...]]", "Container | None", "dict[str, Value[str]]"."""
     kind = get_origin(annotation) or annotation
-    inner = [_read(each) for each in get_args(annotation) if each is not ...]
+    inner = [_read(argument) for argument in get_args(annotation) if argument is not ...]
     if kind in (Union, UnionType):
         some = [choice for choice in inner if choice is not NULL]
         return some[0] if len(some) == 1 else ANY
