@@ -8,7 +8,7 @@ theme:
     - {media: "(prefers-color-scheme: light)", scheme: default}
     - {media: "(prefers-color-scheme: dark)", scheme: slate}
 hooks: [maintenance/rule_pages.py]
-markdown_extensions: [admonition, toc, pymdownx.superfences, pymdownx.highlight]
+markdown_extensions: [admonition, toc, pymdownx.superfences, pymdownx.highlight, pymdownx.snippets]
 nav:
   - Five minutes: index.md
   - Requirements: requirements.md
