@@ -117,7 +117,7 @@ def test_one_listener_on_localhost_beside_another_is_for_this_machine() -> None:
     assert problem(node) == ""
 
 
-def test_what_works_on_one_machine_alone_is_told_from_what_never_works() -> None:
+def test_local_only_address_is_distinguished_from_unusable_address() -> None:
     local = in_container("kafka", "A://:1", "A://localhost:1", ports=((1, 1),))
     compose(local)
     assert problem(local) == "local-only A"
@@ -299,7 +299,7 @@ def test_a_default_is_there_to_be_overridden() -> None:
     assert problem(node) == ""
 
 
-def test_a_value_from_an_env_file_is_no_default() -> None:
+def test_env_file_value_is_not_a_default() -> None:
     node = in_container("kafka", "A://:9092", default_of_a_variable(".env"), ports=((9092, 9092),))
     compose(node)
     assert "local-only" in problem(node)

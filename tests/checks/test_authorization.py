@@ -52,7 +52,9 @@ def guarded(**settings: str) -> Node:
         ("SSL", {"ssl.client.auth": "required"}, True),
     ],
 )
-def test_who_is_asked_for_credentials(listener: str, settings: dict[str, str], asks: bool) -> None:
+def test_detects_listeners_that_require_credentials(
+    listener: str, settings: dict[str, str], asks: bool
+) -> None:
     node = broker(listeners=f"{listener}://:1", **settings)
     assert requires_authentication(listeners(node)[0]).data is asks
     assert accepts_anonymous_clients(node).data is not asks
@@ -74,7 +76,7 @@ def test_who_is_asked_for_credentials(listener: str, settings: dict[str, str], a
         ),
     ],
 )
-def test_who_reads_that_certificates_are_required(
+def test_detects_where_required_client_certificates_apply(
     names: str, settings: dict[str, str], ignored: bool
 ) -> None:
     assert ignores_client_auth(broker(listeners=names, **settings)).data is ignored
@@ -90,7 +92,7 @@ def test_a_cluster_authorizes_where_one_of_its_nodes_does() -> None:
 @pytest.mark.parametrize(
     ("text", "open_"), [("true", True), ("TRUE ", True), ("false", False), ("1", False)]
 )
-def test_what_no_acl_names_is_open_or_closed(text: str, open_: bool) -> None:
+def test_default_access_to_resources_without_acls(text: str, open_: bool) -> None:
     assert allows_everyone(guarded(allow__everyone__if__no__acl__found=text)).data is open_
     assert allows_everyone(guarded()).data is False
 
@@ -113,7 +115,7 @@ def test_super_users_are_split_as_kafka_splits_them() -> None:
         ("User:a;User:b;User:c;User:d;User:e", ""),
     ],
 )
-def test_what_is_wrong_with_super_users(users: str, problem: str) -> None:
+def test_reports_invalid_super_users(users: str, problem: str) -> None:
     assert super_user_list(guarded(super__users=users)).codes == problem.split()
 
 
@@ -126,7 +128,9 @@ def test_what_is_wrong_with_super_users(users: str, problem: str) -> None:
         ({"authorizer.class.name": ACL, "super.users": "User:ANONYMOUS"}, False),
     ],
 )
-def test_whether_those_that_nobody_knows_are_denied(settings: dict[str, str], denied: bool) -> None:
+def test_detects_whether_anonymous_clients_are_denied(
+    settings: dict[str, str], denied: bool
+) -> None:
     assert denies_anonymous(broker(**settings)).data is denied
 
 
@@ -178,7 +182,7 @@ MTLS = {"listeners": "SSL://:1", "security.inter.broker.protocol": "SSL"}
         (SASL, "User:broker"),
     ],
 )
-def test_who_a_broker_is_to_other_brokers(settings: dict[str, str], principal: str) -> None:
+def test_resolves_inter_broker_principal(settings: dict[str, str], principal: str) -> None:
     assert broker_principal(broker(**settings)).data == principal
 
 
@@ -191,7 +195,7 @@ def test_who_a_broker_is_to_other_brokers(settings: dict[str, str], principal: s
         {"listeners": "A://:1"},
     ],
 )
-def test_who_a_broker_is_may_stand_elsewhere(settings: dict[str, str]) -> None:
+def test_inter_broker_principal_may_be_defined_elsewhere(settings: dict[str, str]) -> None:
     assert broker_principal(broker(**settings)).is_unknown
 
 
@@ -203,7 +207,7 @@ def test_a_broker_may_replicate_as_a_super_user() -> None:
     assert broker_access(guarded(**asking)).unknown
 
 
-def test_in_kraft_nobody_can_add_the_acl_that_a_broker_lacks() -> None:
+def test_missing_broker_acl_cannot_be_added_in_kraft() -> None:
     node = kafka(
         process__roles="broker",
         authorizer__class__name=STANDARD,

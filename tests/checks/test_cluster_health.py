@@ -84,7 +84,7 @@ def affecting(*placement: Partition, down: tuple[int, ...] = ()) -> list[str]:
 
 
 class TestPartitions:
-    def test_each_is_told_apart(self) -> None:
+    def test_partition_problems_are_distinguished(self) -> None:
         topic = orders(WELL, LAGS, REFUSES, OFFLINE)
 
         assert partition_state.offline_partitions(topic).data == (3,)
@@ -107,10 +107,10 @@ class TestPartitions:
     def test_a_disk_that_is_gone_excuses_them_too(self) -> None:
         assert affecting(LAGS._replace(offline=(3,))) == []
 
-    def test_what_is_being_copied_is_not_awaited(self) -> None:
+    def test_replicas_being_added_are_not_expected_in_sync(self) -> None:
         assert affecting(LAGS._replace(reassigning=True, adding=(3,))) == []
 
-    def test_what_lags_lags_whatever_is_required(self) -> None:
+    def test_lagging_replicas_are_reported_regardless_of_min_isr(self) -> None:
         hidden: Value[str] = unknown("may not be read", HERE)
 
         assert problems(LAGS, OFFLINE, min_isr=hidden)["lagging"].data == ("orders",)
@@ -143,12 +143,12 @@ class TestRacks:
             "count": 1,
         }
 
-    def test_what_a_reassignment_takes_away_does_not_count(self) -> None:
+    def test_replicas_being_removed_are_ignored(self) -> None:
         part = Partition(0, 1, (1, 4, 2, 3), (1, 2, 3), removing=(4,))
 
         assert partition_state.partitions_sharing_racks(orders(part)).data == ()
 
-    def test_where_the_replicas_are_decides_what_a_rack_takes(self) -> None:
+    def test_rack_loss_depends_on_replica_placement(self) -> None:
         spread, crowded = orders(WELL), orders(Partition(0, 1, (1, 4, 2), (1, 4, 2)))
 
         assert failure_outcomes.writes_survive_zone_loss(spread).data is True
@@ -196,10 +196,10 @@ class TestVoters:
             (member(99.0, leads=True), []),
         ],
     )
-    def test_who_does_not_keep_up(self, voter: Member, codes: list[str]) -> None:
+    def test_detects_lagging_voters(self, voter: Member, codes: list[str]) -> None:
         assert voter_state(voter).codes == codes
 
-    def test_before_kafka_tells_times_records_do(self) -> None:
+    def test_voter_lag_uses_offsets_without_timestamps(self) -> None:
         older = unknown("this version of Kafka does not tell", HERE)
 
         assert running_cluster.is_lagging(member(older, lag=known(0, HERE))).data is False
@@ -223,7 +223,7 @@ class TestGroups:
             (10_000, None, True),
         ],
     )
-    def test_how_much_is_much_depends_on_the_topic(
+    def test_lag_threshold_depends_on_the_topic(
         self, lag: int, written: int | None, is_so: bool
     ) -> None:
         group = ConsumerGroup(
@@ -234,7 +234,7 @@ class TestGroups:
         )
         assert consumer_groups.is_far_behind(group).data is is_so
 
-    def test_one_that_was_seen_to_fall_back_is_behind(self) -> None:
+    def test_group_with_growing_lag_is_behind(self) -> None:
         group = ConsumerGroup("g", HERE, lag={"orders": known(5, HERE)}, growing=known(True, HERE))
         assert consumer_groups.is_far_behind(group).data is True
 
@@ -251,7 +251,7 @@ class TestGroups:
 
 
 class TestWork:
-    def test_what_a_broker_should_lead_and_does_not(self) -> None:
+    def test_counts_lost_preferred_leaderships(self) -> None:
         strayed = Partition(0, 2, (1, 2, 3), (1, 2, 3))
         missing = Partition(1, 2, (1, 2, 3), (2, 3))
         found = cluster(strayed, missing, WELL)
@@ -275,7 +275,7 @@ class TestWork:
         ("size", "text"),
         [(0, "0 bytes"), (1023, "1023 bytes"), (1536, "1.5 KiB"), (5 * 1024**4, "5.0 TiB")],
     )
-    def test_sizes_are_said_as_people_do(self, size: int, text: str) -> None:
+    def test_sizes_are_human_readable(self, size: int, text: str) -> None:
         assert shown_bytes(size) == text
 
 

@@ -38,7 +38,7 @@ def test_a_default_is_a_side_too() -> None:
     assert values_by_broker(found) == [("4000000", "kafka-1"), ("1048588", "kafka-2")]
 
 
-def test_the_default_written_out_is_no_difference() -> None:
+def test_explicit_default_is_not_a_mismatch() -> None:
     assert not [*config_mismatches(of({"num__partitions": "1"}, {}))]
 
 
@@ -52,7 +52,7 @@ def test_retention_is_compared_whatever_its_unit() -> None:
     assert values_by_broker(found) == [("86400000", "kafka-1"), ("604800000", "kafka-2")]
 
 
-def test_order_is_no_difference() -> None:
+def test_list_order_is_ignored() -> None:
     users = [{"super__users": "User:a;User:b"}, {"super__users": "User:b; User:a"}]
     names = [{"sasl__enabled__mechanisms": "PLAIN,GSSAPI"}] * 2
     assert not [
@@ -60,7 +60,7 @@ def test_order_is_no_difference() -> None:
     ]
 
 
-def test_what_belongs_to_a_node() -> None:
+def test_node_specific_settings_are_ignored() -> None:
     assert not [
         *config_mismatches(
             of({"broker__rack": "a", "num__io__threads": "4"}, {"broker__rack": "b"})
@@ -68,7 +68,7 @@ def test_what_belongs_to_a_node() -> None:
     ]
 
 
-def test_what_is_not_known_says_nothing() -> None:
+def test_unknown_values_are_ignored() -> None:
     assert not [*config_mismatches(of({"num__partitions": "${N}"}, {"num__partitions": "3"}))]
 
 
@@ -103,11 +103,11 @@ def test_value_of_most_brokers_or_the_only_written_one_is_common() -> None:
     assert common_value(undecided).is_absent
 
 
-def test_min_isr_that_would_stop_all_writes_is_no_common_value() -> None:
+def test_min_isr_that_blocks_writes_is_not_proposed() -> None:
     [found] = config_mismatches(of({"min__insync__replicas": "2"}, {}))
     assert common_value(found).is_absent
 
 
-def test_who_may_connect_is_not_taken_from_other_brokers() -> None:
+def test_access_settings_are_not_copied_from_other_brokers() -> None:
     [found] = config_mismatches(of({"super__users": "User:a"}, {}))
     assert common_value(found).is_absent

@@ -40,7 +40,7 @@ def test_two_of_four_protocols_have_tls(protocol: str, encrypted: bool) -> None:
     assert uses_tls(tls(protocol)).data is encrypted
 
 
-def test_what_is_no_protocol_is_unknown() -> None:
+def test_invalid_protocol_is_unknown() -> None:
     value = uses_tls(tls("A", listener__security__protocol__map="A:TLS"))
     assert value.reason == "TLS is not a security protocol"
 
@@ -76,7 +76,7 @@ def test_ciphers_that_are_broken(suite: str) -> None:
 
 
 @pytest.mark.parametrize(("version", "weak"), [("2.4", True), ("2.5", False), ("4.1", False)])
-def test_what_kafka_accepts_by_default(version: str, weak: bool) -> None:
+def test_default_tls_settings_follow_kafka(version: str, weak: bool) -> None:
     node = kafka(version=version, zookeeper__connect="zk:2181", listeners="SSL://:9093")
     assert bool(weak_tls(only(node)).data) is weak
 
@@ -86,7 +86,7 @@ def test_a_listeners_own_list_wins() -> None:
     assert weak_tls(tls(**own)).data == ()
 
 
-def test_a_weak_version_is_told_even_where_ciphers_are_unknown() -> None:
+def test_weak_version_is_reported_with_unknown_ciphers() -> None:
     found = weak_tls(tls(ssl__enabled__protocols="TLSv1", ssl__cipher__suites="${SUITES}"))
     assert found.data == ("TLSv1",)
     assert weak_tls(tls(ssl__cipher__suites="${SUITES}")).is_unknown
@@ -104,7 +104,7 @@ def test_a_weak_version_is_told_even_where_ciphers_are_unknown() -> None:
         ("PLAINTEXT", {"ssl.client.auth": "required"}, "none"),
     ],
 )
-def test_whether_clients_have_to_show_a_certificate(
+def test_detects_required_client_certificates(
     name: str, settings: dict[str, str], wanted: str
 ) -> None:
     assert client_auth(tls(name, **settings)).data == wanted

@@ -148,11 +148,11 @@ def test_no_variable_of_bitnamis_can_hold_a_dash() -> None:
 
 
 @pytest.mark.parametrize(("text", "harmless"), [("1", True), ("2", False), ("${N}", False)])
-def test_what_is_lost_may_be_what_holds_anyway(text: str, harmless: bool) -> None:
+def test_discarded_value_may_equal_the_effective_value(text: str, harmless: bool) -> None:
     assert is_harmless(only(BITNAMI, "KAFKA_MIN_INSYNC_REPLICAS", text)) is harmless
 
 
-def test_where_the_version_is_not_known_any_supported_one_may_know_the_key() -> None:
+def test_unknown_version_accepts_keys_of_any_supported_version() -> None:
     node = kafka(BITNAMI, version="", KAFKA_SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR="2")
     (variable,) = environment_variables(node)
     assert variable_mapping(variable).problems
@@ -191,7 +191,7 @@ def test_a_mounted_file_beats_variables_that_say_something_else() -> None:
     assert found[1].problems[0].origins[0] == HERE
 
 
-def test_what_cannot_be_compared_is_open() -> None:
+def test_incomparable_values_are_unknown() -> None:
     (found,) = beside_a_file({"num.partitions": "3"}, KAFKA_CFG_NUM_PARTITIONS="3")
     assert found == CheckResult()
     node = kafka(BITNAMI, KAFKA_CFG_NUM_PARTITIONS="3")
@@ -234,7 +234,7 @@ def test_what_cannot_be_compared_is_open() -> None:
         ),
     ],
 )
-def test_what_the_apache_image_loses(variables: dict[str, str], lost: tuple[str, ...]) -> None:
+def test_apache_image_discards_defaults(variables: dict[str, str], lost: tuple[str, ...]) -> None:
     assert missing_essentials(kafka(APACHE, **variables)).data == lost
 
 

@@ -40,7 +40,7 @@ def setting(version: str = "4.1", partial: str = "", **settings: str) -> Setting
 
 
 class TestWhichSettings:
-    def test_those_that_fit_are_not_asked_about(self) -> None:
+    def test_valid_settings_are_skipped(self) -> None:
         plain = {"num__partitions": "3", "log__retention__hours": "168", "broker__rack": "a"}
         assert invalid_settings(node(**plain)) == ()
 
@@ -64,13 +64,13 @@ class TestWhichSettings:
             "log.retention.ms",
         ]
 
-    def test_what_an_image_writes_is_its_own_matter(self) -> None:
+    def test_image_generated_settings_are_skipped(self) -> None:
         made = node(num__partitions="three")
         value = made.settings["num.partitions"]
         made.settings["num.partitions"] = Value("three", value.origins, Provenance.IMAGE)
         assert invalid_settings(made) == ()
 
-    def test_what_a_platform_does_not_tell_is_not_written(self) -> None:
+    def test_undisclosed_platform_settings_are_not_explicit(self) -> None:
         made = node()
         made.settings["num.partitions"] = unknown("nobody documents it", made.anchor)
         reason = "MSK's default of min.insync.replicas depends on the number of zones"
@@ -99,7 +99,7 @@ class TestKeysThatTheVersionDoesNotHave:
         assert successor(gone).startswith("log.message.timestamp.before.max.ms and")
         assert not is_harmless_leftover(gone)
 
-    def test_gone_and_what_took_its_place_is_set(self) -> None:
+    def test_removed_key_with_replacement_set(self) -> None:
         old = setting(
             "3.5",
             advertised__host__name="k1",
@@ -108,13 +108,13 @@ class TestKeysThatTheVersionDoesNotHave:
         assert missing_in_version(old).codes
         assert is_harmless_leftover(old)
 
-    def test_not_yet_there(self) -> None:
+    def test_key_from_a_newer_version(self) -> None:
         early = setting("3.5", log__message__timestamp__before__max__ms="1")
         assert missing_in_version(early).codes == ["too-new"]
         assert missing_in_version(early).problems[0].values["since"] == "3.6"
         assert successor(early) == "log.message.timestamp.difference.max.ms"
 
-    def test_an_unknown_version_is_none_that_is_too_old(self) -> None:
+    def test_unknown_version_is_not_treated_as_too_old(self) -> None:
         assert (
             missing_in_version(setting("", log__message__timestamp__before__max__ms="1"))
             == CheckResult()
@@ -193,7 +193,7 @@ class TestKeysThatNobodyHas:
 
 
 class TestValues:
-    def test_what_kafka_refuses(self) -> None:
+    def test_reports_values_that_kafka_rejects(self) -> None:
         odd = setting(min__insync__replicas="2 # of three")
         assert invalid_value(odd).codes == ["trailing-comment"]
         assert invalid_value(odd).problems[0].values["intended"] == "2"
@@ -223,7 +223,7 @@ class TestValues:
     def test_a_word_for_a_script_to_replace(self, key: str, text: str, is_token: bool) -> None:
         assert bool(invalid_value(setting(**{key: text})).unknown) is is_token
 
-    def test_it_depends_on_the_version(self) -> None:
+    def test_validity_depends_on_the_version(self) -> None:
         assert invalid_value(setting("", log__segment__bytes="1000")).unknown
         assert invalid_value(setting("", log__segment__bytes="10")).codes
 
@@ -252,6 +252,6 @@ class TestValuesTogether:
             == CheckResult()
         )
 
-    def test_what_is_left_out_of_a_part_is_taken_to_fit(self) -> None:
+    def test_omitted_values_of_partial_config_are_assumed_valid(self) -> None:
         part = setting(partial="an overlay without its base", replica__lag__time__max__ms="10")
         assert invalid_value(part) == CheckResult()

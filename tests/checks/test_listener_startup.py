@@ -64,14 +64,14 @@ def test_listeners_by_themselves(listeners: str, problem: str) -> None:
     assert outcome(listener_config(broker(listeners=listeners))) == problem
 
 
-def test_a_protocol_is_one_of_four() -> None:
+def test_only_four_security_protocols_are_valid() -> None:
     node = broker(listeners="A://:9092", **{MAP: "A:TLS"})
     (found,) = listener_config(node).problems
     assert (found.code, found.item, found.values) == ("protocol-invalid", "A", {"protocol": "TLS"})
     assert found.origins == node.settings["listener.security.protocol.map"].origins
 
 
-def test_what_is_advertised_is_listened_on() -> None:
+def test_advertised_listener_must_be_bound() -> None:
     node = broker(listeners="SSL://:9092", advertised__listeners="PLAINTEXT://kafka:9092")
     assert outcome(listener_config(node)) == "listener-not-opened PLAINTEXT"
 

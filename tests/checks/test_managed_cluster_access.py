@@ -26,7 +26,7 @@ class TestPolicies:
         assert wildcards(grant(action)).codes == ["broad-access"]
 
     @pytest.mark.parametrize("action", ["kafka-cluster:Connect", "kafka-cluster:DescribeTopic"])
-    def test_what_gives_nothing_away(self, action: str) -> None:
+    def test_restrictive_policies_are_accepted(self, action: str) -> None:
         assert wildcards(grant(action)) == CheckResult()
 
     def test_the_control_plane_has_no_other_resource(self) -> None:
@@ -116,7 +116,7 @@ class TestFirewalls:
         )
         assert exposes_brokers(rule).data is is_open
 
-    def test_whether_there_is_a_zookeeper_may_not_be_known(self) -> None:
+    def test_zookeeper_presence_may_be_unknown(self) -> None:
         port, of_unknown = known(2181), unknown("var.version has no value")
         rule = Ingress(
             "i", HERE, range=known("::/0"), from_port=port, to_port=port, zookeeper=of_unknown

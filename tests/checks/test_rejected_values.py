@@ -111,7 +111,7 @@ class TestListeners:
 
 
 class TestTheControlPlane:
-    def test_not_in_kraft(self) -> None:
+    def test_control_plane_listener_is_rejected_in_kraft(self) -> None:
         node = combined("3.9", control__plane__listener__name="CONTROLLER")
         assert "control-plane-in-kraft" in outcome(listener_config(node))
 
@@ -161,7 +161,7 @@ class TestTheQuorum:
         cluster(node)
         assert outcome(quorum_config(node)) == "voters-missing"
 
-    def test_no_voters_in_a_part_that_is_no_nodes_own(self) -> None:
+    def test_missing_voters_in_a_shared_config_fragment(self) -> None:
         node = kafka(version="4.1", process__roles="broker")
         cluster(node)
         unknown = quorum_config(node).unknown
@@ -209,7 +209,7 @@ class TestIdsOfZooKeeper:
         node = broker_of_zookeeper(broker__id=number)
         assert ("id-reserved" in outcome(unique_node_id(node))) is refuses
 
-    def test_where_none_are_given_out(self) -> None:
+    def test_id_generation_disabled(self) -> None:
         node = broker_of_zookeeper(broker__id="1001", broker__id__generation__enable="false")
         assert outcome(unique_node_id(node)) == ""
 

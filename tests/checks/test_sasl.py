@@ -72,7 +72,7 @@ def test_users_are_unknown_where_the_jaas_configuration_is_filled_in() -> None:
     assert lists_users_in_jaas(only(node)).is_unknown
 
 
-def test_with_a_handler_of_ones_own_nobody_asks_the_jaas_configuration() -> None:
+def test_custom_callback_handler_bypasses_jaas_config() -> None:
     node = broker(
         **{
             f"{PREFIX}.plain.sasl.jaas.config": f'{PLAIN} user_a="b";',
@@ -95,7 +95,7 @@ def test_a_jaas_file_with_options_after_the_semicolon_cannot_be_read() -> None:
     assert problem.codes == ["jaas-invalid"]
 
 
-def test_nothing_of_a_secret_is_in_what_follows_from_it() -> None:
+def test_derived_values_contain_no_secret() -> None:
     node = broker(**{f"{PREFIX}.plain.sasl.jaas.config": f'{PLAIN} user_a="b";'})
     value = lists_users_in_jaas(only(node))
     assert not value.sensitive
@@ -143,7 +143,7 @@ def test_every_mechanism_needs_a_login() -> None:
     assert problem.values["key"] == "listener.name.sasl_ssl.plain.sasl.jaas.config"
 
 
-def test_outside_a_container_a_jaas_file_may_be_named_where_nobody_sees_it() -> None:
+def test_jaas_file_outside_containers_may_be_configured_elsewhere() -> None:
     problem = sasl_config(only(broker(sasl__mechanism__inter__broker__protocol="PLAIN")))
     assert problem.unknown.reason == "Java's options are not known and may name a JAAS file"
 

@@ -61,7 +61,9 @@ def test_an_open_number_of_copies() -> None:
         ({"advertised.listeners": "PLAINTEXT://:9092"}, ()),
     ],
 )
-def test_what_copies_share(settings: dict[str, str], shared: tuple[str, ...]) -> None:
+def test_detects_values_shared_by_replicas(
+    settings: dict[str, str], shared: tuple[str, ...]
+) -> None:
     copied = node(settings={"zookeeper.connect": "zk:2181", **settings})
     deployed(copied)
     assert tuple(identical_replicas(copied).codes) == shared
@@ -156,7 +158,7 @@ def test_volumes_that_may_be_anywhere(held: Mount) -> None:
     assert unpinned_volume(placed).unknown
 
 
-def test_what_is_mounted_may_be_data_where_the_directory_is_not_known() -> None:
+def test_mount_may_hold_data_when_log_directory_is_unknown() -> None:
     placed = node("example/kafka", {}, partial="the image is unknown", mounts=(DATA,))
     deployed(placed, platform="swarm")
     assert unpinned_volume(placed).unknown
@@ -180,7 +182,7 @@ def lost(*keys: str, **options: object) -> Node:
         (("mem_limit",), False),
     ],
 )
-def test_what_is_lost_matters_or_not(keys: tuple[str, ...], little: bool) -> None:
+def test_ignored_options_are_classified_by_impact(keys: tuple[str, ...], little: bool) -> None:
     assert works_without_unsupported_options(lost(*keys)) is little
 
 
@@ -190,7 +192,7 @@ def test_some_options_are_refused() -> None:
     assert rejected_options(service) == ("mem_limit",)
 
 
-def test_a_container_name_matters_where_somebody_uses_it() -> None:
+def test_container_name_matters_only_when_referenced() -> None:
     client = related_service(
         "confluentinc/cp-kafka-connect",
         "connect",

@@ -34,7 +34,7 @@ def said(version: str = "4.1", **settings: str) -> CheckResult:
         ({"remote__storage__enable": "true"}, "tiered-storage-disabled"),
     ],
 )
-def test_it_is_refused(settings: dict[str, str], code: str) -> None:
+def test_invalid_topic_setting_is_rejected(settings: dict[str, str], code: str) -> None:
     assert said(**settings).codes == [code]
 
 
@@ -48,7 +48,7 @@ def test_it_is_refused(settings: dict[str, str], code: str) -> None:
         {"redpanda__remote__write": "true"},
     ],
 )
-def test_it_is_taken(settings: dict[str, str]) -> None:
+def test_valid_topic_setting_is_accepted(settings: dict[str, str]) -> None:
     assert said(**settings) == CheckResult()
 
 
@@ -58,7 +58,7 @@ def test_older_versions_take_other_settings() -> None:
     assert "out-of-range" in said("4.1", segment__bytes="1000").codes
 
 
-def test_it_depends_on_a_version_that_is_not_known() -> None:
+def test_version_dependent_setting_with_unknown_version() -> None:
     assert said("", segment__bytes="1000").unknown
     assert said("", segment__bytes="10").codes
 

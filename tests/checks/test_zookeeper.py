@@ -14,12 +14,12 @@ SASL = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider"
 
 
 class TestTheMetadata:
-    def test_servers_that_ask_nobody(self) -> None:
+    def test_servers_without_authentication(self) -> None:
         servers = [zookeeper("zk-1", authProvider__1=SASL), zookeeper("zk-2")]
         found = cluster(*servers, kafka(zookeeper__connect="zk:2181", zookeeper__set__acl="true"))
         assert metadata_access(found).problems[0].values == {"servers": ("zk-2",)}
 
-    def test_a_default_of_the_brokers_is_no_reason_then(self) -> None:
+    def test_broker_default_is_not_cited_as_the_cause(self) -> None:
         found = cluster(zookeeper("zk-1"), kafka(version="3.9", zookeeper__connect="zk:2181"))
         assert metadata_access(found).codes == ["anonymous-clients"]
 

@@ -102,7 +102,7 @@ class TestWhichClustersAreJudged:
 
         assert clusters_of("part.outer") == [("a.outer", "part.outer"), ("part.outer",)]
 
-    def test_where_the_named_file_is_a_part_that_no_source_claims(
+    def test_unclaimed_input_file_selects_the_cluster_that_uses_it(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "put kafka.env", "kafka.env": "", "b.outer": ""})
@@ -158,7 +158,7 @@ class TestFilesThatArePartsOfOthers:
 
         assert clusters_of("b.outer", "conf") == [("a.outer", "conf/server.inner"), ("b.outer",)]
 
-    def test_are_judged_on_their_own_where_what_uses_them_is_out_of_sight(
+    def test_fragments_are_audited_alone_when_includer_is_out_of_scope(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "use conf/server.inner", "conf/server.inner": ""})
@@ -166,7 +166,7 @@ class TestFilesThatArePartsOfOthers:
         assert clusters_of("conf/server.inner") == [("conf/server.inner",)]
         assert clusters_of("conf") == [("conf/server.inner",)]
 
-    def test_that_use_each_other_are_judged_once(
+    def test_mutually_including_files_are_audited_once(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "use b.inner", "b.inner": "use a.outer"})
@@ -191,7 +191,7 @@ class TestNotices:
             ("data.outer", b" " * 5000 + b"\x00", "skipped"),
         ],
     )
-    def test_a_claimed_file_that_is_not_text_is_told_of(
+    def test_claimed_binary_file_produces_a_notice(
         self, tree: Tree, two: tuple[Source, Source], path: str, content: bytes, kind: str
     ) -> None:
         here = tree({})
@@ -235,7 +235,7 @@ class TestStandardInput:
 
 
 class TestReport:
-    def test_of_a_broker_says_what_was_judged(self, tree: Tree) -> None:
+    def test_broker_report_lists_audited_items(self, tree: Tree) -> None:
         tree({"conf/server.properties": BROKER})
 
         report = audit_paths(["."], Options(environment_chosen_by="--env"))
@@ -306,7 +306,7 @@ class TestReport:
         assert rule not in {finding.rule.id for finding in without.findings}
         assert len(without.rules) == len(every.rules) - 1
 
-    def test_leaves_out_what_is_excluded(self, tree: Tree) -> None:
+    def test_omits_excluded_paths(self, tree: Tree) -> None:
         tree({"a/server.properties": BROKER, "tests/server.properties": BROKER})
 
         report = audit_paths(["."], Options(exclude=("tests/",)))
@@ -329,7 +329,7 @@ def test_the_garbage_collector_is_left_as_it_was(tree: Tree, enabled: bool) -> N
         (gc.enable if was_enabled else gc.disable)()
 
 
-def test_what_is_wrong_in_files_beside_is_not_told(tmp_path: Path) -> None:
+def test_errors_in_sibling_files_are_not_reported(tmp_path: Path) -> None:
     """One file of a cluster is asked about; the others only say what the cluster is."""
     voters = "controller.quorum.voters=1@c1.example.com:9093\n"
     controller = tmp_path / "controller.properties"

@@ -42,7 +42,7 @@ class TestBugs:
 
         monkeypatch.setattr(audit, "audit_paths", audit_paths)
 
-    def test_a_bug_says_that_it_is_one_and_what_to_report(
+    def test_crash_prints_bug_report_instructions(
         self, bug: None, capsys: pytest.CaptureFixture[str]
     ) -> None:
         assert run(["check"]) == 70
@@ -52,7 +52,7 @@ class TestBugs:
         assert "Python 3." in told
         assert "Traceback" not in told
 
-    def test_what_was_being_read_is_not_shown(
+    def test_crash_output_omits_file_content(
         self, bug: None, capsys: pytest.CaptureFixture[str]
     ) -> None:
         run(["check"])
@@ -103,9 +103,7 @@ class TestEndings:
         assert told.strip() == "kafkalint: interrupted"
 
     @pytest.mark.parametrize("command", ["check", "rules", "explain min-isr-blocks-writes"])
-    def test_a_reader_that_goes_away_is_no_error(
-        self, command: str, broker: Path, checkout: Path
-    ) -> None:
+    def test_broken_pipe_is_not_an_error(self, command: str, broker: Path, checkout: Path) -> None:
         reading, writing = os.pipe()
         os.close(reading)
         done = subprocess.run(
@@ -121,7 +119,7 @@ class TestEndings:
         assert done.stderr == ""
 
     @pytest.mark.parametrize("command", ["check", "rules", "explain min-isr-blocks-writes"])
-    def test_a_full_disk_is_said(self, command: str, broker: Path, checkout: Path) -> None:
+    def test_full_disk_is_reported(self, command: str, broker: Path, checkout: Path) -> None:
         with Path("/dev/full").open("w") as full:
             done = subprocess.run(
                 [*PROGRAM, *command.split()],
@@ -162,9 +160,7 @@ class TestEncodings:
         report = json.loads(done.stdout.decode("utf-8"))
         assert report["clusters"][0]["files"] == ["주문.properties"]
 
-    def test_a_file_name_that_is_no_text_can_be_reported(
-        self, broker: Path, checkout: Path
-    ) -> None:
+    def test_undecodable_file_name_can_be_reported(self, broker: Path, checkout: Path) -> None:
         broker.rename(broker.with_name("\udcff.properties"))
         for form in ("json", "sarif", "text"):
             done = subprocess.run(
@@ -208,7 +204,7 @@ class TestLoading:
         assert "kafkalint.reporters.json" in loaded
         assert not loaded & {"kafkalint.reporters.text", "kafkalint.cli.rules"}
 
-    def test_the_version_is_told_without_the_audit(self, checkout: Path) -> None:
+    def test_version_option_does_not_import_the_audit(self, checkout: Path) -> None:
         assert "kafkalint.cli.pipeline.audit" not in self.loaded(checkout, "--version")
 
 

@@ -52,7 +52,7 @@ def severities(report: Any) -> dict[str, str]:
     return {finding["rule"]: finding["severity"] for finding in report["findings"]}
 
 
-def test_schema_is_one() -> None:
+def test_schema_is_valid() -> None:
     Draft202012Validator.check_schema(checked_yaml.schema("config"))
 
 
@@ -96,7 +96,9 @@ class TestPlace:
         assert len(severities(report("--no-config"))) > 1
         assert RULE not in severities(report("--config", "ci.yaml"))
 
-    def test_it_is_no_deployment(self, tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_config_file_is_not_audited_as_a_deployment(
+        self, tree: Tree, capsys: pytest.CaptureFixture[str]
+    ) -> None:
         tree({".kafkalint.yaml": "live: {kafka: {bootstrap: 'kafka:9092'}}\n"})
         assert run(["check"]) == 3
         assert "No Kafka cluster was found." in capsys.readouterr().out
@@ -138,7 +140,7 @@ class TestKeys:
         message = "no Kafka file here matches the patterns of cluster 'orders'"
         assert (notice["line"], notice["message"]) == (2, message)
 
-    def test_zones_tell_what_the_loss_of_one_stops(
+    def test_configured_zones_determine_zone_loss_outcome(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
         rule = "quorum-shared-failure-domain"

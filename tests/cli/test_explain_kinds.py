@@ -20,7 +20,7 @@ def _columns(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "90")
 
 
-def test_a_kind_says_what_it_is_and_what_it_has(capsys: pytest.CaptureFixture[str]) -> None:
+def test_kind_page_shows_description_and_fields(capsys: pytest.CaptureFixture[str]) -> None:
     page = explained("listener", capsys)
     assert page[:2] == ["listener", "what a rule can check, with `for: listener`"]
     fields = page[page.index("Fields") : page.index("Derived fields")]
@@ -35,7 +35,7 @@ def test_a_fact_says_its_type_and_its_meaning(capsys: pytest.CaptureFixture[str]
     assert fact.split(maxsplit=1)[1] == "bool: Whether it has a truststore, or may have one."
 
 
-def test_what_a_field_holds_has_a_page_too(capsys: pytest.CaptureFixture[str]) -> None:
+def test_field_types_have_pages(capsys: pytest.CaptureFixture[str]) -> None:
     page = explained("Container", capsys)
     assert page[1] == "part of the model that rules read"
     assert any(line.split() == ["image", "Image"] for line in page)
@@ -50,7 +50,7 @@ def test_every_kind_has_a_page_that_keeps_to_its_width(
     assert [line for line in page if len(line) > 90] == []
 
 
-def test_a_misspelt_kind_is_told_of(capsys: pytest.CaptureFixture[str]) -> None:
+def test_misspelt_kind_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["explain", "listner"]) == 2
     assert "did you mean 'listener'" in capsys.readouterr().err
 

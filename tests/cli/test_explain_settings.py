@@ -76,19 +76,19 @@ def test_a_page() -> None:
 
 
 class TestDefinitions:
-    def test_large_numbers_are_told_in_units(self) -> None:
+    def test_large_numbers_are_shown_with_units(self) -> None:
         assert row(page("log.retention.hours"), "default") == "168 (7 days)"
         assert row(page("log.segment.bytes"), "default") == "1073741824 (1 GiB)"
         assert row(page("fetch.max.wait.ms"), "default") == "500"
         assert row(page("log.flush.interval.messages"), "default").endswith("(no limit)")
 
-    def test_what_it_takes(self) -> None:
+    def test_shows_valid_values(self) -> None:
         assert row(page("min.insync.replicas"), "type") == "int, 1 or more"
         assert row(page("ssl.client.auth"), "type") == "string: required, requested, none"
         assert row(page("process.roles"), "type") == "list of broker, controller"
         assert row(page("log.cleaner.enable"), "type") == "boolean"
 
-    def test_what_has_to_be_set_and_what_is_empty(self) -> None:
+    def test_distinguishes_required_settings_from_empty_defaults(self) -> None:
         assert row(page("zookeeper.connect", "2.7"), "default") == "required"
         assert row(page("broker.rack"), "default") == "none"
         assert row(page("super.users"), "default") in ("none", "empty")
@@ -97,14 +97,14 @@ class TestDefinitions:
         assert row(page("ssl.keystore.password"), "secret").startswith("yes")
         assert "secret  " not in page("ssl.keystore.location")
 
-    def test_who_reads_it_otherwise_is_told_apart(self) -> None:
+    def test_differing_definitions_are_shown_separately(self) -> None:
         text = page("compression.type")
         assert "setting of brokers and controllers, topics; producers" in text
         of_brokers, of_producers = text.index("\nBrokers and"), text.index("\nProducers\n")
         assert of_brokers < of_producers
         assert row(text[of_producers:], "type") == "string: none, gzip, snappy, lz4, zstd"
 
-    def test_who_reads_it_alike_is_told_together(self) -> None:
+    def test_identical_definitions_are_merged(self) -> None:
         head = page("ssl.keystore.location").split("\n\n")[0].replace("\n", " ")
         assert "brokers and controllers, producers, consumers, admin clients" in head
 
@@ -126,7 +126,7 @@ class TestVersions:
         assert row(page("acks", "2.8"), "default") == "1"
         assert row(page("acks", "3.0"), "default") == "all"
 
-    def test_a_setting_that_is_gone_and_what_to_write(self) -> None:
+    def test_removed_setting_shows_its_replacement(self) -> None:
         text = page("advertised.host.name")
         assert row(text, "removed").startswith("in Kafka 3.0; if left in, the broker")
         assert row(text, "instead") == "advertised.listeners"
@@ -141,14 +141,14 @@ class TestVersions:
         text = page("process.roles", "2.7")
         assert row(text, "in 2.7") == "not yet: added in Kafka 2.8"
 
-    def test_one_that_went_before_there_is_data(self) -> None:
+    def test_explains_setting_removed_before_oldest_known_version(self) -> None:
         assert "removed  in Kafka 0.8" in page("zk.connect")
         assert "instead  zookeeper.connect" in page("zk.connect")
 
-    def test_what_is_deprecated(self) -> None:
+    def test_shows_deprecation(self) -> None:
         assert row(page("log.message.format.version"), "deprecated") == "since Kafka 3.0"
 
-    def test_a_default_that_is_the_version_itself_is_no_change(self) -> None:
+    def test_version_valued_default_is_not_listed_as_a_change(self) -> None:
         text = page("inter.broker.protocol.version")
         assert "0.10  string; default its own version; after a restart" in text
         assert "3.5" not in text.split("by version")[1].split("Set by")[0]
@@ -165,7 +165,7 @@ class TestDeployments:
         assert "ZOOKEEPER_CONNECT debezium/kafka" in told
         assert "no variable spotify/kafka, solsson/kafka, strimzi/kafka" in told
 
-    def test_what_images_write_unasked(self) -> None:
+    def test_shows_image_defaults(self) -> None:
         told = section(page("log.dirs"), "Defaults set by images")
         assert "/var/lib/kafka/data cp-kafka, cp-server" in told
         assert "/bitnami/kafka/data bitnami/kafka" in told
@@ -181,7 +181,7 @@ class TestDeployments:
     def test_the_images_own_secrets_stay_hidden(self) -> None:
         assert "fastdata" not in page("ssl.keystore.password")
 
-    def test_what_platforms_do(self) -> None:
+    def test_shows_platform_behaviour(self) -> None:
         told = section(page("min.insync.replicas"), "On managed platforms")
         assert "MSK 1 over 2 zones, 2 over 3 zones" in told
         assert "MSK Express fixed to 2" in told
@@ -196,7 +196,7 @@ class TestPrefixes:
         assert "KAFKA_LISTENER_NAME_INTERNAL_SSL_CLIENT_AUTH" in text
         assert "producers" not in text
 
-    def test_what_no_listener_has_of_its_own(self) -> None:
+    def test_setting_without_per_listener_override(self) -> None:
         text = " ".join(page("listener.name.internal.num.partitions").split())
         assert "Kafka ignores num.partitions with a listener prefix" in text
         for key in ("num.network.threads", "max.connections", "ssl.protocol"):
@@ -263,17 +263,17 @@ class TestVariables:
     def text(self, name: str) -> str:
         return "\n".join(variable_page.lines(name, "", [], PLAIN))
 
-    def test_it_is_told_image_by_image(self) -> None:
+    def test_variable_is_explained_per_image(self) -> None:
         text = " ".join(self.text("KAFKA_MIN_INSYNC_REPLICAS").split())
         assert "min.insync.replicas cp-kafka, cp-server" in text
         assert "ignored; use KAFKA_CFG_MIN_INSYNC_REPLICAS bitnami/kafka" in text
         assert "setting of brokers and controllers, topics" in text
 
-    def test_one_that_images_take_otherwise(self) -> None:
+    def test_shows_differing_image_mappings(self) -> None:
         text = " ".join(self.text("KAFKA_LISTENER_NAME_SASL__SSL_SSL_CLIENT_AUTH").split())
         assert "listener.name.sasl_ssl.ssl.client.auth cp-kafka" in text
 
-    def test_one_that_images_read_for_themselves(self) -> None:
+    def test_explains_image_specific_variable(self) -> None:
         assert "not a Kafka setting: read by the image itself" in self.text("KAFKA_HEAP_OPTS")
 
 
@@ -304,14 +304,14 @@ class TestCommand:
             ("KAFKA_CFG_NUM_PARTITION", "KAFKA_CFG_NUM_PARTITIONS"),
         ],
     )
-    def test_what_was_meant(
+    def test_suggests_similar_names(
         self, name: str, meant: str, capsys: pytest.CaptureFixture[str]
     ) -> None:
         status, told = self.said(capsys, name)
         assert status == 2
         assert f"did you mean '{meant}'?" in told
 
-    def test_what_nobody_knows(self, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_unknown_name_is_rejected(self, capsys: pytest.CaptureFixture[str]) -> None:
         for name in ("zzz", "confluent.balancer.enable", "listener.name.x.zzz", "PATH", "KAFKA_"):
             status, told = self.said(capsys, name)
             assert status == 2, name
@@ -342,7 +342,7 @@ def test_every_setting_has_a_page_that_fits(version: str, width: int) -> None:
                 assert len(words) == 1 or (plain[2] != " " and len(words) == 2), f"{key}: {plain}"
 
 
-def test_no_definition_is_told_in_kafkas_brackets() -> None:
+def test_definitions_avoid_kafka_range_notation() -> None:
     for scope in settings.READERS:
         for key in settings.keys(scope):
             for version in settings.history(key, scope):

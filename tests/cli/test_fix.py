@@ -186,7 +186,7 @@ def test_link_is_never_written_through(broker: Path) -> None:
     assert broker.read_text() == BROKER
 
 
-def test_what_people_do_beside_the_edits_is_said_once(
+def test_manual_steps_are_printed_once(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.chdir(tmp_path)

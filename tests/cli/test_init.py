@@ -85,7 +85,7 @@ def test_text_of_a_file_stays_in_its_comment(tree: Tree) -> None:
     assert written()["fail-on"] == "high"
 
 
-def test_what_is_there_is_kept(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
+def test_existing_file_is_kept(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
     tree({**FILES, ".kafkalint.yaml": "fail-on: low\n"})
     assert run(["init"]) == 2
     assert written() == {"fail-on": "low"}
@@ -105,7 +105,7 @@ EXPORTER = """
 """
 
 
-def test_first_alerts_watch_what_the_exporter_reports(
+def test_starter_alerts_use_exporter_metrics(
     tree: Tree, capsys: pytest.CaptureFixture[str]
 ) -> None:
     tree({"compose.yml": COMPOSE.format("kafka").rstrip() + EXPORTER})

@@ -26,7 +26,7 @@ def sample(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
     return text
 
 
-def test_sample_in_a_folder_is_one_finding(sample: str) -> None:
+def test_sample_directory_produces_one_finding(sample: str) -> None:
     assert rules(".") == {"sample-config-unchanged"}
 
 

@@ -95,7 +95,7 @@ def test_incomplete_may_be_allowed(live: type[Told]) -> None:
     assert told.status == 0
 
 
-def test_findings_go_before_what_is_missing(live: type[Told]) -> None:
+def test_findings_take_precedence_over_incomplete_status(live: type[Told]) -> None:
     fake = FakeCluster(handlers={"DescribeQuorum": GARBAGE})
     told = live("--bootstrap", fake.bootstrap[0], "--fail-on", "low")
     fake.close()
@@ -103,7 +103,7 @@ def test_findings_go_before_what_is_missing(live: type[Told]) -> None:
     assert told.status == 1
 
 
-def test_what_an_old_version_lacks_does_not_make_it_incomplete(live: type[Told]) -> None:
+def test_unsupported_apis_do_not_make_the_audit_incomplete(live: type[Told]) -> None:
     fake = FakeCluster(versions={"DescribeClientQuotas": None})
     told = live("--bootstrap", fake.bootstrap[0], "--fail-on", "never", "--format", "json")
     fake.close()
@@ -115,7 +115,7 @@ def test_what_an_old_version_lacks_does_not_make_it_incomplete(live: type[Told])
     ]
 
 
-def test_an_unreachable_cluster_says_why_and_what_to_try(live: type[Told]) -> None:
+def test_unreachable_cluster_reports_cause_and_hint(live: type[Told]) -> None:
     told = live("--bootstrap", "kafka.invalid:9092")
 
     assert told.status == 3
@@ -140,7 +140,7 @@ def test_programs_get_a_report_of_it_too(live: type[Told]) -> None:
     assert "spelling" in told.err
 
 
-def test_that_there_is_none_may_be_allowed(live: type[Told]) -> None:
+def test_unreachable_cluster_can_be_allowed(live: type[Told]) -> None:
     assert live("--bootstrap", "kafka.invalid:9092", "--allow-incomplete").status == 0
 
 
@@ -158,9 +158,7 @@ def test_the_timeout_holds(live: type[Told]) -> None:
 
 
 class TestSnapshots:
-    def test_what_was_kept_is_judged_without_the_cluster(
-        self, cluster: FakeCluster, live: type[Told]
-    ) -> None:
+    def test_snapshot_is_audited_offline(self, cluster: FakeCluster, live: type[Told]) -> None:
         first = live("--bootstrap", cluster.bootstrap[0], "--snapshot", "taken.json")
         cluster.close()
 
@@ -190,7 +188,7 @@ class TestSnapshots:
         assert json.loads(Path("taken.json").read_text())["cluster_id"] == "fake-cluster"
         assert Path("taken.json").stat().st_mode & 0o777 == 0o600
 
-    def test_it_is_kept_even_where_much_was_refused(self, live: type[Told]) -> None:
+    def test_snapshot_is_saved_despite_denied_requests(self, live: type[Told]) -> None:
         fake = FakeCluster(handlers={"DescribeCluster": GARBAGE})
         live("--bootstrap", fake.bootstrap[0], "--snapshot", "taken.json")
         fake.close()
@@ -201,7 +199,7 @@ class TestSnapshots:
     @pytest.mark.parametrize(
         ("content", "status"), [("{}", 3), ("nonsense", 3), ('{"version": 99}', 3), (None, 3)]
     )
-    def test_what_is_none_is_refused(
+    def test_invalid_snapshot_is_rejected(
         self, live: type[Told], content: str | None, status: int
     ) -> None:
         if content is not None:
@@ -214,7 +212,7 @@ class TestSnapshots:
         told = live("--from-snapshot", "taken.json", "--bootstrap", "a:1")
         assert told.status == 2
 
-    def test_where_it_goes_is_looked_at_before_the_cluster(
+    def test_output_path_is_validated_before_connecting(
         self, cluster: FakeCluster, live: type[Told]
     ) -> None:
         told = live("--bootstrap", cluster.bootstrap[0], "--snapshot", "nowhere/taken.json")
@@ -267,7 +265,7 @@ class TestSarif:
             assert physical["region"]["startLine"] == 1
             assert place["logicalLocations"]
 
-    def test_or_to_the_file_that_keeps_what_was_read(
+    def test_results_can_point_to_the_snapshot_file(
         self, cluster: FakeCluster, live: type[Told]
     ) -> None:
         given = ("--bootstrap", cluster.bootstrap[0], "--snapshot", "taken.json")

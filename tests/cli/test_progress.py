@@ -53,14 +53,14 @@ def test_a_long_line_is_cut_and_no_control_character_gets_through(
     assert "\x1b" not in shown
 
 
-def test_what_is_done_at_once_is_not_shown(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_fast_steps_show_no_progress(monkeypatch: pytest.MonkeyPatch) -> None:
     terminal = watch(monkeypatch, quiet=60)
     with progress("kafka:9092") as tell:
         tell("topics")
     assert terminal.getvalue() == ""
 
 
-def test_nothing_is_shown_where_nobody_looks(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_progress_is_hidden_without_a_terminal(monkeypatch: pytest.MonkeyPatch) -> None:
     stream = watch(monkeypatch, stream=io.StringIO())
     with progress("kafka:9092") as tell:
         tell("topics")

@@ -73,7 +73,7 @@ def rule(folder: str) -> Rule:
         ("undecided", "one", ["unexpected finding at", "no check was undecided"]),
     ],
 )
-def test_an_example_is_held_against_what_it_says(
+def test_example_is_compared_with_its_expected_result(
     rule: Rule, folder: str, verdict: str, line: str, expected: list[str]
 ) -> None:
     example = rule.examples[0]._replace(
@@ -92,7 +92,7 @@ def test_the_first_line_can_be_marked(rule: Rule, folder: str) -> None:
     assert examples.faults(rule, example, (folder,)) == []
 
 
-def test_an_example_without_a_cluster_is_no_example(rule: Rule, folder: str) -> None:
+def test_example_without_a_cluster_is_invalid(rule: Rule, folder: str) -> None:
     example = rule.examples[0]._replace(files={"server.properties": "hello=world\n"})
     assert "no cluster was found" in examples.faults(rule, example, (folder,))
 

@@ -146,13 +146,15 @@ class TestSources:
             ("acme/kafka:4.1.0", "the image is unknown"),
         ],
     )
-    def test_what_does_not_tell(self, folder: Path, image: str, reason: str) -> None:
+    def test_sources_without_version_information(
+        self, folder: Path, image: str, reason: str
+    ) -> None:
         write(folder, compose__yml=compose(image, **KRAFT))
         version = node().version
         assert version.is_unknown
         assert reason in version.reason
 
-    def test_a_file_of_ones_own_does_not_tell(self, folder: Path) -> None:
+    def test_custom_file_does_not_determine_the_version(self, folder: Path) -> None:
         write(folder, server__properties=OWN)
         assert not node().version.is_known
 

@@ -26,7 +26,7 @@ MODULES = [
 
 
 @pytest.mark.parametrize("module", MODULES)
-def test_every_pattern_is_one(module: str) -> None:
+def test_every_pattern_compiles(module: str) -> None:
     for value in vars(importlib.import_module(module)).values():
         if type(value) is type(regex("")):
             assert isinstance(re.compile(value.pattern, value.flags), re.Pattern)
@@ -42,7 +42,7 @@ LENGTHS = (500, 8000)
 MOST = 0.06  # seconds; where each place is tried again up to the end, it is five times that
 
 
-def test_a_search_takes_no_longer_for_what_is_repeated() -> None:
+def test_search_is_fast_on_repetitive_input() -> None:
     sources = {
         name: Path(importlib.import_module(name).__file__ or "").read_text(encoding="utf-8")
         for name in MODULES
@@ -77,7 +77,7 @@ def seconds_of(pattern: re.Pattern[Any], text: str | bytes) -> float:
     return process_time() - start
 
 
-def test_it_is_used_as_any_other() -> None:
+def test_lazy_pattern_behaves_like_a_compiled_pattern() -> None:
     number = regex(r"(?P<digits>\d+)")
     found = number.search("page 12 of 30")
     assert found is not None and found["digits"] == "12"

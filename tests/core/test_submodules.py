@@ -16,7 +16,7 @@ def test_names_are_those_of_modules_and_packages(tmp_path: Path) -> None:
     assert submodules.names([str(tmp_path)]) == ["a", "b", "package"]
 
 
-def test_names_agree_with_what_can_be_imported() -> None:
+def test_listed_names_are_importable() -> None:
     for package in (readers, reporters):
         for name in submodules.names(package.__path__):
             assert __import__(f"{package.__name__}.{name}")

@@ -173,7 +173,7 @@ class TestCommand:
             file.write(module.format("payments"))
         assert run([*options, "--baseline", FILE]) == 1
 
-    def test_what_is_fixed_is_counted(
+    def test_fixed_findings_are_counted(
         self, project: Path, capsys: pytest.CaptureFixture[str]
     ) -> None:
         run(["check", "--write-baseline", FILE])
@@ -214,7 +214,7 @@ class TestCommand:
             ('{"version": 2, "files": [], "findings": []}', "by another version of kafkalint"),
         ],
     )
-    def test_what_is_none_is_refused(
+    def test_invalid_baseline_is_rejected(
         self, project: Path, capsys: pytest.CaptureFixture[str], text: str | None, message: str
     ) -> None:
         if text is not None:

@@ -166,11 +166,11 @@ def test_a_mistake_is_shown_inside_the_rule(
         assert f"\n    {' ' * (column - 1)}^" in mistake.message
 
 
-def test_the_schema_is_one() -> None:
+def test_rule_schema_is_valid() -> None:
     Draft202012Validator.check_schema(checked_yaml.schema("rule"))
 
 
-def test_the_caret_underlines_what_is_meant(tmp_path: Path) -> None:
+def test_caret_underlines_the_error(tmp_path: Path) -> None:
     folder = save(tmp_path / "house", RULE.replace("topic.partitions > 0", "topic.partition > 0"))
     with pytest.raises(FileError) as raised:
         catalogue.load([folder])
@@ -192,12 +192,12 @@ def test_the_caret_underlines_what_is_meant(tmp_path: Path) -> None:
         "id: !!python/object:x y\n",
     ],
 )
-def test_what_is_no_rule_at_all(tmp_path: Path, text: str) -> None:
+def test_rejects_documents_that_are_not_rules(tmp_path: Path, text: str) -> None:
     with pytest.raises(FileError):
         catalogue.load([save(tmp_path / "house", text)])
 
 
-def test_bytes_that_are_no_text(tmp_path: Path) -> None:
+def test_rejects_binary_rule_file(tmp_path: Path) -> None:
     (tmp_path / "x.yaml").write_bytes(b"id: \xff\xfe")
     with pytest.raises(FileError, match="cannot be read: not UTF-8 text"):
         catalogue.load([str(tmp_path)])

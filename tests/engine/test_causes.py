@@ -60,7 +60,7 @@ def test_defaults_that_lose_data_come_before_defaults_that_allow_tapping(
     assert ids.index("offsets-retention-short") < ids.index("tls-weak-protocol")
 
 
-def test_single_faults_come_before_what_was_chosen(
+def test_individual_errors_rank_before_design_choices(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

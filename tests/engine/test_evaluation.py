@@ -78,12 +78,12 @@ OPEN = cluster(topic("orders", unknown("${PARTITIONS} is not resolved", at(5))))
 
 
 class TestVerdicts:
-    def test_what_is_required_and_holds_passes(self) -> None:
+    def test_true_condition_passes(self) -> None:
         judgement = judge(rule(), of=MANY)
         assert (judgement.findings, judgement.undecided) == ([], [])
         assert [passed.subject for passed in judgement.passed] == ["topic orders"]
 
-    def test_what_does_not_hold_is_a_finding(self) -> None:
+    def test_false_condition_produces_a_finding(self) -> None:
         (finding,) = judge(rule(), of=ORDERS).findings
         assert finding.rule.id == "too-few-partitions"
         assert finding.severity is Severity.HIGH
@@ -92,7 +92,7 @@ class TestVerdicts:
         assert finding.fix == "Give orders six partitions."
         assert finding.locations == (at(5),)
 
-    def test_what_is_not_known_is_undecided(self) -> None:
+    def test_unknown_condition_is_undecided(self) -> None:
         judgement = judge(rule(), of=OPEN)
         assert (judgement.findings, judgement.passed) == ([], [])
         (undecided,) = judgement.undecided
@@ -187,7 +187,7 @@ class TestSeverity:
             "large-scale": Severity.CRITICAL,
         }
 
-    def test_it_may_switch_a_finding_off(self) -> None:
+    def test_severity_can_disable_a_finding(self) -> None:
         escalating = self.escalating("  - when: true", "    severity: {production: off}")
         assert judge(escalating, of=ORDERS).findings == []
 
@@ -200,7 +200,7 @@ class TestSeverity:
 
 
 class TestLocations:
-    def test_without_evidence_in_require_what_when_read_counts(self) -> None:
+    def test_location_falls_back_to_when_clause_evidence(self) -> None:
         (finding,) = judge(rule("false", when="topic.partitions < 6"), of=ORDERS).findings
         assert finding.locations == (at(5),)
 
@@ -348,7 +348,7 @@ class TestSuppression:
         lines = ["", "", "# kafkalint: ignore[too-few-partitions] yes", "# another comment", "x"]
         assert self.suppressed(*lines) == "yes"
 
-    def test_not_for_the_line_below_a_line_of_its_own(self) -> None:
+    def test_trailing_comment_does_not_cover_the_next_line(self) -> None:
         above = "replicas: 3  # kafkalint: ignore[too-few-partitions] that one"
         assert self.suppressed("", "", "", above, "partitions: 3") is None
 
@@ -362,10 +362,10 @@ class TestSuppression:
     def test_by_group_or_altogether(self, name: str) -> None:
         assert self.suppressed(f"# kafkalint: ignore-file[{name}] demo") == "demo"
 
-    def test_of_another_rule_is_none_of_its_business(self) -> None:
+    def test_comment_for_another_rule_has_no_effect(self) -> None:
         assert self.suppressed("# kafkalint: ignore-file[min-isr-too-low] demo") is None
 
-    def test_elsewhere_in_the_file_is_none_either(self) -> None:
+    def test_comment_on_another_line_has_no_effect(self) -> None:
         assert self.suppressed("# kafkalint: ignore[too-few-partitions] demo", "", "x") is None
 
 
@@ -387,7 +387,7 @@ def test_subjects_are_named_by_their_kind(kind: str, subject: Entity, expected: 
     assert subject_names.describe(kind, subject) == expected
 
 
-def test_findings_come_most_severe_first_and_what_repeats_a_rule_last() -> None:
+def test_findings_are_sorted_by_severity_with_repeated_rules_last() -> None:
     many = cluster(*(topic(f"t{line}", written(3, line)) for line in (9, 8)))
     mild = rule(
         "topic.partitions > 4",
@@ -409,7 +409,7 @@ def test_environment_and_cluster_are_bound() -> None:
     assert judge(one, of=ORDERS, environment="test").findings == []
 
 
-def test_one_place_that_several_clusters_share_is_one_finding() -> None:
+def test_location_shared_by_clusters_produces_one_finding() -> None:
     base, overlay = cluster(topic("orders", written(3, 5))), cluster(topic("orders", written(3, 5)))
     judgement = evaluation.judge([base, overlay], [rule()], "production")
     (finding,) = judgement.findings

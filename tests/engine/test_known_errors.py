@@ -148,7 +148,7 @@ def test_client_without_memory_has_read_a_tls_answer() -> None:
     assert first_title(OUT_OF_MEMORY) == "One side speaks TLS, the other does not"
 
 
-def test_what_stops_a_broker_outranks_what_its_log_also_reports() -> None:
+def test_fatal_error_outranks_other_log_errors() -> None:
     assert first_title(START) == "The data directory belongs to another node"
 
 

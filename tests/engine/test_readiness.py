@@ -160,7 +160,7 @@ UNKNOWNS: dict[str, tuple[str, Edit, str]] = {
 
 
 @pytest.mark.parametrize("name", UNKNOWNS)
-def test_what_is_not_proven_is_unknown_and_has_a_hint(name: str, check: Check) -> None:
+def test_unproven_requirement_is_unknown_with_a_hint(name: str, check: Check) -> None:
     example, edit, requirement = UNKNOWNS[name]
 
     result = check(example, edit, options=["--require-ready"])
@@ -239,7 +239,7 @@ def test_requirements_are_evaluated_but_not_required_in_development(check: Check
     assert (result.cluster()["verdict"], result.exit_status) == ("ready", 0)
 
 
-def test_declaration_decides_only_what_is_unknown(check: Check) -> None:
+def test_declaration_applies_only_to_unknown_requirements(check: Check) -> None:
     Path(".kafkalint.yaml").write_text("declared: {monitoring: Datadog 4711, tls: a VPN}")
 
     result = check("vms", PLAINTEXT_CONTROLLERS, remove=["alerts.yml"])

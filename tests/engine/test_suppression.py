@@ -318,7 +318,7 @@ class TestUnused:
         assert messages(report(capsys, file.name)) == []  # files elsewhere may bring the finding
 
     @pytest.mark.parametrize("value", ["${MIN_ISR}", "3"])
-    def test_what_may_be_needed_is_not(
+    def test_possibly_needed_suppression_is_not_unused(
         self, file: Path, capsys: pytest.CaptureFixture[str], value: str
     ) -> None:
         """Its finding is there, undecided, or of a rule that this check leaves out."""

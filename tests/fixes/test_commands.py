@@ -58,7 +58,7 @@ def broker(number: int, **settings: str) -> dict[str, Any]:
 UNCLEAN = {"unclean__leader__election__enable": "true"}
 
 
-def test_setting_that_all_brokers_take_while_they_run_is_one_command() -> None:
+def test_cluster_wide_dynamic_setting_needs_one_command() -> None:
     brokers = [broker(1, **UNCLEAN), broker(2, **UNCLEAN)]
 
     (solution,) = solved("unclean-leader-election-enabled", brokers=brokers)
@@ -362,7 +362,7 @@ def test_advice_has_no_command_of_which_a_part_is_hidden() -> None:
     assert "reboot" not in finding.fix
 
 
-def test_topic_name_is_no_pattern_for_other_topics() -> None:
+def test_topic_name_is_not_treated_as_a_pattern() -> None:
     partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
     topics = [{"name": name, "partitions": [partition]} for name in ("orders.eu", "a|b", "......")]
     brokers = [broker(number) for number in (1, 2, 3)]

@@ -126,7 +126,7 @@ def test_setting_of_all_brokers_goes_where_they_share_their_settings(fix: Fix) -
     }
 
 
-def test_setting_of_one_broker_leaves_what_others_share(fix: Fix) -> None:
+def test_editing_one_broker_preserves_shared_settings(fix: Fix) -> None:
     require = 'broker.name != "kafka2" || broker["default.replication.factor"] == 2'
     change = "  set: {default.replication.factor: 2}"
 
@@ -519,7 +519,7 @@ def test_brokers_with_one_list_of_volumes_get_none_of_their_own(fix: Fix) -> Non
         assert fix(files, "size(broker.container.mounts) > 1", change) == {}
 
 
-def test_variable_that_is_no_setting_is_changed_too(fix: Fix) -> None:
+def test_edits_variables_that_are_not_settings(fix: Fix) -> None:
     change = '  service: {environment: {KAFKA_HEAP_OPTS: "-Xms4g -Xmx4g"}}'
 
     require = 'broker.container.variables.exists(v, v.name == "KAFKA_HEAP_OPTS")'

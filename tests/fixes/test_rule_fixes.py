@@ -20,7 +20,7 @@ assert DEPLOYMENTS
 
 
 @pytest.mark.parametrize("deployment", DEPLOYMENTS, ids=lambda each: each.name)
-def test_fix_cures_the_example_and_breaks_nothing(
+def test_fix_resolves_the_example_without_new_findings(
     deployment: Deployment, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     rule, example, files, _ = deployment

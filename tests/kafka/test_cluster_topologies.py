@@ -92,7 +92,7 @@ class TestSecured:
         assert told[0].code() == KafkaError._AUTHENTICATION
 
 
-def test_a_refusal_shows_what_kafka_says(newest: Kafka, tmp_path: Path) -> None:
+def test_startup_failure_includes_kafka_output(newest: Kafka, tmp_path: Path) -> None:
     settings = {"advertised.listeners": "PLAINTEXT://0.0.0.0:9092"}
     with (
         pytest.raises(HostError, match="nonroutable meta-address"),

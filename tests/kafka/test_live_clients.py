@@ -178,7 +178,7 @@ def test_bearer_tokens_by_both_libraries(bearers: tuple[Cluster, str], tmp_path:
     assert group.members
 
 
-def test_a_token_that_is_not_taken_is_told(bearers: tuple[Cluster, str], tmp_path: Path) -> None:
+def test_rejected_token_is_reported(bearers: tuple[Cluster, str], tmp_path: Path) -> None:
     token = tmp_path / "token"
     token.write_text("planted-nonsense-token")
 

@@ -56,7 +56,7 @@ def why(given: Settings) -> ConnectionProblem:
     return told.value
 
 
-def test_those_who_may_are_let_in(admin: Settings, application: Settings) -> None:
+def test_valid_credentials_connect(admin: Settings, application: Settings) -> None:
     assert set(connect(admin, PATIENCE).brokers) == {1}
     assert set(connect(application, PATIENCE).brokers) == {1}
 
@@ -130,9 +130,7 @@ def test_no_certificate_where_one_is_wanted(application: Settings) -> None:
     assert "ssl.keystore.location" in problem.remedy
 
 
-def test_a_certificate_of_the_client_that_nobody_knows(
-    application: Settings, tmp_path: Path
-) -> None:
+def test_untrusted_client_certificate_is_reported(application: Settings, tmp_path: Path) -> None:
     own = Authority(tmp_path).issue("stranger").read_text()
     key, certificate = own.split("-----BEGIN CERTIFICATE-----")
     tls = Tls(application.tls.authorities, f"-----BEGIN CERTIFICATE-----{certificate}", key)
@@ -140,7 +138,9 @@ def test_a_certificate_of_the_client_that_nobody_knows(
     assert "rejects the client certificate" in problem.message
 
 
-def test_a_login_where_there_is_none(admin: Settings, application: Settings) -> None:
+def test_credentials_for_unauthenticated_listener_are_reported(
+    admin: Settings, application: Settings
+) -> None:
     tls = replace(application.tls)
     problem = why(replace(admin, bootstrap=application.bootstrap, tls=tls))
     assert "does not use SASL" in problem.message
@@ -158,7 +158,7 @@ def test_one_broker_that_answers_is_enough(admin: Settings) -> None:
     assert set(connect(replace(admin, bootstrap=both), PATIENCE).brokers) == {1}
 
 
-def test_where_none_does_all_are_told(admin: Settings) -> None:
+def test_all_addresses_are_reported_when_none_connects(admin: Settings) -> None:
     problem = why(replace(admin, bootstrap=("kafka.invalid:1", f"{LOOPBACK}:{free_port()}")))
     assert "cannot resolve" in problem.message
     assert "refuses connections" in problem.message

@@ -51,11 +51,11 @@ def line_of(file: Path, key: str) -> int:
     return next(n for n, line in enumerate(lines, 1) if line.startswith(f"{key}="))
 
 
-def test_a_cluster_is_what_its_files_say(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unchanged_cluster_has_no_drift(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
     assert differences(cluster, monkeypatch) == set()
 
 
-def test_what_was_changed_while_it_ran_is_told_from_what_was_never_applied(
+def test_dynamic_change_is_distinguished_from_unapplied_change(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = cluster.nodes[2].file

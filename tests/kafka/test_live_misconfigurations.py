@@ -660,18 +660,18 @@ def test_a_hardened_cluster_has_no_flaws(hard: Hardened) -> None:
 
 
 @pytest.mark.parametrize("user", ["billing", "shop"])
-def test_who_may_see_little_is_told_nothing_wrong(hard: Hardened, user: str) -> None:
+def test_limited_permissions_cause_no_false_findings(hard: Hardened, user: str) -> None:
     report = judge(take({**hard.admin, "sasl.username": user}))
     assert [(f.rule.id, f.subject) for f in report.active] == []
     assert report.incomplete
 
 
-def test_what_is_kept_of_it_holds_no_secret(hard: Hardened) -> None:
+def test_snapshot_contains_no_secret(hard: Hardened) -> None:
     assert hard.password not in repr(take(hard.admin))
 
 
 @pytest.mark.parametrize("flaws", FLAWS.values(), ids=FLAWS)
-def test_flaws_are_found_and_cured_and_nothing_else_changes(
+def test_misconfigurations_are_found_and_fixed_without_side_effects(
     hard: Hardened, before: frozenset[Said], flaws: list[Flaw], tools: Tools
 ) -> None:
     by_hand = [flaw for flaw in flaws if flaw.by_hand]
@@ -813,7 +813,7 @@ def open_to_everybody(folder: Path, release: str = "") -> Node:
     return Node(1, own, folder, port, release=release)
 
 
-def test_a_cluster_that_is_open_to_everybody(newest: Kafka, tmp_path: Path) -> None:
+def test_unsecured_cluster_is_reported(newest: Kafka, tmp_path: Path) -> None:
     with shapes.running(Cluster(newest, [open_to_everybody(tmp_path / "node")])) as cluster:
         report = judge(take(cluster.settings))
     critical = {f.rule.id for f in report.active if f.severity is Severity.CRITICAL}

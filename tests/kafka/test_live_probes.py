@@ -33,7 +33,7 @@ def seen(untouched: Secured) -> Mapping[str, Probe]:
     return probes(looking.take(untouched.admin))
 
 
-def test_a_listener_for_everybody_serves_nobody_too(newest: Kafka, tmp_path: Path) -> None:
+def test_unauthenticated_listener_serves_anonymous_clients(newest: Kafka, tmp_path: Path) -> None:
     with one_node(newest, tmp_path) as open_cluster:
         found = probes(looking.take(open_cluster.settings))
     assert [*found] == ["PLAINTEXT"]
@@ -50,7 +50,7 @@ def test_the_controllers_listener_is_left_alone(seen: Mapping[str, Probe]) -> No
     assert sorted(seen) == ["MUTUAL", "SASL"]
 
 
-def test_a_listener_with_sasl_names_its_mechanisms_and_serves_nobody(
+def test_sasl_listener_lists_mechanisms_and_rejects_anonymous_clients(
     seen: Mapping[str, Probe],
 ) -> None:
     sasl = seen["SASL"]
@@ -59,7 +59,7 @@ def test_a_listener_with_sasl_names_its_mechanisms_and_serves_nobody(
     assert sasl.accepts_unauthenticated is False
 
 
-def test_a_listener_that_wants_certificates_serves_nobody_without_one(
+def test_mtls_listener_rejects_clients_without_certificate(
     seen: Mapping[str, Probe],
 ) -> None:
     mutual = seen["MUTUAL"]
@@ -82,7 +82,7 @@ def test_the_certificate_is_read_and_trusted(seen: Mapping[str, Probe]) -> None:
     assert (sasl.trusted, sasl.hostname_matches) == (True, True)
 
 
-def test_whose_authority_is_not_trusted_is_told(untouched: Secured, tmp_path: Path) -> None:
+def test_untrusted_certificate_authority_is_reported(untouched: Secured, tmp_path: Path) -> None:
     settings = looking.settings_of(untouched.admin)
     stranger = Authority(tmp_path).certificate.read_text()
     other = replace(settings, tls=Tls(authorities=stranger))
@@ -95,9 +95,7 @@ def test_whose_authority_is_not_trusted_is_told(untouched: Secured, tmp_path: Pa
     assert all("certificate" in probe.trust_error for probe in found)
 
 
-def test_zookeeper_that_opens_sessions_for_everybody_answers(
-    kafka39: Kafka, tmp_path: Path
-) -> None:
+def test_unauthenticated_zookeeper_answers_the_probe(kafka39: Kafka, tmp_path: Path) -> None:
     with with_zookeeper(kafka39, tmp_path) as old:
         snapshot = looking.take(old.settings)
     ports = {port.service: port.answers for port in snapshot.open_ports or ()}

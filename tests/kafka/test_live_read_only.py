@@ -194,7 +194,7 @@ def test_a_wrong_password_is_not_repeated(logged: Secured, tmp_path: Path) -> No
     assert planted not in done.stdout + done.stderr
 
 
-def test_what_was_kept_is_judged_the_same(logged: Secured, tmp_path: Path) -> None:
+def test_snapshot_produces_the_same_findings(logged: Secured, tmp_path: Path) -> None:
     kept = tmp_path / "taken.json"
     first = audit(logged.admin, tmp_path, "--snapshot", str(kept), "--format", "json")
     checkout = Path(__file__).parent.parent.parent

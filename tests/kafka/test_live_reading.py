@@ -171,10 +171,10 @@ class TestThreeRacks:
             assert directory.total and directory.usable
             assert directory.total >= directory.usable > 0
 
-    def test_there_is_no_authorizer_and_so_no_acl(self, snapshot: Snapshot) -> None:
+    def test_cluster_without_authorizer_has_no_acls(self, snapshot: Snapshot) -> None:
         assert (snapshot.authorizer, snapshot.acls) == (False, ())
 
-    def test_features_and_versions_are_told(self, three: Cluster, snapshot: Snapshot) -> None:
+    def test_features_and_versions_are_collected(self, three: Cluster, snapshot: Snapshot) -> None:
         assert snapshot.features is not None
         level = snapshot.features["metadata.version"]
         assert level.finalized == level.supported[1] if level.supported else False
@@ -187,7 +187,7 @@ class TestThreeRacks:
         assert snapshot.second_look is not None
         assert snapshot.second_look.partitions == ()
 
-    def test_it_can_be_kept(self, snapshot: Snapshot) -> None:
+    def test_snapshot_can_be_saved(self, snapshot: Snapshot) -> None:
         assert from_json(to_json(snapshot)) == snapshot
 
 
@@ -220,7 +220,7 @@ def shape(newest: Kafka, folder: Path, say: Say) -> Iterator[Secured]:
 
 class TestSecured:
     @pytest.mark.parametrize("who", ["admin", "operator"])
-    def test_who_may_do_all_sees_all(self, shape: Secured, folder: Path, who: str) -> None:
+    def test_administrator_sees_everything(self, shape: Secured, folder: Path, who: str) -> None:
         snapshot = look(getattr(shape, who), folder)
 
         assert snapshot.refusals == ()
@@ -233,7 +233,7 @@ class TestSecured:
             for credential in user.credentials
         } == {("admin", "SCRAM-SHA-512"), ("auditor", "SCRAM-SHA-512")}
 
-    def test_who_may_describe_is_told_what_else_is_needed(
+    def test_describe_only_user_sees_missing_permissions(
         self, shape: Secured, folder: Path
     ) -> None:
         snapshot = look(shape.auditor, folder)
@@ -250,7 +250,7 @@ class TestSecured:
         assert [broker.configs for broker in snapshot.brokers or ()] == [None]
         assert [bool(broker.log_dirs) for broker in snapshot.brokers or ()] == [True]
 
-    def test_who_may_nothing_is_told_so(self, shape: Secured, folder: Path) -> None:
+    def test_user_without_permissions_sees_denial(self, shape: Secured, folder: Path) -> None:
         snapshot = look(shape.application, folder)
 
         assert {each.kind for each in snapshot.refusals} == {"permission"}
@@ -329,7 +329,7 @@ def state(cluster: Cluster) -> Any:
     )
 
 
-def test_with_zookeeper_there_is_no_quorum(kafka39: Kafka, folder: Path, say: Say) -> None:
+def test_zookeeper_mode_has_no_kraft_quorum(kafka39: Kafka, folder: Path, say: Say) -> None:
     with with_zookeeper(kafka39, folder / "zookeeper", brokers=2) as cluster:
         cluster.make_topics(NewTopic("orders", 2, 2))
         snapshot = look(cluster.settings, folder)
@@ -359,7 +359,7 @@ def test_an_older_release_without_zookeeper(kafka39: Kafka, tmp_path: Path, say:
     say(f"Kafka {kafka39.release}: one node read live")
 
 
-def test_a_broker_that_hangs_costs_what_it_alone_knows(newest: Kafka, tmp_path: Path) -> None:
+def test_hanging_broker_loses_only_its_own_data(newest: Kafka, tmp_path: Path) -> None:
     with shapes.three_racks(newest, tmp_path / "hanging") as cluster:
         cluster.make_topics(NewTopic("orders", 3, 3))
         host = cluster.nodes[3].host

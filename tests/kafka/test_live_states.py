@@ -166,7 +166,7 @@ def assert_in_order(text: str, expected: tuple[str, ...]) -> None:
 
 
 @pytest.mark.parametrize("state", [pytest.param(each, id=each.name) for each in STATES])
-def test_first_screen_says_what_is_broken(cluster: Cluster, state: State) -> None:
+def test_summary_shows_current_outages(cluster: Cluster, state: State) -> None:
     with contextmanager(state.put)(cluster):
         deadline = time.monotonic() + PATIENCE
         while True:
@@ -177,7 +177,7 @@ def test_first_screen_says_what_is_broken(cluster: Cluster, state: State) -> Non
     assert ("-->" in text.partition("NOT READY")[0]) is (state.put is not healthy)
 
 
-def test_lost_quorum_is_said_first(cluster: Cluster) -> None:
+def test_lost_quorum_is_reported_first(cluster: Cluster) -> None:
     settings = looking.settings_of(cluster.settings)
     cluster.kill(1, 3)
     snapshot = take(settings, 60, 10)
@@ -222,7 +222,7 @@ def writable(cluster: Cluster) -> set[tuple[str, int]]:
     return taken
 
 
-def test_running_reassignment_is_no_trouble_and_its_throttle_is_when_it_stays(
+def test_only_throttle_left_after_reassignment_is_reported(
     cluster: Cluster, tools: Tools, tmp_path: Path
 ) -> None:
     produce(cluster, "payments", 200, size=100_000)  # more than one fetch, which no throttle stops

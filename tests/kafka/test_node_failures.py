@@ -423,7 +423,9 @@ LOST = [("broker", "6", "without_a_broker"), ("rack", "c", "without_a_rack")]
 
 @pytest.mark.parametrize(("kind", "name", "loss"), LOST, ids=["a broker", "a rack"])
 class TestWhatARunningClusterForetells:
-    def test_how_many_partitions(self, story: Story, kind: str, name: str, loss: str) -> None:
+    def test_predicts_number_of_affected_partitions(
+        self, story: Story, kind: str, name: str, loss: str
+    ) -> None:
         state: State = getattr(story, loss)
         [told] = [
             e for e in running_losses.losses(story.running) if (e.kind, e.name) == (kind, name)
@@ -434,7 +436,9 @@ class TestWhatARunningClusterForetells:
         assert told.refusing == len(state.readable - state.writable)
         assert told.quorum.data is state.metadata_goes_on
 
-    def test_which_partitions(self, story: Story, kind: str, name: str, loss: str) -> None:
+    def test_predicts_affected_partitions(
+        self, story: Story, kind: str, name: str, loss: str
+    ) -> None:
         state: State = getattr(story, loss)
         ends = {
             (topic.name, part.id): running_losses.state(
@@ -455,7 +459,7 @@ def test_the_loss_of_one_more_voter(story: Story) -> None:
     assert all(each.quorum.data for each in racks)
 
 
-def test_what_would_help_is_said_of_the_topics_that_stopped(story: Story) -> None:
+def test_proposed_fixes_cover_unavailable_topics(story: Story) -> None:
     ill = {
         topic
         for state in (story.without_a_broker, story.without_a_rack)

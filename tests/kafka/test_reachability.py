@@ -217,7 +217,9 @@ def check(case: Case, folder: Path) -> list[str]:
 
 
 @pytest.mark.parametrize("asked_from", ["app", "host"])
-def test_who_is_let_through_is_not_warned(asked_from: str, broker: Cluster, tmp_path: Path) -> None:
+def test_reachable_broker_produces_no_finding(
+    asked_from: str, broker: Cluster, tmp_path: Path
+) -> None:
     case = Case(RIGHT, asked_from=asked_from)
     assert check(case, tmp_path) == []
     broker.nodes[1].properties = properties(case)
@@ -226,7 +228,9 @@ def test_who_is_let_through_is_not_warned(asked_from: str, broker: Cluster, tmp_
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_who_is_not_let_through_is_told_why(name: str, broker: Cluster, tmp_path: Path) -> None:
+def test_unreachable_broker_is_reported_with_its_cause(
+    name: str, broker: Cluster, tmp_path: Path
+) -> None:
     case = CASES[name]
     found = check(case, tmp_path)
     broker.nodes[1].properties = properties(case)

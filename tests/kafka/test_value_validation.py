@@ -136,7 +136,7 @@ AT_START = (
 """Settings that the config classes take, and that a start may refuse."""
 
 
-def test_what_a_start_finds_out(kafka: Kafka, tmp_path: Path) -> None:
+def test_values_validated_at_startup(kafka: Kafka, tmp_path: Path) -> None:
     if not kafka.release.is_started:
         pytest.skip("its config classes alone are asked")
     with closing(Trial(kafka, tmp_path, RULES)) as trial:

@@ -39,7 +39,7 @@ from kafkalint.knowledge.definitions import corrections, validation
         ("my.own.key", "7d", ""),
     ],
 )
-def test_what_was_meant(key: str, text: str, meant: str) -> None:
+def test_suggests_intended_value(key: str, text: str, meant: str) -> None:
     assert corrections.meaning(key, text, "4.1") == meant
     assert not meant or validation.fault(key, meant, "4.1") is None
 

@@ -160,7 +160,7 @@ def test_settings_say_which_version_brought_them() -> None:
     assert settings.since("no.such.key") == ""
 
 
-def test_a_definition_says_what_kafka_says() -> None:
+def test_definition_matches_kafka() -> None:
     found = settings.definition("min.insync.replicas", "4.1")
     assert found == settings.Definition(
         key="min.insync.replicas",
@@ -208,7 +208,7 @@ def test_definitions_change_with_the_version() -> None:
         ("offsets.commit.required.acks", "3.8"),
     ],
 )
-def test_deprecations_begin_with_the_version_that_says_so(key: str, deprecated_in: str) -> None:
+def test_deprecation_starts_at_the_declaring_version(key: str, deprecated_in: str) -> None:
     line = list(versions.released())
     before = settings.definition(key, line[line.index(deprecated_in) - 1])
     now = settings.definition(key, deprecated_in)
@@ -343,7 +343,7 @@ def test_topics_take_settings_from_the_brokers_in_kafkas_order() -> None:
     assert settings.synonyms("leader.replication.throttled.replicas") == ()
 
 
-def test_synonyms_say_what_their_unit_is() -> None:
+def test_synonyms_have_units() -> None:
     assert settings.factor("retention.ms", "log.retention.ms") == 1
     assert settings.factor("retention.ms", "log.retention.minutes") == 60_000
     assert settings.factor("retention.ms", "log.retention.hours") == 3_600_000
@@ -374,7 +374,7 @@ def test_only_the_scope_asked_for_is_read(monkeypatch: pytest.MonkeyPatch) -> No
     assert opened == ["broker.json"]
 
 
-def test_secrets_are_told_without_reading_anything(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_secrets_are_detected_without_loading_definitions(monkeypatch: pytest.MonkeyPatch) -> None:
     detection.is_sensitive.cache_clear()
     for opener in (builtins, io):
         monkeypatch.setattr(opener, "open", lambda *_: pytest.fail("opened a file"))

@@ -58,7 +58,7 @@ def test_only_changes_are_stored(generator: ModuleType) -> None:
     }
 
 
-def test_what_goes_away_is_null_and_may_come_back(generator: ModuleType) -> None:
+def test_removed_entry_is_null_and_may_reappear(generator: ModuleType) -> None:
     plain = {"type": "int", "default": "1", "importance": "high"}
     found = history(
         generator,

@@ -23,7 +23,7 @@ def test_a_family_of_settings() -> None:
     assert not history.advice("zookeeper.set.acl").is_harmless
 
 
-def test_nothing_is_said_of_a_setting_that_is_there() -> None:
+def test_current_setting_has_no_history_entry() -> None:
     assert history.advice("min.insync.replicas") == history.Advice()
 
 
@@ -39,7 +39,7 @@ def test_deprecation_is_of_kafkas_documentation_or_of_its_upgrade_notes() -> Non
     assert history.deprecated_in("min.insync.replicas") == ""
 
 
-def test_what_an_older_version_has_in_the_place_of_a_later_key() -> None:
+def test_finds_predecessor_of_a_newer_key() -> None:
     assert history.predecessor("log.message.timestamp.before.max.ms", "3.5") == (
         "log.message.timestamp.difference.max.ms"
     )

@@ -27,7 +27,7 @@ def test_a_setting_holds_a_module_with_options() -> None:
         f'/* who */ {PLAIN} required // how\n username="a" user_a="b" ;',
     ],
 )
-def test_it_may_be_written_in_many_ways(text: str) -> None:
+def test_parses_syntax_variants(text: str) -> None:
     (module,) = modules(text)
     assert module == LoginModule(PLAIN, {"username": "a", "user_a": "b"})
 
@@ -59,7 +59,7 @@ def test_a_file_has_sections() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "   ", ";;", "required", "KafkaServer {", "}{", '"', "x="])
-def test_what_is_broken_does_not_fail(text: str) -> None:
+def test_malformed_input_does_not_raise(text: str) -> None:
     modules(text)
     sections(text)
 

@@ -38,7 +38,7 @@ from kafkalint.knowledge.definitions import foreign_keys, settings
         ("listener.name.client", ""),
     ],
 )
-def test_what_was_probably_meant(key: str, meant: str) -> None:
+def test_suggests_closest_name(key: str, meant: str) -> None:
     assert foreign_keys.nearest(key) == meant
 
 
@@ -78,7 +78,7 @@ def test_settings_of_other_programs() -> None:
     ("one", "other", "far"),
     [("kafka", "kafka", 0), ("kafka", "kakfa", 1), ("kafka", "kafkas", 1), ("kafka", "fka", 2)],
 )
-def test_how_far_words_are_apart(one: str, other: str, far: int) -> None:
+def test_edit_distance(one: str, other: str, far: int) -> None:
     assert foreign_keys.distance(one, other, 2) == foreign_keys.distance(other, one, 2) == far
 
 

@@ -101,7 +101,7 @@ def test_passwords_stay_text_and_are_sensitive() -> None:
     assert "hunter2" not in repr(value)
 
 
-def test_what_is_sensitive_stays_so() -> None:
+def test_parsing_preserves_sensitivity() -> None:
     value = settings.parse("broker.rack", Value("a", (HERE,), sensitive=True))
     assert value.sensitive
 

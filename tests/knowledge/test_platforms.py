@@ -55,7 +55,7 @@ def test_nothing_is_known_of_others() -> None:
     assert platforms.platform("somebody-elses-kafka") is None
 
 
-def test_a_default_tells_where_it_is_from() -> None:
+def test_default_records_its_origin() -> None:
     value = platforms.settings(platform("msk"), known(3), absent())[
         "unclean.leader.election.enable"
     ]

@@ -70,7 +70,7 @@ def test_secrets_are_known_by_their_names(key: str) -> None:
         "confluent.license.topic",
     ],
 )
-def test_what_only_points_to_a_secret_or_sounds_like_one_is_none(key: str) -> None:
+def test_secret_references_and_similar_names_are_not_secrets(key: str) -> None:
     assert not is_sensitive(key)
 
 

@@ -69,7 +69,7 @@ def test_kafka_takes_it(key: str, text: str, version: str) -> None:
     assert validation.fault(key, text, version) is None
 
 
-def test_whether_a_key_takes_any_text() -> None:
+def test_detects_free_text_settings() -> None:
     assert validation.is_particular("num.partitions", "4.1")
     assert validation.is_particular("log.cleanup.policy", "4.1")
     assert not validation.is_particular("broker.rack", "4.1")

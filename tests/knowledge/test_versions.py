@@ -43,7 +43,7 @@ def test_a_version_that_is_not_known_is_neither_new_nor_old() -> None:
     assert versions.at_least(absent(TAG), "3.9").reason == "the Kafka version is not known"
 
 
-def test_a_text_that_is_no_version_is_unknown() -> None:
+def test_invalid_version_is_unknown() -> None:
     asked = versions.at_least(Value("edge", (TAG,)), "3.9")
     assert (asked.is_unknown, asked.reason) == (True, "edge is not a version of Kafka")
 

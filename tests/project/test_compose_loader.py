@@ -23,7 +23,7 @@ def test_without_go_it_is_not_run_and_says_why(
         compose_loader.refusals([])
 
 
-def test_it_says_what_compose_has_against_a_project(tmp_path: Path) -> None:
+def test_loader_reports_compose_errors(tmp_path: Path) -> None:
     good, bad = tmp_path / "compose.yml", tmp_path / "twice.yml"
     good.write_text("services: {kafka: {image: apache/kafka}}")
     bad.write_text("services: {kafka: {image: apache/kafka, image: apache/kafka}}")

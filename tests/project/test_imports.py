@@ -124,7 +124,7 @@ def test_the_readers_of_other_files_stay_out(of_one_compose_file: set[str]) -> N
         ({"compose.yml": COMPOSE, "application.yml": "a: 1\n", "client.py": ""}, set()),
     ],
 )
-def test_other_files_bring_what_reads_them(
+def test_file_types_import_only_their_parsers(
     tmp_path: Path, checkout: Path, files: dict[str, str], more: set[str]
 ) -> None:
     modules = imported(tmp_path, checkout, files, ".", "--format", "json")

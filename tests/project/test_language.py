@@ -130,7 +130,7 @@ def test_docstrings_and_comments_are_plain(checkout: Path) -> None:
     assert not phrases, "\n" + "\n".join(phrases)
 
 
-def test_names_say_what_they_hold(checkout: Path) -> None:
+def test_identifiers_are_descriptive(checkout: Path) -> None:
     paths = sorted((checkout / "kafkalint").rglob("*.py"))
     modules = [str(path.relative_to(checkout)) for path in paths if VAGUE_NAME.fullmatch(path.stem)]
     names = [

@@ -74,14 +74,14 @@ def test_the_checkout_has_one_home_for_rules_and_schemas(checkout: Path) -> None
     assert not (checkout / "kafkalint/shipped").exists()
 
 
-def test_it_lists_the_same_rules(installed: Path, checkout: Path, tmp_path: Path) -> None:
+def test_wheel_lists_the_same_rules(installed: Path, checkout: Path, tmp_path: Path) -> None:
     command = ("-m", "kafkalint", "rules", "--format", "json")
     here = run(sys.executable, *command, cwd=checkout)
     assert json.loads(here)["rules"]
     assert run(installed, *command, cwd=tmp_path) == here
 
 
-def test_it_reports_the_same(installed: Path, checkout: Path, tmp_path: Path) -> None:
+def test_wheel_produces_the_same_report(installed: Path, checkout: Path, tmp_path: Path) -> None:
     shutil.copytree(checkout / "examples", tmp_path / "examples")
     command = ("-m", "kafkalint", "check", "examples", "--format", "json", "--fail-on", "never")
     here: Any = json.loads(run(sys.executable, *command, cwd=checkout))

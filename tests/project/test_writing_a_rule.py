@@ -34,7 +34,7 @@ def rule(folder: Path) -> Rule:
     return rule
 
 
-def test_example_rule_does_what_its_examples_say(rule: Rule, folder: Path) -> None:
+def test_documented_rule_passes_its_examples(rule: Rule, folder: Path) -> None:
     assert len(rule.examples) >= 2
     for example in rule.examples:
         assert examples.faults(rule, example, (str(folder),)) == []

@@ -107,7 +107,7 @@ class TestComposeFilesForOneMachineEach:
             "host2.example.com",
         ]
 
-    def test_run_nobody_knows_where_if_they_name_but_their_containers(self) -> None:
+    def test_container_names_leave_hosts_unknown(self) -> None:
         clusters = [
             machine(f"m{n}.yml", n, advertised_listeners=f"PLAINTEXT://kafka{n}:9092")
             for n in (1, 2)
@@ -194,7 +194,7 @@ class TestComposeFilesForOneMachineEach:
 
         assert len(assemble(clusters)) == count
 
-    def test_unknown_ids_and_servers_are_no_evidence(self) -> None:
+    def test_unknown_ids_and_servers_do_not_merge_clusters(self) -> None:
         clusters = [
             compose("a.yml", "kafka1=1", zookeeper_connect="?"),
             compose("b.yml", "kafka2=2", zookeeper_connect="?"),
@@ -303,7 +303,7 @@ class TestEnsembles:
 
         assert len(assemble([servers, brokers])) == 2
 
-    def test_in_a_compose_file_of_their_own_come_to_the_brokers_of_another(self) -> None:
+    def test_separate_compose_ensemble_joins_its_brokers(self) -> None:
         clusters = [
             compose("stack/kafka.yml", "kafka=1", zookeeper_connect="zookeeper:2181"),
             compose("stack/zookeeper.yml", "zookeeper"),
@@ -320,7 +320,7 @@ class TestEnsembles:
 
         assert all(node.host.is_unknown for node in cluster.nodes)
 
-    def test_that_stand_beside_their_brokers_take_in_no_other(self) -> None:
+    def test_ensemble_with_local_brokers_absorbs_no_others(self) -> None:
         clusters = [
             compose("kafka.yml", "zookeeper", "kafka=1", zookeeper_connect="zookeeper:2181"),
             compose("zookeeper.yml", "zookeeper"),
@@ -329,7 +329,7 @@ class TestEnsembles:
         assert len(assemble(clusters)) == 2
 
 
-def test_what_the_parts_hold_beside_nodes_comes_along() -> None:
+def test_merge_keeps_non_node_data() -> None:
     one, two = machine("a.yml", 1), machine("b.yml", 2)
     orders = Topic("orders", Origin("a.yml"))
     exporter = RelatedService("exporter", Origin("b.yml"))
@@ -364,7 +364,7 @@ class TestIds:
 
 
 class TestKafkaVersion:
-    def test_the_users_word_comes_before_what_was_read(self) -> None:
+    def test_user_version_overrides_detected_version(self) -> None:
         read = Value("2.8", (Origin("a.properties"),), Provenance.IMAGE)
         cluster = described("a.yml", node("a.yml", {}), node("b.yml", {}))
         object.__setattr__(cluster.nodes[0], "version", read)
@@ -382,7 +382,7 @@ class TestKafkaVersion:
 
         assert told.nodes[0].version.is_absent
 
-    def test_is_what_was_read_where_the_user_says_nothing(self) -> None:
+    def test_detected_version_is_the_default(self) -> None:
         cluster = broker("a.properties")
 
         assert assemble([cluster]) == (cluster,)

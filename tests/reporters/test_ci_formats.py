@@ -106,7 +106,7 @@ class TestGithub:
 
 
 class TestGitlab:
-    def test_issue_has_what_gitlab_reads(self) -> None:
+    def test_issue_has_required_fields(self) -> None:
         first, *_ = issues = json.loads(written("gitlab"))
         assert len(issues) == 3
         assert first.pop("fingerprint")
@@ -161,7 +161,7 @@ class TestMarkdown:
         (row,) = rows
         assert row.endswith("| infra/compose.yml:8 and 1 more |")
 
-    def test_it_fits_into_a_comment(self) -> None:
+    def test_report_fits_comment_size_limit(self) -> None:
         text = written("markdown", with_findings(900))
         assert len(text) < 65_536
         assert "more findings not shown." in text

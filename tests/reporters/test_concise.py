@@ -22,7 +22,7 @@ def test_a_line_has_place_severity_rule_and_message() -> None:
     assert len(others) == 2  # the suppressed one is left out
 
 
-def test_what_a_running_cluster_shows_has_a_name_for_its_place() -> None:
+def test_live_finding_has_a_logical_location() -> None:
     whole = report()
     finding = whole.findings[0]._replace(locations=(Origin("", None, "broker 1"),))
     stream = io.StringIO()

@@ -50,7 +50,7 @@ def test_an_empty_report_fits_the_schema(validator: Draft202012Validator) -> Non
         "availability.remedies.remedies",
     ],
 )
-def test_a_part_that_crashes_is_left_out_and_told(
+def test_crashed_section_is_omitted_and_reported(
     fact: str, validator: Draft202012Validator, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def crash(_: object) -> None:
@@ -95,7 +95,7 @@ def test_a_suppressed_finding_says_why_and_does_not_count() -> None:
     assert data["clusters"][0]["counts"] == {"pass": 1, "fail": 3, "undecided": 1}
 
 
-def test_where_only_the_file_is_known_lines_are_null(validator: Draft202012Validator) -> None:
+def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> None:
     origin = Origin("kafka/server.properties")
     orders = cluster(node("kafka1", 2))
     undecided = Undecided(rule("broker-rack-missing"), orders, "broker 1", "why", (origin,))
@@ -118,7 +118,7 @@ def test_the_version_is_null_where_nodes_differ() -> None:
 
 
 class TestARunningCluster:
-    def test_it_fits_the_schema(self, validator: Draft202012Validator) -> None:
+    def test_report_matches_schema(self, validator: Draft202012Validator) -> None:
         assert list(validator.iter_errors(written(running.report()))) == []
 
     def test_every_loss_is_in_it(self) -> None:
@@ -144,19 +144,19 @@ class TestARunningCluster:
             "worst": [{"topic": "orders", "partitions": 2, "offline": 1, "refusing": 0}],
         }
 
-    def test_a_rack_may_take_controllers_of_which_nobody_knows(self) -> None:
+    def test_rack_loss_may_include_unknown_controllers(self) -> None:
         [told] = written(running.report())["clusters"]
 
         assert {
             loss["quorum"] for loss in told["survival"]["losses"] if loss["kind"] == "rack"
         } == {None}
 
-    def test_what_would_help_is_in_it_the_cheapest_first(self) -> None:
+    def test_proposed_fixes_are_sorted_by_cost(self) -> None:
         [told] = written(running.report())["clusters"]
 
         assert [
             (each["kind"], each["topics"], each["moves"]) for each in told["survival"]["remedies"]
         ] == [("spread", ["payments"], 1), ("raise-replication", ["orders"], 4)]
 
-    def test_files_alone_tell_no_such_thing(self) -> None:
+    def test_file_audit_has_no_live_data(self) -> None:
         assert all("survival" not in told for told in written(report())["clusters"])

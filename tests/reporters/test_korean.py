@@ -27,7 +27,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_what_is_translated_exists() -> None:
+def test_translations_refer_to_existing_text() -> None:
     assert set(TABLE["causes"]) <= {cause.id for cause in causes.load() if cause.title}
 
 
@@ -57,7 +57,7 @@ def test_every_phrase_is_still_written_somewhere() -> None:
 
 
 @pytest.mark.parametrize("phrase", PHRASES)
-def test_phrase_is_said_once(phrase: str) -> None:
+def test_phrases_are_not_duplicated(phrase: str) -> None:
     english = phrase.replace("{}", "x")
     with _language.spoken("ko"):
         korean = _language.say(english)

@@ -85,7 +85,7 @@ def test_findings_with_one_cause_are_one_entry() -> None:
     assert "\n  high[client-listener-plaintext] " in written({}, full=True)
 
 
-def test_what_is_broken_stands_above_the_verdict() -> None:
+def test_outages_precede_the_verdict() -> None:
     before_verdict = written({"compose.yml": BROKEN}).partition("NOT READY")[0]
 
     assert headings(before_verdict) == ["advertised-listener-unusable"]
@@ -177,7 +177,7 @@ def test_terminal_without_unicode_gets_ascii_symbols(checkout: Path) -> None:
     assert b"\\u" not in output
 
 
-def test_repository_without_kafka_says_so() -> None:
+def test_repository_without_kafka_is_reported() -> None:
     text = written({"compose.yml": "services: {web: {image: nginx}}"})
 
     assert text == "No Kafka cluster was found.\n"

@@ -50,7 +50,7 @@ def test_short_report_has_the_worst_loss_of_a_broker_and_of_a_zone() -> None:
     assert "  Losing a zone: 1 of 4 partitions offline" in stream.getvalue()
 
 
-def test_what_is_ill_already_comes_first() -> None:
+def test_existing_failures_come_first() -> None:
     taken = running.snapshot()
     orders, *others = taken.topics or ()
     gone = structs.replace(orders.partitions[0], leader=-1)
@@ -95,6 +95,6 @@ def test_a_user_who_sees_no_topics_gets_no_check_marks() -> None:
     assert "✓" not in text
 
 
-def test_nothing_is_said_of_a_cluster_whose_brokers_are_not_known() -> None:
+def test_losses_are_omitted_when_brokers_are_unknown() -> None:
     empty = model.cluster(Snapshot(cluster_id="x"))
     assert list(loss_table.lines(empty, Paint(STYLE))) == []

@@ -31,7 +31,7 @@ def test_an_indented_block_loses_only_its_margin() -> None:
     assert list(parts("Write:\n    a:\n      b: 1\n"))[1] == (True, ["a:", "  b: 1"])
 
 
-def test_a_sentence_that_ends_with_one_word_and_a_colon_is_no_setting() -> None:
+def test_trailing_word_and_colon_is_not_a_setting() -> None:
     text = "Move topics with\nkafka-reassign-partitions:\nmin.insync.replicas=2\n"
     assert next(iter(parts(text))) == (False, ["Move topics with kafka-reassign-partitions:"])
 
@@ -43,7 +43,7 @@ def test_an_empty_line_begins_a_paragraph() -> None:
     ]
 
 
-def test_a_line_to_write_that_came_to_nothing_is_none() -> None:
+def test_empty_setting_line_is_dropped() -> None:
     assert list(parts("Write:\n\n    a: 1\n    \n")) == [(False, ["Write:"]), (True, ["a: 1"])]
     assert list(parts("Take it out.\n\n    \n")) == [(False, ["Take it out."])]
 

@@ -320,7 +320,7 @@ def test_password_of_a_url_that_is_mounted_as_a_volume_is_hidden(secret: str) ->
     assert f"{secret}@" not in shown
 
 
-def test_the_setting_after_an_empty_password_is_no_secret() -> None:
+def test_setting_after_empty_password_is_not_redacted() -> None:
     report = audited(server_properties=f"{BROKER}ssl.key.password=\nlog.retention.ms=\n")
     assert any("log.retention.ms" in finding.message for finding in report.findings)
 
@@ -380,7 +380,7 @@ def test_password_in_json_is_hidden_however_that_is_quoted(line: str) -> None:
     assert "is!here" not in shown
 
 
-def test_what_looks_like_a_reference_in_a_password_is_not_repeated() -> None:
+def test_reference_syntax_in_password_is_not_echoed() -> None:
     variable = "          env: [{name: KAFKA_SSL_KEY_PASSWORD, value: a$(Wint3r)b}]\n"
     text = MOUNTING.format(kind="ConfigMap", data=json.dumps(BROKER), volume="configMap: {name: c}")
     shown = everything(
@@ -417,7 +417,7 @@ def test_uuid_is_hidden_where_it_is_a_password(key: str) -> None:
     assert UUID not in shown
 
 
-def test_no_width_of_the_screen_cuts_a_secret_from_what_tells_it() -> None:
+def test_line_wrapping_never_exposes_a_secret() -> None:
     line = "unclean.leader.election.enable=true # password Winter7-Garden\n"
     report, stream = audited(server_properties=BROKER + line), io.StringIO()
     for width in range(40, 100, 5):
@@ -496,7 +496,7 @@ def test_a_password_of_an_env_file_is_hidden_where_it_is_used() -> None:
         "PLAINTEXT://kafka:9092",
     ],
 )
-def test_addresses_images_and_principals_are_no_credentials(text: str) -> None:
+def test_addresses_images_and_principals_are_not_redacted(text: str) -> None:
     assert not CREDENTIALS.search(text)
 
 
@@ -563,7 +563,7 @@ def test_a_sensitive_variable_is_in_no_report(declared: str, line: str, name: st
     assert secret.upper() not in shown
 
 
-def test_what_sensitive_is_given_is_in_no_report() -> None:
+def test_argument_of_sensitive_is_redacted() -> None:
     secret = password(random.Random(1))
     line = f'message.max.bytes=${{sensitive("{secret}")}}'
     text = MSK.format(declared="", default="x", line=line, name="orders")
@@ -637,7 +637,7 @@ def test_a_value_of_the_users_own_variables_is_named_and_not_shown() -> None:
 
 
 @pytest.mark.parametrize("function", ["upper(var.given)", 'join("_", split("", var.given))'])
-def test_pull_request_shows_no_piece_of_what_the_workflow_gives(function: str) -> None:
+def test_pull_request_report_hides_workflow_variables(function: str) -> None:
     given = "Payments-Division"
     text = MSK.format(declared="", default="1", line=f"message.max.bytes=${{{function}}}", name="x")
     options = Options(variables={"given": given}, suppressions_from="HEAD")
@@ -976,9 +976,7 @@ data:
         },
     ],
 )
-def test_secret_in_a_variable_that_is_no_setting_is_hidden(
-    tree: Tree, files: dict[str, str]
-) -> None:
+def test_secret_in_unmapped_variable_is_redacted(tree: Tree, files: dict[str, str]) -> None:
     tree(files)
     report, shown = audit_paths(["."], Options()), io.StringIO()
     for name in reporters.names():
@@ -989,7 +987,7 @@ def test_secret_in_a_variable_that_is_no_setting_is_hidden(
 
 
 @pytest.mark.parametrize(("value", "is_shown"), [("$PASSWORD", True), ("$Winter24", False)])
-def test_password_that_begins_with_a_dollar_is_no_reference(value: str, is_shown: bool) -> None:
+def test_password_starting_with_dollar_is_not_a_reference(value: str, is_shown: bool) -> None:
     assert (value in Redaction((), {}).hide(f"'kafka://app:{value}@broker'")) == is_shown
 
 
@@ -1078,7 +1076,7 @@ def test_edited_line_shows_no_end_of_a_folded_secret() -> None:
     assert "horse" not in redaction.line("a.yaml", text.split("\n")[1].replace("=1", "=3"))
 
 
-def test_what_is_hidden_across_two_commands_leaves_no_part_of_them() -> None:
+def test_redaction_across_two_commands_leaves_no_fragment() -> None:
     command = "kafka-acls.sh --remove --allow-host '%s' --topic ';touch a;# password='"
     advice = f"Remove this ACL:\n  {command % '*'}\n  {command % 'a=b*'}\n"
     redaction = Redaction((), {})

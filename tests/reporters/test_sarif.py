@@ -192,7 +192,7 @@ class TestPaths:
     def test_uris_are_percent_encoded(self) -> None:
         assert self.uri("infra/été #1/a:b.yml") == "infra/%C3%A9t%C3%A9%20%231/a%3Ab.yml"
 
-    def test_names_that_are_no_text_are_encoded_too(self) -> None:
+    def test_undecodable_names_are_encoded(self) -> None:
         assert self.uri("infra/\udcff.yml") == "infra/%FF.yml"
 
     def test_uris_start_at_the_repository(
@@ -239,7 +239,7 @@ class TestNotifications:
         )
         return invocation, found
 
-    def test_what_stayed_undecided_has_its_rule_and_place(self) -> None:
+    def test_undecided_check_has_rule_and_location(self) -> None:
         _, told = self.told(report(), "undecided")
         assert told["level"] == "note"
         assert told["associatedRule"]["id"] == "broker-rack-missing"
@@ -253,7 +253,7 @@ class TestNotifications:
         assert uri == "infra/old.properties"
         assert invocation["executionSuccessful"] is False
 
-    def test_a_skipped_file_is_none(self) -> None:
+    def test_skipped_file_is_not_an_error(self) -> None:
         notice = Notice("skipped", "chart/kafka.yaml", 0, "a Helm template")
         invocation, told = self.told(report(notices=(notice,)), "skipped")
         assert told["level"] == "note"

@@ -48,7 +48,7 @@ def quoted(text: str) -> list[str]:
     return [line for line in text.split("\n") if re.match(r" +\d* \|", line)]
 
 
-def test_a_cluster_is_introduced_with_what_runs_it() -> None:
+def test_cluster_heading_shows_platform() -> None:
     first = written(report()).split("\n")[0]
     assert first == "infra/compose.yml · Docker Compose · Kafka 3.7 · 2 brokers · production"
 
@@ -112,13 +112,13 @@ def test_a_suppressed_finding_is_shown_on_demand_with_its_reason() -> None:
     assert "suppressed: the test suite needs it until March" in text
 
 
-def test_what_passed_and_what_stayed_undecided_is_listed_on_demand() -> None:
+def test_passed_and_undecided_checks_are_listed_on_request() -> None:
     text = written(report(), show=frozenset({"passed", "undecided"}))
     assert "passed[quorum-even-size] the quorum" in text
     assert "unknown[broker-rack-missing]\n  broker kafka1: RACK is not set" in text
 
 
-def test_report_ends_with_what_was_not_checked_and_the_counts() -> None:
+def test_report_ends_with_skipped_items_and_counts() -> None:
     assert written(report()).endswith(
         "not checked: infra/old.properties:3: is not UTF-8 text\n"
         "\n"
@@ -134,7 +134,7 @@ def test_effects_of_failures_are_listed() -> None:
     assert "  Losing a zone\n" in text
 
 
-def test_nothing_to_check_is_said() -> None:
+def test_empty_input_is_reported() -> None:
     text = written(report(clusters=(), findings=(), undecided=(), passed=(), notices=()))
     assert text == "No Kafka cluster was found.\n"
 
@@ -157,7 +157,7 @@ class TestSecrets:
         assert "orders-2019" not in text
         assert quoted(text) == ["    9 | KAFKA_SSL_KEYSTORE_PASSWORD: ‹hidden›"]
 
-    def test_a_value_under_a_secret_name_is_hidden_whoever_read_it(self) -> None:
+    def test_value_of_secret_key_is_redacted_for_every_reader(self) -> None:
         for line in (
             "      SOME_UI_PASSWORD: hunter2",
             "- CONNECT_DB_PASSWORD=hunter2",
@@ -178,7 +178,7 @@ class TestSecrets:
             shown = written(one_finding(text, Span(number, 3, number, 9), sasl=secret))
             assert "hunter2" not in shown
 
-    def test_what_is_no_secret_stays(self) -> None:
+    def test_non_secret_text_is_kept(self) -> None:
         line = "delegation.token.max.lifetime.ms=604800000"
         assert line in written(one_finding(line, Span(1, 1, 1, len(line) + 1)))
 

@@ -29,7 +29,7 @@ def each_rule() -> pytest.MarkDecorator:
 
 
 @pytest.mark.parametrize(("rule", "example"), EXAMPLES)
-def test_rule_does_what_its_example_says(rule: Rule, example: Example) -> None:
+def test_rule_passes_its_example(rule: Rule, example: Example) -> None:
     assert examples.faults(rule, example) == []
 
 

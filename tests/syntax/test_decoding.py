@@ -21,13 +21,13 @@ from kafkalint.syntax.text import MAX_BYTES, Lines, Text, decode
         (codecs.BOM_UTF32_BE, "utf-32-be"),
     ],
 )
-def test_a_byte_order_mark_says_the_encoding_and_is_no_text(mark: bytes, encoding: str) -> None:
+def test_byte_order_mark_selects_encoding_and_is_stripped(mark: bytes, encoding: str) -> None:
     data = mark + "größe: 1 😀\n".encode(encoding)
 
     assert decode("a.yml", data) == Text("a.yml", "größe: 1 😀\n", mark=encoding if mark else "")
 
 
-def test_what_is_not_utf_8_is_read_as_latin_1() -> None:
+def test_invalid_utf_8_falls_back_to_latin_1() -> None:
     assert decode("a", "# größe\na=1\n".encode("latin-1")).content == "# größe\na=1\n"
 
 
@@ -50,12 +50,12 @@ def test_control_characters_in_utf_8_are_left_to_the_format() -> None:
         b"\x1f\x8b\x08\xff\xfe",
     ],
 )
-def test_what_is_not_text_is_unreadable(data: bytes) -> None:
+def test_binary_content_is_unreadable(data: bytes) -> None:
     with pytest.raises(UnreadableError, match=r"a.bin: not text: byte \d+ is 0x"):
         decode("a.bin", data)
 
 
-def test_a_mark_that_lies_is_said() -> None:
+def test_wrong_byte_order_mark_is_reported() -> None:
     with pytest.raises(UnreadableError, match="not valid UTF-16-LE"):
         decode("a.yml", codecs.BOM_UTF16_LE + b"a")
 

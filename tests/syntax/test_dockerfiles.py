@@ -44,7 +44,7 @@ def environment(content: str, **arguments: str) -> dict[str, str]:
     return {e.key: e.value for e in read(content, **arguments).environment}
 
 
-def test_the_base_is_what_the_last_stage_starts_from_in_the_end() -> None:
+def test_base_image_is_resolved_through_stages() -> None:
     base = read(BROKER).base
 
     assert base.value == "docker.io/confluentinc/cp-kafka:7.5.0"
@@ -133,7 +133,7 @@ def test_an_argument_is_forgotten_at_the_next_stage_and_never_beats_env() -> Non
     assert environment("FROM a\nENV V=1\nARG V=2\nENV A=$V\n") == {"V": "1", "A": "1"}
 
 
-def test_the_lines_of_a_heredoc_are_no_instructions() -> None:
+def test_heredoc_lines_are_not_instructions() -> None:
     content = (
         "FROM a\n"
         "RUN <<EOF\nENV A=1\nEOF\n"
@@ -156,7 +156,7 @@ def test_an_entry_point_drops_the_command_of_an_earlier_stage_only() -> None:
     assert same.entrypoint.value == "two"
 
 
-def test_windows_line_ends_are_no_part_of_a_value() -> None:
+def test_crlf_is_stripped_from_values() -> None:
     content = "FROM a\r\nENV A=1 \\\r\n  B=2\r\n"
 
     assert environment(content) == {"A": "1", "B": "2"}
@@ -164,12 +164,12 @@ def test_windows_line_ends_are_no_part_of_a_value() -> None:
 
 
 @pytest.mark.parametrize("content", ["", "RUN true\n", "# FROM a\n", "FROM\n"])
-def test_a_file_without_a_stage_is_no_dockerfile(content: str) -> None:
+def test_file_without_stage_is_rejected(content: str) -> None:
     with pytest.raises(SyntaxProblem, match="no FROM in this Dockerfile"):
         read(content)
 
 
-def test_a_stage_that_is_not_there_is_said() -> None:
+def test_missing_stage_is_reported() -> None:
     with pytest.raises(SyntaxProblem, match="no stage 'broker' in this Dockerfile"):
         read("FROM a\n", target="broker")
 

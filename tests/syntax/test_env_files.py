@@ -47,14 +47,14 @@ def only(content: str) -> Property:
         ("NAME=it's", "it's"),
     ],
 )
-def test_a_value_is_what_compose_makes_of_it(line: str, value: str) -> None:
+def test_values_match_compose(line: str, value: str) -> None:
     entry = only(line + "\n")
 
     assert (entry.key, entry.value, entry.is_set) == ("NAME", value, True)
 
 
 @pytest.mark.parametrize(("line", "quote"), [("A=$B", ""), ("A='$B'", "'"), ('A="$B"', '"')])
-def test_the_quote_is_kept_for_whoever_interpolates(line: str, quote: str) -> None:
+def test_quote_style_is_kept_for_interpolation(line: str, quote: str) -> None:
     entry = only(line)
 
     assert (entry.value, entry.quote) == ("$B", quote)
@@ -105,9 +105,7 @@ def test_names_and_values_are_where_they_are_written() -> None:
         ('A="1\\"\n', 'missing closing "', 1, 3),
     ],
 )
-def test_what_compose_refuses_is_refused(
-    content: str, message: str, line: int, column: int
-) -> None:
+def test_rejects_same_input_as_compose(content: str, message: str, line: int, column: int) -> None:
     with pytest.raises(SyntaxProblem, match=message) as caught:
         read(content)
 

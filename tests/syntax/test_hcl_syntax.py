@@ -253,7 +253,7 @@ def test_heredocs_end_with_windows_lines_and_at_the_end_of_a_file() -> None:
     assert text_of(hcl.read(Text("main.tf", "x = <<EOT\na\nEOT")).expression("x")) == "a\n"
 
 
-def test_a_file_of_templatefile_is_one_template() -> None:
+def test_templatefile_is_parsed_as_one_template() -> None:
     content = "broker.id=${id}\n%{ for k, v in more ~}\n${k}=${v}\n%{ endfor ~}\nlast"
     found = hcl.read_template(Text("server.properties.tftpl", content))
 
@@ -286,7 +286,7 @@ def test_an_expression_may_stand_alone() -> None:
         ("services:\n  kafka:\n", 1),
     ],
 )
-def test_what_is_no_hcl_is_refused_at_its_line(content: str, line: int) -> None:
+def test_invalid_hcl_is_rejected_at_its_line(content: str, line: int) -> None:
     with pytest.raises(SyntaxProblem) as refused:
         body(content)
 
@@ -301,12 +301,12 @@ def test_an_empty_file_is_an_empty_body() -> None:
         assert not found.attributes and not found.blocks
 
 
-def test_what_is_nested_too_deeply_is_refused() -> None:
+def test_excessive_nesting_is_rejected() -> None:
     with pytest.raises(LimitExceeded):
         value("[" * 3000 + "]" * 3000)
 
 
-def test_what_takes_the_parser_too_long_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_expensive_input_is_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reader, "MAX_SECONDS", 0)
     with pytest.raises(LimitExceeded, match="takes too long to parse"):
         body('"' * 100_000)

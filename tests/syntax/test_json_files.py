@@ -60,7 +60,7 @@ def test_everything_is_read_as_python_reads_it(
 
 
 @given(st.text(alphabet='{}[]",:0 1e-.tru\\n', max_size=12))
-def test_what_python_refuses_is_refused(content: str) -> None:
+def test_rejects_same_input_as_python(content: str) -> None:
     try:
         expected = python_json.loads(content)
     except ValueError:
@@ -109,7 +109,7 @@ def test_null_is_null_and_the_word_is_not() -> None:
         ('["\\x"]', "invalid \\\\escape", 3),
     ],
 )
-def test_what_is_wrong_is_said_and_where(content: str, message: str, column: int) -> None:
+def test_error_has_message_and_location(content: str, message: str, column: int) -> None:
     with pytest.raises(SyntaxProblem, match=f"not valid JSON: {message}") as caught:
         json.read(Text("a.json", content))
 

@@ -72,7 +72,7 @@ def read(reader: Callable[[Text], object], content: str) -> object:
 @settings(max_examples=400)
 @example("- &a\n  b: |\n\n   c\n\n")
 @example("{{ a }}: [{{b}}]\r\n")
-def test_yaml_nodes_lie_inside_the_text_and_plain_scalars_are_what_stands_there(
+def test_yaml_spans_are_in_bounds_and_match_plain_scalars(
     content: str,
 ) -> None:
     for document in read(yaml.read, content) or ():  # type: ignore[attr-defined]
@@ -116,7 +116,7 @@ def test_templates_lie_inside_the_text(content: str) -> None:
 
 @given(texts)
 @settings(max_examples=300)
-def test_properties_lie_inside_the_text_and_are_what_stands_there(content: str) -> None:
+def test_property_spans_are_in_bounds_and_match_source(content: str) -> None:
     found: list[Property] = read(properties.read, content) or []  # type: ignore[assignment]
     for entry in found:
         written = cut(content, entry.value_origin)
@@ -142,7 +142,7 @@ def test_variables_of_env_files_lie_inside_the_text(content: str) -> None:
 @given(texts)
 @settings(max_examples=300)
 @example("FROM a\nENV A=1 \\\n\n#x\n B='2 3' C\n")
-def test_what_dockerfiles_say_lies_inside_the_text(content: str) -> None:
+def test_dockerfile_spans_are_in_bounds(content: str) -> None:
     found = read(dockerfile.read, content)
     if isinstance(found, dockerfile.Dockerfile):
         for entry in (found.base, *found.environment):

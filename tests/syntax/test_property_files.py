@@ -51,7 +51,7 @@ def test_keys_and_values_are_those_that_java_loads(line: str, key: str, value: s
 
 
 @pytest.mark.parametrize("line", ["# a=b", "! a=b", "  #a", "", "   ", "\f", "# a \\"])
-def test_comments_and_blank_lines_are_no_entries(line: str) -> None:
+def test_comments_and_blank_lines_are_skipped(line: str) -> None:
     assert [entry.key for entry in read(f"{line}\nx=y\n")] == ["x"]
 
 

@@ -43,12 +43,12 @@ def read(content: str) -> Mapping:
     return document.root
 
 
-def test_it_cannot_be_read_with_its_tags() -> None:
+def test_raw_template_is_not_valid_yaml() -> None:
     with pytest.raises(SyntaxProblem):
         yaml.read(Text("t.yml", HELM))
 
 
-def test_what_controls_is_gone_and_what_is_filled_in_is_seen() -> None:
+def test_control_tags_are_removed_and_placeholders_kept() -> None:
     assert plain(read(HELM)) == {
         "metadata": {
             "name": '{{ include "kafka.name" . }}-broker',
@@ -108,7 +108,7 @@ def test_a_tag_that_never_ends_is_text() -> None:
     assert literal_lines(Text("t.yml", "a: '{{ b'\n")).content == "a: '{{ b'\n"
 
 
-def test_lines_that_a_condition_may_leave_out_are_told() -> None:
+def test_conditional_lines_are_marked() -> None:
     assert sorted(conditional_lines(Text("t.yml", HELM))) == [12, 13, 14, 15, 16, 17]
 
 

@@ -119,7 +119,7 @@ def test_an_anchor_on_nothing_is_null() -> None:
     assert scalar.is_null
 
 
-def test_a_merge_of_what_is_no_mapping_is_a_key_like_any_other() -> None:
+def test_merge_of_non_mapping_is_an_ordinary_key() -> None:
     assert texts(mapping("a: {<<: text, b: c}\n", "a")) == {"<<": "text", "b": "c"}
 
 

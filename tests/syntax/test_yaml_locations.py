@@ -113,7 +113,7 @@ def test_windows_line_ends_count_once() -> None:
 
 
 @pytest.mark.parametrize("character", ["\u2028", "\u2029", "\x85"])
-def test_what_only_yaml_1_1_takes_for_a_line_break_breaks_no_line(character: str) -> None:
+def test_yaml_1_1_line_breaks_do_not_advance_lines(character: str) -> None:
     content = f"# a{character}# b\nc: 'd{character}e'\nf: 1\n"
 
     assert entry(content, "f").value.span == Span(3, 4, 3, 5)
@@ -126,7 +126,7 @@ def test_line_that_no_editor_shows_is_refused(content: str, character: str) -> N
         yaml.read(Text("a.yml", content.format(character)))
 
 
-def test_a_byte_order_mark_is_no_column() -> None:
+def test_byte_order_mark_does_not_shift_columns() -> None:
     assert entry("\ufeffa: 1\n", "a").key.span == Span(1, 1, 1, 2)
 
 

@@ -93,7 +93,7 @@ def test_the_last_of_duplicate_keys_wins_and_the_others_are_kept() -> None:
         ("[1]", ""),
     ],
 )
-def test_tags_stay_on_what_they_are_written_before(written: str, tag: str) -> None:
+def test_tags_attach_to_the_following_node(written: str, tag: str) -> None:
     node = mapping(f"ports: {written}\n").get("ports")
 
     assert node is not None
@@ -135,7 +135,7 @@ def test_an_expression_alone_is_text_and_not_a_mapping_in_a_mapping() -> None:
     }
 
 
-def test_a_mapping_in_a_mapping_that_is_no_expression_stays_one() -> None:
+def test_nested_mapping_is_not_mistaken_for_a_template() -> None:
     assert plain(mapping("a: {b: {c: d}}\n")) == {"a": {"b": {"c": "d"}}}
     assert plain(mapping("a: {{c: d}: e}\n")) == {"a": {"{c: d}": "e"}}
 

@@ -36,9 +36,7 @@ from kafkalint.syntax.text import Text
         ("<<<<<<< HEAD\na: 1\n=======\n", "unexpected colon", 2, 2),
     ],
 )
-def test_what_is_wrong_is_said_and_where(
-    content: str, message: str, line: int, column: int
-) -> None:
+def test_error_has_message_and_location(content: str, message: str, line: int, column: int) -> None:
     with pytest.raises(SyntaxProblem, match=message) as caught:
         yaml.read(Text("compose.yml", content))
 
@@ -77,7 +75,7 @@ def test_depth_inside_a_block_is_placed_in_the_file() -> None:
     assert caught.value.line == 11
 
 
-def test_a_mistake_in_a_text_about_nesting_is_no_depth() -> None:
+def test_error_mentioning_nesting_is_not_a_depth_error() -> None:
     with pytest.raises(SyntaxProblem):
         yaml.read(Text("compose.yml", "nesting: a: b\n"))
 

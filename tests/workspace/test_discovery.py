@@ -80,14 +80,14 @@ class TestBelowAFolder:
 
         assert discover(["."], claims) == Discovery([], [])
 
-    def test_sources_judge_what_is_not_text_too(self, tree: Tree) -> None:
+    def test_binary_files_are_offered_to_readers(self, tree: Tree) -> None:
         here = tree({})
         for name in ("program", "kafka.yml", "other.yml"):
             (here / name).write_bytes(b"\x7fELF\x00 kafka")
 
         assert found() == ["kafka.yml", "other.yml", "program"]
 
-    def test_utf16_is_claimed_by_what_it_says(self, tree: Tree) -> None:
+    def test_utf16_is_claimed_by_decoded_content(self, tree: Tree) -> None:
         here = tree({})
         (here / "compose.yml").write_text(KAFKA, encoding="utf-16")
 
@@ -145,7 +145,7 @@ class TestWhatIsLeftOut:
     @pytest.mark.parametrize(
         "name", ["Kafka.java", "kafka.PNG", "README.md", "kafka.log", "go.sum", "app.min.js"]
     )
-    def test_files_that_are_no_configuration(self, tree: Tree, name: str) -> None:
+    def test_skips_non_configuration_files(self, tree: Tree, name: str) -> None:
         tree({name: KAFKA})
 
         assert found() == []
@@ -165,7 +165,7 @@ class TestWhatIsLeftOut:
         assert found("node_modules") == ["node_modules/kafka/compose.yml"]
         assert found("README.md") == ["README.md"]
 
-    def test_what_is_neither_a_file_nor_a_folder(self, tree: Tree) -> None:
+    def test_skips_special_files(self, tree: Tree) -> None:
         here = tree({"compose.yml": KAFKA})
         os.mkfifo(here / "kafka.yml")
         with socket.socket(socket.AF_UNIX) as listening:
@@ -197,21 +197,21 @@ class TestGitIgnore:
         files = discover(["docs"], claims, gitignore=False).files
         assert [file.path for file in files] == ["docs/generated/compose.yml", "docs/old.yml"]
 
-    def test_what_is_named_is_never_ignored(self, tree: Tree) -> None:
+    def test_explicit_path_is_never_ignored(self, tree: Tree) -> None:
         tree({".gitignore": "infra/\n", "infra/a/compose.yml": KAFKA})
 
         assert found("infra") == ["infra/a/compose.yml"]
         assert found("infra/a/compose.yml", ".") == ["infra/a/compose.yml"]
         assert found(".", "infra/a/compose.yml") == ["infra/a/compose.yml"]
 
-    def test_a_kafka_file_left_out_is_told_of(self, tree: Tree) -> None:
+    def test_ignored_kafka_file_is_reported(self, tree: Tree) -> None:
         tree({".gitignore": "*.yml", "kafka.yml": KAFKA, "other.yml": KAFKA, "a.yaml": KAFKA})
 
         (notice,) = discover(["."], claims).notices
         assert (notice.kind, notice.path) == ("skipped", "kafka.yml")
         assert "ignored by Git" in notice.message
 
-    def test_where_nothing_else_is_there_every_one_left_out_is_told_of(self, tree: Tree) -> None:
+    def test_all_ignored_files_are_reported_when_nothing_is_found(self, tree: Tree) -> None:
         tree({".gitignore": "*.yml", "b.yml": KAFKA, "a.yml": KAFKA, "c.yml": "x: 1\n"})
         assert [notice.path for notice in discover(["."], claims).notices] == ["a.yml", "b.yml"]
         tree({"stack.yaml": KAFKA})
@@ -224,7 +224,7 @@ class TestExclude:
 
         assert found(exclude=["tests/", "/d.yml"]) == ["c.yml"]
 
-    def test_what_is_named_too_with_a_notice(self, tree: Tree) -> None:
+    def test_excludes_explicit_path_with_a_notice(self, tree: Tree) -> None:
         tree({"tests/a.yml": KAFKA, "b.yml": KAFKA})
 
         discovery = discover(["tests", "b.yml"], claims, Excluded(["tests/", "b.*"]))
@@ -235,7 +235,7 @@ class TestExclude:
             ("skipped", "tests"),
         ]
 
-    def test_and_what_stands_beside_a_named_file(self, tree: Tree) -> None:
+    def test_excludes_siblings_of_explicit_file(self, tree: Tree) -> None:
         tree({"a.yml": KAFKA, "b.yml": KAFKA})
 
         assert found("a.yml", exclude=["b.yml"]) == ["a.yml"]
@@ -312,12 +312,12 @@ class TestBesideANamedFile:
         assert roles(discovery) == {"compose.yml": "beside", "zoo.cfg": "beside"}
         assert discovery.named_files == {"broker.env"}
 
-    def test_but_not_beside_what_is_no_configuration(self, tree: Tree) -> None:
+    def test_skips_siblings_of_non_configuration_file(self, tree: Tree) -> None:
         tree({"README.md": "", "compose.yml": KAFKA})
 
         assert discover(["README.md"], claims).files == []
 
-    def test_ignored_ones_too_since_what_runs_does_not_ask_git(self, tree: Tree) -> None:
+    def test_includes_gitignored_siblings(self, tree: Tree) -> None:
         tree({".gitignore": "*.override.yml", "c.yml": KAFKA, "c.override.yml": KAFKA})
 
         assert roles(discover(["c.yml"], claims)) == {
@@ -325,7 +325,7 @@ class TestBesideANamedFile:
             "c.override.yml": "beside",
         }
 
-    def test_unreadable_ones_are_no_concern(
+    def test_unreadable_siblings_are_ignored(
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"c.yml": KAFKA, "kafka.yml": KAFKA})
@@ -397,7 +397,7 @@ class TestWhatCannotBeRead:
             ("kafka/app/deploy.yml", "skipped"),
         ],
     )
-    def test_below_a_folder_only_what_is_kafka_by_name_does(
+    def test_unreadable_file_in_directory_counts_only_with_kafka_name(
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch, path: str, kind: str
     ) -> None:
         tree({path: ""})
@@ -405,7 +405,7 @@ class TestWhatCannotBeRead:
 
         assert [(n.kind, n.path) for n in discover(["."], claims).notices] == [(kind, path)]
 
-    def test_a_folder_that_cannot_be_entered_is_told_of(
+    def test_inaccessible_directory_is_reported(
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"private/a.yml": KAFKA, "kafka/a.yml": KAFKA, "b.yml": KAFKA})
@@ -435,7 +435,7 @@ class TestWhatCannotBeRead:
             ("z.yaml", b"apiVersion: kafka.strimzi.io/v1", ["unreadable"]),
         ],
     )
-    def test_a_huge_file_is_told_of_where_it_is_about_kafka(
+    def test_oversized_kafka_file_is_reported(
         self, tree: Tree, name: str, content: bytes, kinds: list[str]
     ) -> None:
         here = tree({})
@@ -502,7 +502,7 @@ class TestWhatCannotBeRead:
         ("docker-compose.yml", False),
     ],
 )
-def test_the_name_of_a_file_or_of_its_folder_tells_kafka(path: str, is_kafka: bool) -> None:
+def test_file_or_directory_name_indicates_kafka(path: str, is_kafka: bool) -> None:
     assert looks_like_kafka(path) is is_kafka
 
 

@@ -106,7 +106,7 @@ def test_nothing_is_tracked_outside_of_repositories(tmp_path: Path) -> None:
     assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is False
 
 
-def test_broken_repository_leaves_open_what_is_tracked(tmp_path: Path) -> None:
+def test_corrupt_repository_makes_tracked_files_unknown(tmp_path: Path) -> None:
     (tmp_path / ".git").mkdir()
 
     assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is None
@@ -124,7 +124,7 @@ def test_attributes_are_asked_for_once(repository: Path, monkeypatch: pytest.Mon
     assert calls.count("check-attr") == 1
 
 
-def test_files_count_as_rewritten_where_git_does_not_say_so_in_time(
+def test_files_count_as_rewritten_on_git_timeout(
     repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     (repository / ".gitattributes").write_text("*.tf working-tree-encoding=UTF-16LE\n")

@@ -76,7 +76,7 @@ class TestRead:
     @pytest.mark.parametrize(
         "path", ["missing.env", "file.txt/below.env", "bad\0name", "bad\ud800name", "long" * 99]
     )
-    def test_gives_none_for_what_is_not_there(self, here: Path, path: str) -> None:
+    def test_returns_none_for_missing_file(self, here: Path, path: str) -> None:
         (here / "file.txt").write_text("")
 
         assert Files().read(path) is None
@@ -93,7 +93,7 @@ class TestRead:
         with pytest.raises(UnreadableError, match="not a regular file"):
             Files().read("pipe.env")
 
-    def test_refuses_what_no_permission_is_for(
+    def test_rejects_file_without_permission(
         self, here: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         (here / "secret.env").write_text("A=1")
@@ -123,7 +123,7 @@ class TestRead:
         assert text is not None
         assert text.content == "A=1\nB=2\n"
 
-    def test_refuses_what_is_not_text(self, here: Path) -> None:
+    def test_rejects_binary_file(self, here: Path) -> None:
         (here / "server.properties").write_bytes(b"\x7fELF\x00\x01")
 
         with pytest.raises(UnreadableError, match="not text"):
@@ -146,7 +146,7 @@ class TestRead:
         assert text is not None
         assert text.content == "new"
 
-    def test_keeps_what_it_read_for_reports_and_opens_nothing_for_them(self, here: Path) -> None:
+    def test_reports_use_cached_content_only(self, here: Path) -> None:
         (here / "a.env").write_text("A=1")
         (here / "b.env").write_text("B=1")
         files = Files()
@@ -173,7 +173,7 @@ class TestList:
         assert list(Files().list(folder)) == ["zoo.cfg"]
 
     @pytest.mark.parametrize("folder", ["nowhere", "bad\0name"])
-    def test_is_empty_where_there_is_no_folder(self, here: Path, folder: str) -> None:
+    def test_missing_directory_lists_nothing(self, here: Path, folder: str) -> None:
         assert list(Files().list(folder)) == []
 
     @pytest.mark.parametrize(

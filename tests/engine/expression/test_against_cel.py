@@ -125,7 +125,7 @@ def freeze(data: Any) -> Any:
 @example("-7 / 2 == -3 && -7 % 3 == -1", dict.fromkeys(NAMES, 0))
 @example("-(i % -1)", {**dict.fromkeys(NAMES, 0), "i": -(2**63)})
 @example("i < d && any == 1.0", {**dict.fromkeys(NAMES, 0), "d": 0.5, "any": 1})
-def test_gives_what_cel_gives(text: str, variables: dict[str, Any]) -> None:
+def test_results_match_cel(text: str, variables: dict[str, Any]) -> None:
     try:
         wanted = ask_cel(text, variables)
     except RuntimeError:
@@ -145,7 +145,7 @@ def partial(text: str) -> bool:
 
 @settings(max_examples=200)
 @given(EXPRESSIONS, VARIABLES, st.sampled_from(NAMES))
-def test_what_holds_whatever_an_unknown_is_holds_without_knowing_it(
+def test_result_independent_of_unknown_operand_is_known(
     text: str, variables: dict[str, Any], hidden: str
 ) -> None:
     """A result that is known in spite of an unknown is the result for every value of it."""
@@ -162,7 +162,7 @@ def test_what_holds_whatever_an_unknown_is_holds_without_knowing_it(
     st.text(alphabet="ab.*+?|()[]^$\\\\dw{1,}-", max_size=8),
     st.text(alphabet="ab1]- \n", max_size=6),
 )
-def test_patterns_that_we_admit_match_what_re2_matches(pattern: str, text: str) -> None:
+def test_supported_patterns_match_like_re2(pattern: str, text: str) -> None:
     result = Expression("s.matches(t)").evaluate({"s": text, "t": pattern})
     if result.is_known:
         assert ask_cel("s.matches(t)", {"s": text, "t": pattern}) == freeze(result.data)

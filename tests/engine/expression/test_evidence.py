@@ -66,7 +66,7 @@ def test_operators(text: str, expected: list[int]) -> None:
         ("[three, u].all(x, x > 1)", [4]),
     ],
 )
-def test_of_an_unknown_result_just_what_was_unknown(text: str, expected: list[int]) -> None:
+def test_unknown_result_cites_only_unknown_values(text: str, expected: list[int]) -> None:
     assert decided(text)[: len(expected)] == expected
 
 
@@ -127,7 +127,7 @@ def test_things_without_an_anchor_have_their_origin() -> None:
     assert lines(Expression("size(voters) > 2").evaluate({"voters": voters}).origins) == [51, 52]
 
 
-def test_what_is_absent_points_at_its_owner(cluster: Cluster) -> None:
+def test_absent_value_points_at_its_owner(cluster: Cluster) -> None:
     variables = {"topic": cluster.declared_topics[0], "node": cluster.nodes[0]}
     assert lines(Expression("topic.replicas > 1").evaluate(variables).origins) == [41]
     assert lines(Expression("node.container.image.tag == 'x'").evaluate(variables).origins) == [31]

@@ -130,17 +130,17 @@ class TestIsSet:
         }
         return Node("kafka", Origin("x"), settings=settings, partial=partial)
 
-    def test_what_is_written_is_set(self) -> None:
+    def test_explicit_value_is_set(self) -> None:
         assert self.asked(self.node(), "node.id").data is True
 
-    def test_what_is_written_and_unknown_is_set(self) -> None:
+    def test_explicit_unknown_value_is_set(self) -> None:
         assert self.asked(self.node(), "broker.rack").data is True
 
-    def test_what_an_image_or_kafka_supplies_is_not(self) -> None:
+    def test_image_and_kafka_defaults_are_not_set(self) -> None:
         assert self.asked(self.node(), "log.dirs").data is False
         assert self.asked(self.node(), "num.partitions").data is False
 
-    def test_what_a_partial_source_leaves_out_may_be(self) -> None:
+    def test_value_omitted_by_partial_source_may_be_set(self) -> None:
         found = self.asked(self.node("an overlay without its base"), "num.partitions")
         assert found.is_unknown
         assert found.reason == "num.partitions is not set here: an overlay without its base"

@@ -37,7 +37,7 @@ def value(text: str, **variables: Any) -> Any:
         ("'a'.startsWith('a')", True),
     ],
 )
-def test_what_an_expression_means(text: str, expected: Any) -> None:
+def test_expression_has_expected_meaning(text: str, expected: Any) -> None:
     found = value(text)
     assert found == expected
     assert type(found) is type(expected)

@@ -104,7 +104,7 @@ def test_names_that_read_as_words_are_in_quotes_in_messages() -> None:
     assert message("{node.name}: no data", "broker") == "broker: no data"
 
 
-def test_series_of_names_is_told_by_its_ends() -> None:
+def test_name_series_is_shown_as_a_range() -> None:
     each = [{"name": f"kafka-{number}", "port": 9092 + number} for number in range(4)]
     assert filled("{name}", *each) == "kafka-0 to kafka-3"
     assert filled("{port}", *each) == "9092, 9093, 9094, 9095"

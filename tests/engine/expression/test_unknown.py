@@ -124,7 +124,7 @@ def test_lists_may_hold_something_unknown(text: str, expected: Any) -> None:
         ("size(distinct(s + s))", 2),
     ],
 )
-def test_absent_equals_null_and_is_no_value(text: str, expected: Any) -> None:
+def test_absent_equals_only_null(text: str, expected: Any) -> None:
     assert verdict(text) == expected
 
 
@@ -137,9 +137,7 @@ def test_absent_equals_null_and_is_no_value(text: str, expected: Any) -> None:
         ("u", UNRESOLVED, UNRESOLVED, False, UNRESOLVED),
     ],
 )
-def test_what_can_be_asked_about_a_value(
-    name: str, has: Any, absent: Any, known: Any, is_set: Any
-) -> None:
+def test_value_state_predicates(name: str, has: Any, absent: Any, known: Any, is_set: Any) -> None:
     assert verdict(f"has({name})") == has
     assert verdict(f"is_absent({name})") == absent
     assert verdict(f"is_known({name})") == known
@@ -159,7 +157,7 @@ def test_what_can_be_asked_about_a_value(
         ("'a'.matches('(a+)+')", "a repetition or alternation inside a repetition is not allowed"),
     ],
 )
-def test_what_cel_calls_an_error_is_unknown(text: str, reason: str) -> None:
+def test_cel_errors_evaluate_to_unknown(text: str, reason: str) -> None:
     result = Expression(text).evaluate({})
     assert result.is_unknown
     assert result.reason == reason

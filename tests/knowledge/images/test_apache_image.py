@@ -40,7 +40,7 @@ def test_the_shipped_file_is_that_of_the_release(run: Run, tag: str, key: str, t
     assert run(f"apache/kafka:{tag}").settings[key].data == text
 
 
-def test_where_releases_differ_a_floating_tag_leaves_it_unknown(run: Run) -> None:
+def test_floating_tag_makes_release_dependent_values_unknown(run: Run) -> None:
     settings = run("apache/kafka:latest").settings
     assert settings["process.roles"].data == "broker,controller"
     assert settings["log.dirs"].data == "/tmp/kraft-combined-logs"
@@ -61,7 +61,7 @@ def test_so_does_one_that_means_nothing_to_kafka(run: Run, name: str) -> None:
     assert "process.roles" not in applied.settings
 
 
-def test_the_jmx_port_is_no_setting_all_the_same(run: Run) -> None:
+def test_jmx_port_is_not_a_setting(run: Run) -> None:
     assert run("apache/kafka:4.1.1", KAFKA_JMX_PORT="9999").settings == {}
 
 
@@ -130,7 +130,7 @@ def test_a_controller_must_not_advertise(run: Run) -> None:
     assert "listeners" not in applied.settings
 
 
-def test_every_cluster_has_the_same_id_unless_told_one(run: Run) -> None:
+def test_default_cluster_id_is_constant(run: Run) -> None:
     default = run("apache/kafka:4.1.1").metadata["cluster.id"]
     assert (default.data, default.provenance) == ("5L6g3nShT-eMCtK--X86sw", Provenance.IMAGE)
     told = run("apache/kafka:4.1.1", CLUSTER_ID="abc").metadata["cluster.id"]

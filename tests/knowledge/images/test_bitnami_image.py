@@ -37,7 +37,7 @@ def test_variables_are_written_over_kafkas_own_file(run: Run) -> None:
     assert not applied.refusals
 
 
-def test_what_depends_on_the_mode_is_left_out_of_that_file(run: Run) -> None:
+def test_mode_dependent_settings_are_omitted_from_the_file(run: Run) -> None:
     settings = run("bitnami/kafka:3.7", **KRAFT).settings
     for key in ("broker.id", "zookeeper.connect", "group.initial.rebalance.delay.ms"):
         assert key not in settings
@@ -103,7 +103,7 @@ def test_a_command_finds_the_id_out_later(run: Run) -> None:
         ({}, None),
     ],
 )
-def test_the_cluster_id_is_made_up_unless_told(
+def test_cluster_id_is_generated_by_default(
     run: Run, variables: dict[str, str], text: str | None
 ) -> None:
     value = run("bitnami/kafka:3.7", **KRAFT, **variables).metadata["cluster.id"]
@@ -200,7 +200,7 @@ class TestSasl:
         jaas = applied.settings["listener.name.client.plain.sasl.jaas.config"]
         assert (jaas.is_unknown, jaas.origins) == (True, (line(4),))
 
-    def test_from_4_3_on_there_is_no_password_of_its_own(self, run: Run) -> None:
+    def test_no_default_password_since_4_3(self, run: Run) -> None:
         applied = run(
             "bitnami/kafka:4.3",
             KAFKA_CFG_LISTENERS="CLIENT://:9092",
@@ -218,7 +218,7 @@ class TestTls:
         assert settings["ssl.truststore.location"].data == f"{folder}/kafka.truststore.jks"
         assert settings["ssl.client.auth"].data == "required"
 
-    def test_they_can_be_pem(self, run: Run) -> None:
+    def test_stores_can_be_pem(self, run: Run) -> None:
         settings = run(
             "bitnami/kafka:3.7",
             KAFKA_CFG_LISTENERS="SSL://:9093",
@@ -247,7 +247,7 @@ class TestTls:
         ).settings
         assert settings["ssl.client.auth"].data == "none"
 
-    def test_zookeeper_is_spoken_to_in_the_clear_unless_told(self, run: Run) -> None:
+    def test_zookeeper_connection_defaults_to_plaintext(self, run: Run) -> None:
         key = "zookeeper.ssl.client.enable"
         told = run(
             "bitnami/kafka:3.7",
@@ -360,7 +360,7 @@ class TestFirstScripts:
         assert "process.roles" not in with_mode.settings
         assert not with_mode.refusals
 
-    def test_the_build_tells_which_scripts_an_image_has(self, run: Run) -> None:
+    def test_build_number_determines_script_generation(self, run: Run) -> None:
         assert refusals(run("bitnami/kafka:3.5.1")) == ["variable-missing KAFKA_CFG_PROCESS_ROLES"]
         early = run("bitnami/kafka:3.5.1-debian-11-r3", ALLOW_PLAINTEXT_LISTENER="yes")
         assert early.settings["process.roles"].data == "broker,controller"
@@ -371,7 +371,7 @@ class TestFirstScripts:
         assert refusals(run("bitnami/kafka:latest")) == ["variable-missing KAFKA_CFG_PROCESS_ROLES"]
 
 
-def test_with_a_floating_tag_what_all_releases_say_is_known(run: Run) -> None:
+def test_floating_tag_keeps_values_common_to_all_releases(run: Run) -> None:
     settings = run("bitnami/kafka", **KRAFT).settings
     assert settings["offsets.topic.replication.factor"].data == "1"
     assert settings["log.dirs"].data == "/bitnami/kafka/data"

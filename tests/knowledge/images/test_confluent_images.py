@@ -29,7 +29,7 @@ def test_nothing_else_is_written_so_kafkas_own_defaults_hold(run: Run) -> None:
     assert applied.partial == ""
 
 
-def test_data_goes_to_the_volume_unless_told_otherwise(run: Run) -> None:
+def test_data_defaults_to_the_volume(run: Run) -> None:
     value = run("confluentinc/cp-kafka:7.9.1").settings["log.dirs"]
     assert (value.data, value.provenance, value.origins) == (
         "/var/lib/kafka/data",
@@ -59,7 +59,7 @@ def test_an_empty_variable_counts_as_not_set(run: Run) -> None:
         ("PLAINTEXT://kafka1", "PLAINTEXT://kafka1"),
     ],
 )
-def test_it_listens_on_every_address_for_what_it_advertises(
+def test_advertised_listeners_bind_all_interfaces(
     run: Run, advertised: str, listeners: str
 ) -> None:
     applied = run("confluentinc/cp-kafka:7.9.1", X="1", KAFKA_ADVERTISED_LISTENERS=advertised)
@@ -88,7 +88,7 @@ def test_a_controller_alone_gets_no_listeners(run: Run) -> None:
     assert refusals(applied) == ["controller-advertises KAFKA_ADVERTISED_LISTENERS"]
 
 
-def test_what_cannot_be_known_stays_unknown(run: Run) -> None:
+def test_unresolved_values_stay_unknown(run: Run) -> None:
     hidden = unknown("${ADVERTISED} has no value here", line(9))
     applied = run("confluentinc/cp-kafka:7.9.1", KAFKA_ADVERTISED_LISTENERS=hidden)
     for key in ("advertised.listeners", "listeners"):
@@ -156,7 +156,7 @@ class TestTls:
         ]
         assert applied.refusals[0].origins == (line(7),)
 
-    def test_the_images_own_variables_are_no_settings(self, run: Run) -> None:
+    def test_image_variables_are_not_settings(self, run: Run) -> None:
         applied = run("confluentinc/cp-kafka:7.9.1", **TLS)
         assert not any(key.endswith(("filename", "credentials")) for key in applied.settings)
         keys = {variable.name: variable.key for variable in applied.variables}
@@ -264,7 +264,7 @@ def test_the_cluster_id_is_a_variable_and_belongs_to_kraft(run: Run) -> None:
 
 
 class TestJava:
-    def test_a_jmx_port_opens_jmx_to_everybody_and_is_no_setting(self, run: Run) -> None:
+    def test_jmx_port_enables_unauthenticated_jmx_and_is_not_a_setting(self, run: Run) -> None:
         applied = run("confluentinc/cp-kafka:7.9.1", KAFKA_JMX_PORT="9999")
         assert "jmx.port" not in applied.settings
         option = applied.jvm_options[-1]
@@ -280,7 +280,7 @@ class TestJava:
             "-Dcom.sun.management.jmxremote.port=9999",
         ]
 
-    def test_a_heap_of_one_gigabyte_unless_told_otherwise(self, run: Run) -> None:
+    def test_heap_defaults_to_one_gigabyte(self, run: Run) -> None:
         (default,) = run("confluentinc/cp-kafka:7.9.1").jvm_options
         assert (default.data, default.provenance) == ("-Xmx1G -Xms1G", Provenance.IMAGE)
         (told,) = run("confluentinc/cp-kafka:7.9.1", KAFKA_HEAP_OPTS="-Xmx6g -Xms6g").jvm_options

@@ -86,7 +86,7 @@ def test_images_with_the_releases_file_keep_one_copy_of_internal_topics(containe
         ("debezium, KRaft", "/kafka/data/1"),
     ],
 )
-def test_where_data_goes(container: str, folder: str) -> None:
+def test_default_data_directory(container: str, folder: str) -> None:
     assert effective(container, "log.dirs") == folder
 
 
@@ -107,7 +107,7 @@ def test_apaches_data_goes_to_tmp_as_soon_as_anything_is_set() -> None:
         ("broker.rack", "None"),
     ],
 )
-def test_what_no_image_changes(container: str, key: str, text: str) -> None:
+def test_defaults_unchanged_by_any_image(container: str, key: str, text: str) -> None:
     assert str(effective(container, key)) == text
 
 
@@ -119,14 +119,14 @@ def test_none_of_them_refuses_to_start_so(container: str, run: Run) -> None:
 
 
 @pytest.mark.parametrize("container", CONTAINERS)
-def test_every_key_that_an_image_writes_is_one_of_kafkas(container: str, run: Run) -> None:
+def test_images_write_only_valid_kafka_keys(container: str, run: Run) -> None:
     image, variables = CONTAINERS[container]
     written = run(image, **variables).settings
     unheard = [key for key in written if not kafka.exists_in_any_version(key)]
     assert [key for key in unheard if not key.startswith("confluent.")] in ([], ["port"])
 
 
-def test_the_releases_files_are_told_without_gaps_or_overlaps() -> None:
+def test_release_file_ranges_have_no_gaps_or_overlaps() -> None:
     files = {
         name: entries
         for name, entries in json_table("images", "distribution.json").items()
@@ -164,7 +164,7 @@ def test_the_releases_files_are_told_without_gaps_or_overlaps() -> None:
         ("4.4", "share.coordinator.state.topic.replication.factor", "1"),
     ],
 )
-def test_what_the_releases_server_properties_said(version: str, key: str, text: str | None) -> None:
+def test_shipped_server_properties_values(version: str, key: str, text: str | None) -> None:
     entry = json_table("images", "distribution.json")["server.properties"][key]
     assert distribution.value_at(entry, version) == text
 

@@ -86,7 +86,7 @@ def test_zookeeper_servers(repository: str, name: str) -> None:
         ("vectorized/redpanda", "redpanda"),
     ],
 )
-def test_programs_that_are_no_brokers(repository: str, role: str) -> None:
+def test_related_programs_are_not_brokers(repository: str, role: str) -> None:
     found = recognise(repository)
     assert found is not None
     assert found.role == role
@@ -118,7 +118,7 @@ def test_a_namespace_in_a_variable_does_not_make_an_image_the_official_one() -> 
 
 
 @pytest.mark.parametrize("repository", ["acme/kafka", "kafka", "acme/kafka-broker"])
-def test_an_image_that_is_only_called_kafka_is_a_broker_nobody_knows(repository: str) -> None:
+def test_image_named_kafka_is_a_generic_broker(repository: str) -> None:
     found = recognise(repository)
     assert found is not None
     assert (found.name, found.role, found.is_known) == ("", "broker", False)
@@ -127,7 +127,7 @@ def test_an_image_that_is_only_called_kafka_is_a_broker_nobody_knows(repository:
 @pytest.mark.parametrize(
     "repository", ["postgres", "acme/kafka-consumer", "acme/orders-kafka-worker", "", "/", "nginx"]
 )
-def test_what_says_nothing_of_kafka_is_nothing(repository: str) -> None:
+def test_unrelated_image_is_not_recognised(repository: str) -> None:
     assert recognise(repository) is None
 
 

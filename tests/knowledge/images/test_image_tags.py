@@ -79,7 +79,7 @@ def test_the_last_build_of_an_image_without_new_ones_is_its_latest() -> None:
 
 
 @pytest.mark.parametrize("repository", ["zookeeper", "bitnami/zookeeper", "debezium/zookeeper"])
-def test_a_zookeeper_tag_is_no_kafka_version(repository: str) -> None:
+def test_zookeeper_tag_is_not_a_kafka_version(repository: str) -> None:
     assert version(repository, "3.9.4") is None
 
 

@@ -147,7 +147,7 @@ TURNED = {("debezium-kafka", "controller.quorum.voters")}
 
 
 @pytest.mark.parametrize("name", BROKERS)
-def test_what_a_container_is_told_is_what_kafka_reads(name: str) -> None:
+def test_container_variables_map_to_kafka_settings(name: str) -> None:
     """Not just the name is right: the image really writes the line."""
     image = family(name)
     version = next(reversed(list(versions_of(image))))

@@ -17,7 +17,7 @@ def refusals(applied: Any) -> list[str]:
 class TestWurstmeister:
     image = "wurstmeister/kafka:2.13-2.8.1"
 
-    def test_it_starts_from_kafkas_own_file(self, run: Run) -> None:
+    def test_defaults_come_from_the_kafka_sample_file(self, run: Run) -> None:
         applied = run(
             self.image, KAFKA_ZOOKEEPER_CONNECT="zk:2181", KAFKA_LISTENERS="PLAINTEXT://:9092"
         )
@@ -50,7 +50,7 @@ class TestWurstmeister:
         value = run(self.image, **{command: "curl http://169.254.169.254/"}).settings[key]
         assert (value.is_unknown, value.origins) == (True, (line(2),))
 
-    def test_what_a_command_prints_is_a_placeholder(self, run: Run) -> None:
+    def test_command_output_is_a_placeholder(self, run: Run) -> None:
         applied = run(
             self.image,
             HOSTNAME_COMMAND="hostname -f",
@@ -79,7 +79,7 @@ class TestWurstmeister:
     ) -> None:
         assert refusals(run(self.image, **variables)) == reasons
 
-    def test_it_knows_no_kraft(self, run: Run) -> None:
+    def test_kraft_is_unsupported(self, run: Run) -> None:
         applied = run(self.image, KAFKA_PROCESS_ROLES="broker,controller")
         assert applied.settings["process.roles"].data == "broker,controller"
         assert refusals(applied)[0] == "variable-missing KAFKA_ZOOKEEPER_CONNECT"
@@ -209,7 +209,7 @@ class TestDebezium:
 
 
 class TestFastDataDev:
-    def test_what_it_sets_by_itself(self, run: Run) -> None:
+    def test_applies_image_defaults(self, run: Run) -> None:
         settings = {
             key: value.data for key, value in run("lensesio/fast-data-dev:3.6.1").settings.items()
         }
@@ -262,7 +262,7 @@ class TestStrimzi:
         assert applied.settings["num.partitions"].data == "1"
         assert applied.settings["log.dirs"].data == "/tmp/kafka-logs"
 
-    def test_or_what_is_mounted_over_it(self, run: Run) -> None:
+    def test_mounted_file_replaces_the_shipped_file(self, run: Run) -> None:
         applied = run(
             "strimzi/kafka:0.45.0-kafka-3.9.0",
             mounted={"/opt/kafka/config/server.properties": "broker.id=3\n"},
@@ -270,7 +270,7 @@ class TestStrimzi:
         assert {key: value.data for key, value in applied.settings.items()} == {"broker.id": "3"}
 
 
-def test_a_broker_nobody_knows_may_set_more_by_itself(run: Run) -> None:
+def test_unknown_broker_image_may_add_settings(run: Run) -> None:
     applied = run("acme/kafka:1", KAFKA_MIN_INSYNC_REPLICAS="2", KAFKA_CFG_NODE_ID="1")
     assert {key: value.data for key, value in applied.settings.items()} == {
         "min.insync.replicas": "2",
@@ -286,6 +286,6 @@ def test_a_program_beside_the_cluster_has_no_settings_of_a_broker(run: Run) -> N
     assert [variable.name for variable in applied.variables] == ["KAFKA_CLUSTERS_0_NAME"]
 
 
-def test_what_an_image_supplies_points_at_the_service(run: Run) -> None:
+def test_image_defaults_point_at_the_service(run: Run) -> None:
     for value in run("wurstmeister/kafka:2.13-2.8.1").settings.values():
         assert value.origins == (SERVICE,)

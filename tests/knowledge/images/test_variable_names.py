@@ -234,7 +234,7 @@ def test_wurstmeister_cannot_write_an_underscore(variable: str, expected: str | 
         ("KAFKA_NUM_PARTITIONS", "3.5", "num.partitions"),
     ],
 )
-def test_debezium_overwrites_what_it_has_names_of_its_own_for(
+def test_debezium_variables_override_generic_variables(
     variable: str, version: str, expected: str | None
 ) -> None:
     assert key("debezium/kafka", variable, version) == expected
@@ -275,9 +275,7 @@ def test_zookeeper_images(repository: str, variable: str, expected: str | None) 
         ("ADVERTISED_HOST", "advertised.host.name"),
     ],
 )
-def test_a_broker_nobody_knows_is_read_by_the_common_conventions(
-    variable: str, expected: str | None
-) -> None:
+def test_unknown_broker_image_uses_common_conventions(variable: str, expected: str | None) -> None:
     assert key("acme/kafka", variable) == expected
 
 

@@ -133,7 +133,7 @@ class TestConfluent:
 class TestBitnami:
     image = "bitnami/zookeeper:3.9"
 
-    def test_what_it_writes_by_itself(self, run: Run) -> None:
+    def test_applies_image_defaults(self, run: Run) -> None:
         settings = texts(run(self.image, ALLOW_ANONYMOUS_LOGIN="yes"))
         assert settings["dataDir"] == "/bitnami/zookeeper/data"
         assert settings["autopurge.purgeInterval"] == "0"
@@ -141,7 +141,7 @@ class TestBitnami:
         assert settings["4lw.commands.whitelist"] == "srvr, mntr"
         assert settings["clientPort"] == "2181"
 
-    def test_one_server_is_no_ensemble(self, run: Run) -> None:
+    def test_single_server_is_not_an_ensemble(self, run: Run) -> None:
         assert "server.1" not in run(self.image, ZOO_SERVERS="zk:2888:3888").settings
 
     @pytest.mark.parametrize(

@@ -124,7 +124,7 @@ class TestTopics:
     def test_by_name_by_prefix_or_all(self, changes: dict[str, Any], is_so: bool | None) -> None:
         assert self.named(acl(**changes)) is is_so
 
-    def test_where_there_may_be_more_entries_nobody_knows(self) -> None:
+    def test_incomplete_acl_list_is_unknown(self) -> None:
         assert self.named(unknown_nodes_reason="ACLs may be managed elsewhere") is None
         assert self.named(acl(), unknown_nodes_reason="ACLs may be managed elsewhere") is True
 
@@ -136,16 +136,16 @@ class TestPrincipals:
         result: bool | None = acl_entries.reads_groups(principal).data
         return result
 
-    def test_everybody_is_no_principal(self) -> None:
+    def test_wildcard_is_not_a_principal(self) -> None:
         assert list(acl_entries.principals(cluster(acl(principal="User:*")))) == []
 
-    def test_one_that_is_not_known_is_none_either(self) -> None:
+    def test_unknown_principal_is_skipped(self) -> None:
         assert list(acl_entries.principals(cluster(acl(principal=None)))) == []
 
     def test_a_denial_allows_nothing(self) -> None:
         assert list(acl_entries.principals(cluster(acl(permission="deny")))) == []
 
-    def test_a_group_of_its_own_or_of_everybody(self) -> None:
+    def test_group_access_by_own_or_wildcard_acl(self) -> None:
         group = {"resource_type": "group", "resource_name": "billing"}
 
         assert self.reads_groups(acl()) is False
@@ -154,5 +154,5 @@ class TestPrincipals:
         assert self.reads_groups(acl(), acl(**group, principal="User:other")) is False
         assert self.reads_groups(acl(), acl(**group, operation="describe")) is False
 
-    def test_what_is_not_disclosed_may_allow_it(self) -> None:
+    def test_undisclosed_acls_may_grant_access(self) -> None:
         assert self.reads_groups(acl(), unknown_nodes_reason="there may be more") is None

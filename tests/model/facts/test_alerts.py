@@ -49,7 +49,7 @@ def watched(expression: str) -> set[str]:
         ("count(kafka_server_kafkaserver_brokerstate) < 3", "brokers that are down"),
     ],
 )
-def test_signals_are_told_by_the_names_of_metrics(expression: str, signal: str) -> None:
+def test_signals_are_detected_by_metric_name(expression: str, signal: str) -> None:
     (only,) = watched(expression)
     assert only.startswith(signal)
 
@@ -64,7 +64,7 @@ def test_signals_are_told_by_the_names_of_metrics(expression: str, signal: str) 
         "kafka_server_kafkaserver_brokerstate != 3",  # a broker that is down has no state
     ],
 )
-def test_what_else_is_watched_is_no_signal(expression: str) -> None:
+def test_unrelated_metrics_are_not_signals(expression: str) -> None:
     assert watched(expression) == set()
 
 
@@ -78,7 +78,7 @@ def test_an_alarm_that_another_one_acts_for_needs_no_action() -> None:
     assert [notifies(each).data for each in (alone, part)] == [False, True]
 
 
-def test_what_is_recommended_is_a_signal() -> None:
+def test_recommended_metrics_are_signals() -> None:
     of_platforms = [
         found.alarms for name in platforms.names() if (found := platforms.platform(name))
     ]
@@ -92,7 +92,7 @@ def test_every_alert_that_is_proposed_watches_its_signal() -> None:
             assert signal.name in watched(signal.expression(exporter)), exporter
 
 
-def test_what_to_add_is_said_in_the_words_of_the_platform() -> None:
+def test_proposed_alerts_use_platform_terms() -> None:
     told = alarm("KafkaDataLogsDiskUsed"), alarm("ProduceThrottleTime")
     msk = Cluster("c", HERE, alerts=told, unknown_alerts_reason="", managed=Managed("msk"))
     express = Cluster(

@@ -38,7 +38,7 @@ class TestMinInsyncReplicas:
         assert "the controllers have min.insync.replicas=1" in said.reason
 
     @pytest.mark.parametrize("version", ["3.9", "4.1"])
-    def test_they_agree(self, version: str) -> None:
+    def test_brokers_and_controllers_agree(self, version: str) -> None:
         assert min_isr(topic_of(version, "2", "2", self.KEY)).data == 2
 
     def test_the_topics_own_wins(self) -> None:

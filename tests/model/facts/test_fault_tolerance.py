@@ -140,7 +140,7 @@ def test_observers_do_not_vote() -> None:
     assert votes.size.data == 3
 
 
-def test_bootstrap_servers_do_not_tell_the_number_of_voters() -> None:
+def test_bootstrap_servers_do_not_determine_voter_count() -> None:
     node = kafka(
         process__roles="broker", node__id="4", controller__quorum__bootstrap__servers="c:9093"
     )

@@ -73,7 +73,7 @@ def test_of_a_part_of_a_configuration_listeners_are_unknown() -> None:
     assert listener.is_client.is_unknown
 
 
-def test_what_is_filled_in_elsewhere_may_be_more_listeners() -> None:
+def test_placeholder_may_contain_more_listeners() -> None:
     found = of(zk_broker(listeners="SSL://:9093,${MORE}"))
     assert list(found) == ["SSL", "?"]
     assert found["SSL"].protocol.data == "SSL"
@@ -84,7 +84,7 @@ def test_zookeeper_has_no_listeners_of_this_kind() -> None:
     assert of(zookeeper(clientPort="2181")) == {}
 
 
-def test_names_mean_what_the_map_says_without_regard_to_case() -> None:
+def test_protocol_map_is_case_insensitive() -> None:
     found = of(
         zk_broker(
             listeners="internal://:1,PLAINTEXT://:2",
@@ -117,7 +117,7 @@ def test_a_protocol_points_at_the_map_and_then_at_the_listeners() -> None:
         ("${M}", "${M} in listener.security.protocol.map has no value in these files"),
     ],
 )
-def test_a_protocol_that_the_map_does_not_tell(mapping: str, reason: str) -> None:
+def test_listener_missing_from_protocol_map(mapping: str, reason: str) -> None:
     listener = only(zk_broker(listeners="A://:1", listener__security__protocol__map=mapping))
     assert listener.protocol.is_unknown
     assert listener.protocol.reason == reason
@@ -176,7 +176,7 @@ def test_the_only_listener_is_for_brokers_and_for_clients() -> None:
     assert listener.is_client.data is True
 
 
-def test_where_nobody_chose_plaintext_for_brokers_clients_use_it_as_well() -> None:
+def test_default_plaintext_inter_broker_listener_also_serves_clients() -> None:
     left_open = of(zk_broker(listeners="PLAINTEXT://:1,SSL://:2"))["PLAINTEXT"]
     assert (left_open.is_inter_broker.data, left_open.is_client.data) == (True, True)
     chosen = of(
@@ -206,7 +206,7 @@ def test_in_zookeeper_mode_a_part_of_a_configuration_has_no_controller_listeners
     assert listener.is_client.data is True
 
 
-def test_clients_are_told_what_is_advertised() -> None:
+def test_clients_receive_advertised_addresses() -> None:
     found = of(
         zk_broker(
             listeners="A://:1,B://:2,C://:3",
@@ -235,7 +235,7 @@ def test_clients_are_told_what_is_advertised() -> None:
         ("localhost.example.com", False),
     ],
 )
-def test_what_is_bound_to_this_machine(host: str, bound: bool) -> None:
+def test_detects_loopback_binding(host: str, bound: bool) -> None:
     assert is_bound_to_loopback(only(zk_broker(listeners=f"SSL://{host}:1"))).data is bound
 
 
@@ -267,11 +267,11 @@ def in_container(*ports: Port, host: str = "", network: str = "") -> Node:
         (in_container(network="host"), "network"),
     ],
 )
-def test_who_reaches_a_listener(node: Node, reach: str) -> None:
+def test_listener_reachability(node: Node, reach: str) -> None:
     assert exposure(only(node)).data == reach
 
 
-def test_who_reaches_a_listener_is_unknown_where_a_port_is() -> None:
+def test_unknown_port_makes_reachability_unknown() -> None:
     hidden = Port(unknown("${PORT} has no value", HERE), absent(HERE), known("", HERE), HERE)
     assert exposure(only(in_container(hidden))).is_unknown
     assert exposure(only(in_container(network="service:vpn"))).is_unknown
@@ -298,11 +298,11 @@ def test_the_brokers_own_listener_is_not_for_clients() -> None:
 
 
 @pytest.mark.parametrize("address", ["kafka", "localhost", ""])
-def test_clients_come_in_where_docker_publishes_what_brokers_need_not(address: str) -> None:
+def test_published_port_unneeded_by_brokers_serves_clients(address: str) -> None:
     assert of(published(two_listeners(address), 9092, 9093))["IN"].is_client.data is True
 
 
-def test_brokers_on_other_machines_need_what_is_published() -> None:
+def test_remote_brokers_need_published_ports() -> None:
     node = two_listeners("kafka-1.example.com")
     assert of(published(node, 9092, 9093))["IN"].is_client.data is False
 
@@ -319,7 +319,7 @@ def test_of_listeners_of_unknown_use_those_that_are_published_are_for_clients() 
     assert found["IN"].is_client.is_unknown
 
 
-def test_listeners_that_clients_are_told_of_are_open_whatever_is_not_known() -> None:
+def test_advertised_listeners_are_exposed_despite_unknown_values() -> None:
     node = kafka(
         partial="its image is not known",
         zookeeper__connect="zk:2181",

@@ -104,7 +104,7 @@ class TestAPartition:
             ((1,), {1}, OFFLINE),
         ],
     )
-    def test_what_is_in_sync_decides(
+    def test_outcome_depends_on_in_sync_replicas(
         self, in_sync: tuple[int, ...], lost: set[int], ends: int
     ) -> None:
         assert state(self.part(*in_sync), 2, False, frozenset(lost)) == ends
@@ -121,7 +121,7 @@ class TestAPartition:
     def test_more_than_there_are_cannot_be_required(self) -> None:
         assert state(Partition(0, 1, (1,), (1,)), 2, False, NONE) == FINE
 
-    def test_nobody_knows_what_is_required(self) -> None:
+    def test_unknown_min_isr(self) -> None:
         assert state(self.part(1, 2), None, False, frozenset({2})) is None
         assert state(self.part(1), None, False, frozenset({1})) == OFFLINE
 
@@ -152,7 +152,7 @@ class TestLosses:
 
         assert after(found, "host", "kafka-1").offline == after(found, "broker", "1").offline
 
-    def test_what_is_ill_already_is_counted(self) -> None:
+    def test_already_unhealthy_partitions_are_counted(self) -> None:
         ill = seen.Partition(0, -1, (1, 2), (2,))
         found = model.cluster(
             seen.Snapshot(
@@ -162,7 +162,7 @@ class TestLosses:
         )
         assert after(found, "broker", "3").offline == 1
 
-    def test_what_is_lost_already_cannot_be_lost(self) -> None:
+    def test_existing_losses_are_excluded(self) -> None:
         part = seen.Partition(0, 1, (1, 2), (1,), offline=(2,))
         found = model.cluster(
             seen.Snapshot(
@@ -198,7 +198,7 @@ class TestLosses:
             max_size=6,
         )
     )
-    def test_each_count_is_what_one_by_one_gives(
+    def test_counts_match_per_partition_evaluation(
         self, drawn: list[tuple[int, list[int], int]]
     ) -> None:
         topics = {
@@ -272,13 +272,15 @@ class TestRemedies:
 
         assert (remedy.topics, remedy.partitions) == (("a", "b"), 3)
 
-    def test_files_alone_tell_nothing(self) -> None:
+    def test_files_alone_produce_no_proposals(self) -> None:
         bare = Cluster("x", model.live_settings.place("x"), id="x")
 
         assert (losses(bare), remedies(bare)) == ((), ())
 
     @given(st.integers(1, 4), st.permutations([1, 2, 3, 4, 5, 6]), st.integers(1, 5))
-    def test_a_change_does_what_it_says(self, m: int, order: list[int], rf: int) -> None:
+    def test_proposed_change_has_its_predicted_effect(
+        self, m: int, order: list[int], rf: int
+    ) -> None:
         for remedy in remedies(cluster({"t": (m, [tuple(order[:rf])])})):
             for replicas, enforced in changed(remedy, rf, m):
                 assert failure_formulas.writes_continue(replicas, enforced, 1)

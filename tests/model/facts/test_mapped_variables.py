@@ -79,7 +79,7 @@ def test_the_names_of_another_image_are_found(image: str, tmp_path: Path) -> Non
         assert f"{right}" in finding.fix, name
 
 
-def test_what_the_image_reads_for_itself_is_not_found(image: str, tmp_path: Path) -> None:
+def test_image_specific_variables_are_not_reported(image: str, tmp_path: Path) -> None:
     family = images.recognise(image.partition(":")[0])
     assert family is not None
     version = Value(IMAGES[image])

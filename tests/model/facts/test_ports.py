@@ -157,7 +157,7 @@ def test_controllers_are_controlled_through_their_listener() -> None:
         ("danielqsj/kafka-exporter", "exporter", 9308, ""),
     ],
 )
-def test_what_runs_beside(repository: str, role: str, number: int, said: str) -> None:
+def test_ports_of_related_services(repository: str, role: str, number: int, said: str) -> None:
     assert admin_interface(only(related_service(repository, role, port(number)))).data == said
 
 
@@ -208,7 +208,7 @@ def test_a_mounted_configuration_may_ask() -> None:
         (1024, {}, ("-Xmx1024m",), False),
     ],
 )
-def test_what_the_container_listens_on(
+def test_container_listening_ports(
     number: int, environment: dict[str, str], options: tuple[str, ...], opened: bool
 ) -> None:
     owner = broker(port(number), environment=environment, jvm_options=options)
@@ -228,7 +228,7 @@ def test_something_else_may_listen(options: dict[str, object]) -> None:
     assert is_open(only(broker(port(9999), **options))).is_unknown
 
 
-def test_images_that_open_more_than_they_are_told() -> None:
+def test_images_that_open_additional_ports() -> None:
     assert is_open(only(broker(port(8090), repository="confluentinc/cp-server"))).is_unknown
     assert is_open(only(broker(port(8091), repository="confluentinc/cp-server"))).data is False
     assert not is_of_known_image(only(broker(port(8091), repository="example/kafka")))
@@ -244,7 +244,7 @@ def test_images_that_open_more_than_they_are_told() -> None:
         ({}, 2181, True),
     ],
 )
-def test_what_zookeeper_listens_on(settings: dict[str, str], number: int, opened: bool) -> None:
+def test_zookeeper_listening_ports(settings: dict[str, str], number: int, opened: bool) -> None:
     server = node("zookeeper", settings, "zk", "zookeeper", ports=(port(number),))
     assert is_open(only(server)).data is opened
 
@@ -252,5 +252,5 @@ def test_what_zookeeper_listens_on(settings: dict[str, str], number: int, opened
 @pytest.mark.parametrize(
     ("target", "published", "told"), [(9092, 19092, True), (19092, 1, True), (9092, 9092, False)]
 )
-def test_clients_are_told_a_number(target: int, published: int, told: bool) -> None:
+def test_clients_receive_the_advertised_port(target: int, published: int, told: bool) -> None:
     assert is_advertised(only(broker(port(target, published)))) is told

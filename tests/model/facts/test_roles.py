@@ -20,7 +20,7 @@ def of_unknown_image(number: int, **settings: str) -> Node:
     return kafka(f"kafka-{number}", partial=UNKNOWN, node__id=str(number), **settings)
 
 
-def test_a_voter_whom_clients_are_told_of_is_both() -> None:
+def test_advertised_voter_has_both_roles() -> None:
     told = {"advertised__listeners": "INTERNAL://kafka-1:9092"}
     node = of_unknown_image(1, controller__quorum__voters=VOTERS, **told)
     cluster(node, of_unknown_image(2, controller__quorum__voters=VOTERS))
@@ -34,7 +34,7 @@ def test_a_voter_alone_in_its_cluster_is_both() -> None:
     assert roles(node).data == ("broker", "controller")
 
 
-def test_a_voter_of_whom_nobody_is_told_may_be_a_controller_alone() -> None:
+def test_unadvertised_voter_may_be_a_dedicated_controller() -> None:
     node = of_unknown_image(1, controller__quorum__voters=VOTERS)
     cluster(node, of_unknown_image(2, controller__quorum__voters=VOTERS))
     assert roles(node).is_unknown
@@ -49,7 +49,7 @@ def test_whoever_is_not_among_the_voters_is_a_broker_alone() -> None:
 
 
 @pytest.mark.parametrize("voters", ["${VOTERS}", "{{ voters }}"])
-def test_voters_that_are_filled_in_elsewhere_tell_nothing(voters: str) -> None:
+def test_placeholder_voters_do_not_determine_roles(voters: str) -> None:
     node = of_unknown_image(1, controller__quorum__voters=voters)
     cluster(node, of_unknown_image(2, controller__quorum__voters=voters))
     assert is_controller(node).is_unknown

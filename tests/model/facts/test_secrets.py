@@ -67,7 +67,7 @@ def variables(node: Node | None = None, **texts: str) -> Node:
         ("listener.name.a.scram-sha-512.sasl.jaas.config", "ScramLoginModule required;", False),
     ],
 )
-def test_what_is_a_readable_secret(key: str, text: str, readable: bool) -> None:
+def test_detects_plaintext_secrets(key: str, text: str, readable: bool) -> None:
     assert names(cluster(kafka(**{key: text}))) == ([key] if readable else [])
 
 
@@ -83,11 +83,11 @@ def test_what_is_a_readable_secret(key: str, text: str, readable: bool) -> None:
         ("POSTGRES_USER", "Yz3d8", False),
     ],
 )
-def test_what_is_a_secret_among_variables(name: str, text: str, readable: bool) -> None:
+def test_detects_secret_variables(name: str, text: str, readable: bool) -> None:
     assert names(cluster(variables(**{name: text}))) == ([name] if readable else [])
 
 
-def test_a_variable_that_became_a_setting_is_one_secret() -> None:
+def test_mapped_secret_variable_is_counted_once() -> None:
     value = Value("Yz3d8", (at(0),))
     node = Node("kafka", HERE, settings={"ssl.key.password": value})
     assert names(cluster(variables(node, KAFKA_SSL_KEY_PASSWORD="Yz3d8"))) == [
@@ -95,12 +95,12 @@ def test_a_variable_that_became_a_setting_is_one_secret() -> None:
     ]
 
 
-def test_what_was_filled_in_is_not_in_the_file() -> None:
+def test_interpolated_secret_is_not_in_the_file() -> None:
     filled = Value("Yz3d8", (at(1),), Provenance.SUPPLIED)
     assert names(cluster(Node("kafka", HERE, settings={"ssl.key.password": filled}))) == []
 
 
-def test_an_images_own_password_is_told_once() -> None:
+def test_default_image_password_is_reported_once() -> None:
     jaas = f'{PLAIN} username="user" password="bitnami";'
     own = Value(jaas, (HERE,), Provenance.IMAGE, "the image uses it")
     keys = [f"listener.name.{name}.plain.sasl.jaas.config" for name in ("a", "b")]
@@ -165,7 +165,7 @@ def secret(name: str = "ssl.key.password", *parts: tuple[str, str]) -> Secret:
         ("", "Yz3d8", False),
     ],
 )
-def test_passwords_that_everybody_knows(user: str, password: str, known_to_all: bool) -> None:
+def test_detects_well_known_passwords(user: str, password: str, known_to_all: bool) -> None:
     assert is_well_known(secret("x.password", (user, password))).data is known_to_all
 
 

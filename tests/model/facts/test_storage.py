@@ -55,7 +55,7 @@ def test_new_volume_is_named_after_node_and_directory(path: str, mount: str | No
     ("path", "cleared"),
     [("/tmp", True), ("/tmp/kafka-logs", True), ("/tmpfiles", False), ("/var/lib/kafka", False)],
 )
-def test_what_the_system_clears(path: str, cleared: bool) -> None:
+def test_detects_temporary_directories(path: str, cleared: bool) -> None:
     assert is_temporary(only(broker(path))).data is cleared
 
 
@@ -72,7 +72,7 @@ def test_what_the_system_clears(path: str, cleared: bool) -> None:
         ((mount("secret", "s", "/var/lib/kafka/data"),), (), "container"),
     ],
 )
-def test_what_keeps_a_containers_data(
+def test_resolves_container_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str
 ) -> None:
     assert storage_kind(only(contained(broker(), *mounts, image_volumes=image))).data == kept
@@ -100,7 +100,7 @@ def test_without_any_mount_an_unknown_directory_is_lost_all_the_same() -> None:
         ((SOMEWHERE,), ("/kafka",), None),
     ],
 )
-def test_the_folder_that_it_is_in_tells_what_keeps_it(
+def test_parent_directory_determines_storage(
     mounts: tuple[Mount, ...], image: tuple[str, ...], kept: str | None
 ) -> None:
     found = storage_kind(
@@ -112,9 +112,7 @@ def test_the_folder_that_it_is_in_tells_what_keeps_it(
 @pytest.mark.parametrize(
     ("path", "cleared"), [("/tmp/${ID}", True), ("/srv/${ID}/logs", False), ("${DIR}/logs", None)]
 )
-def test_the_folder_that_it_is_in_tells_what_the_system_clears(
-    path: str, cleared: bool | None
-) -> None:
+def test_parent_directory_determines_temporary_storage(path: str, cleared: bool | None) -> None:
     assert is_temporary(only(broker(path))).or_else(None) is cleared
 
 

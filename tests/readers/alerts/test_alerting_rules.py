@@ -70,7 +70,7 @@ def test_new_alerts_are_written_beside_those_that_are_there(text: str) -> None:
     assert added.count("alert: Kafka") == 5
 
 
-def test_alert_of_a_template_is_read_but_for_what_it_fills_in() -> None:
+def test_templated_alert_is_parsed_except_for_placeholders() -> None:
     Path("rules.yaml").write_text(
         RESOURCE.replace("> 0", "> {{ .Values.limit }}").replace("kafka}", "{{ .Release.Name }}}")
     )
@@ -106,7 +106,7 @@ def test_without_alerts_it_is_undecided_whether_some_are_missing() -> None:
     assert (len(report.active), len(report.undecided)) == (0, 1)
 
 
-def test_without_metrics_that_is_what_is_reported() -> None:
+def test_missing_metrics_are_reported_instead_of_alerts() -> None:
     Path("compose.yml").write_text(BROKER.replace(", KAFKA_JMX_PORT: 9101", ""))
     report = check()
     assert found(report).keys() == {"no-metrics-pipeline"}
@@ -115,7 +115,7 @@ def test_without_metrics_that_is_what_is_reported() -> None:
     assert found(check()).keys() == {"no-metrics-pipeline", "alert-metric-not-emitted"}
 
 
-def test_rules_that_are_not_about_kafka_are_no_cluster() -> None:
+def test_unrelated_alert_rules_create_no_cluster() -> None:
     Path("rules.yml").write_text(RULES.replace("kafka", "redis"))
     assert check().clusters == ()
 

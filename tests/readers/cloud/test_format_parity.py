@@ -124,7 +124,7 @@ def _subject(name: str) -> str:
 
 
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
-def test_a_deployment_is_judged_for_what_it_is(deployment: str) -> None:
+def test_deployment_has_expected_findings(deployment: str) -> None:
     said = {(rule, severity) for rule, severity, _ in findings(deployment, "terraform")}
 
     assert said >= EXPECTED[deployment]
@@ -150,7 +150,7 @@ def test_every_form_gives_the_same_findings(deployment: str, form: str) -> None:
 
 @pytest.mark.parametrize("form", [form for form in FORMS if form != "terraform"])
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
-def test_what_is_undecided_is_so_in_every_form(deployment: str, form: str) -> None:
+def test_undecided_checks_match_across_formats(deployment: str, form: str) -> None:
     more = undecided(deployment, form) - undecided(deployment, "terraform")
 
     assert {rule for rule, _ in more} <= CANNOT_KNOW.get(form, set())

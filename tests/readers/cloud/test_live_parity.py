@@ -209,7 +209,7 @@ def test_aws_gives_the_same_findings_as_terraform(deployment: str) -> None:
 
 
 @pytest.mark.parametrize("deployment", sorted(EXPECTED))
-def test_what_is_undecided_is_so_in_terraform_too(deployment: str) -> None:
+def test_undecided_checks_match_terraform(deployment: str) -> None:
     open_ = {(each.rule.id, _subject(each.subject)) for each in report(deployment).undecided}
     more = open_ - undecided(deployment, "terraform")
     assert {rule for rule, _ in more} <= NO_GUARD

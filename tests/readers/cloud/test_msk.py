@@ -50,7 +50,7 @@ def shown(node: Node) -> dict[str, str]:
 class TestAGoodCluster:
     """A cluster that does all that is asked has no findings, and nothing is left open."""
 
-    def test_it_has_no_findings(self) -> None:
+    def test_has_no_findings(self) -> None:
         assert rules(verdict(msk())) <= {"alert-missing-recommended"}
 
     def test_everything_is_decided(self) -> None:
@@ -78,7 +78,7 @@ class TestBrokers:
         zones = [rack(node).data for node in cluster.nodes]
         assert zones == ["eu-central-1a", "eu-central-1b", "eu-central-1c"] * 2
 
-    def test_they_run_on_machines_of_their_own(self) -> None:
+    def test_brokers_run_on_separate_hosts(self) -> None:
         hosts = {node.host.data for node in msk().nodes}
         assert len(hosts) == 3
 
@@ -87,7 +87,7 @@ class TestBrokers:
         cluster = msk(broker_node_group_info=[group])
         assert zone_count(cluster).data == 3
 
-    def test_two_brokers_stand_in_two_zones_wherever_the_subnets_are_told(self) -> None:
+    def test_two_brokers_span_two_zones(self) -> None:
         group = {"client_subnets": var("subnets")}
         cluster = msk(broker_node_group_info=[group], number_of_broker_nodes=2)
         assert zone_count(cluster).data == 2
@@ -114,14 +114,14 @@ class TestBrokers:
         cluster = msk(broker_node_group_info=[group], number_of_broker_nodes=6)
         assert zone_count(cluster).reason == "var.subnets has no value"
 
-    def test_an_unknown_number_is_one_group_a_zone(self) -> None:
+    def test_unknown_broker_count_gives_one_group_per_zone(self) -> None:
         cluster = msk(number_of_broker_nodes=var("brokers"))
         assert len(cluster.nodes) == 3
         assert broker_count(cluster).reason == "var.brokers has no value"
         assert zone_sizes(cluster).is_unknown
         assert "cannot-lose-one-zone" not in rules(verdict(cluster))
 
-    def test_very_many_are_told_zone_by_zone(self) -> None:
+    def test_large_broker_count_is_grouped_by_zone(self) -> None:
         cluster = msk(number_of_broker_nodes=90)
         assert len(cluster.nodes) == 3
         assert zone_sizes(cluster).data == {f"eu-central-1{zone}": 30 for zone in "abc"}
@@ -132,7 +132,7 @@ class TestBrokers:
     def test_version(self, written: str, minor: str) -> None:
         assert msk(kafka_version=written).nodes[0].version.data == minor
 
-    def test_what_is_no_version_is_unknown(self) -> None:
+    def test_invalid_version_is_unknown(self) -> None:
         assert msk(kafka_version="String").nodes[0].version.is_unknown
 
 
@@ -142,7 +142,7 @@ class TestSettings:
         first = node.settings["min.insync.replicas"].origins[0].line
         assert node.settings["num.partitions"].origins[0].line == first + 1
 
-    def test_what_is_left_out_is_msks_default_and_not_kafkas(self) -> None:
+    def test_omitted_settings_use_msk_defaults(self) -> None:
         value = msk("num.partitions=3").nodes[0].settings["unclean.leader.election.enable"]
         assert (value.data, value.provenance) == ("true", Provenance.PLATFORM)
 
@@ -172,7 +172,7 @@ class TestSettings:
         assert effective(node, "min.insync.replicas").is_unknown
         assert effective(node, "inter.broker.listener.name").is_absent
 
-    def test_what_msk_sets_is_nobodys_writing_known_or_not(self) -> None:
+    def test_msk_managed_settings_are_not_explicit(self) -> None:
         group = {"client_subnets": var("subnets"), "instance_type": "kafka.m7g.large"}
         cluster = msk(
             "auto.create.topics.enable=false\n",
@@ -220,7 +220,7 @@ class TestListeners:
     def test_iam_alone(self) -> None:
         assert shown(msk().nodes[0]) == {"CLIENT_IAM": "SASL_SSL", "REPLICATION_SECURE": "SSL"}
 
-    def test_nothing_said_lets_everybody_in_over_tls(self) -> None:
+    def test_default_is_unauthenticated_tls(self) -> None:
         cluster = msk(client_authentication=None, encryption_info=None)
         assert shown(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
         assert "tls-listener-without-client-auth" in rules(verdict(cluster))
@@ -296,7 +296,7 @@ class TestWhatBelongsToIt:
         cluster = only(stack(*surroundings(), good_msk(), secret, SECRET_VERSION))
         assert "secret-in-plaintext" in rules(verdict(cluster))
 
-    def test_other_secrets_are_no_matter(self) -> None:
+    def test_unrelated_secrets_are_ignored(self) -> None:
         secret = ("aws_secretsmanager_secret", "app", {"name": "database"})
         cluster = only(stack(*surroundings(), good_msk(), secret, SECRET_VERSION))
         assert cluster.related_services == ()
@@ -352,7 +352,7 @@ class TestElsewhere:
         )
         assert clusters(stack(policy)).clusters == []
 
-    def test_the_policy_of_one_of_several_clusters_is_told_once(self) -> None:
+    def test_policy_among_several_clusters_is_reported_once(self) -> None:
         allowed = '{"Statement": [{"Effect": "Allow", "Principal": "*", "Action": "kafka:*"}]}'
         of_one = {"cluster_arn": ref("aws_msk_cluster.this"), "policy": allowed}
         of_any = {"cluster_arn": "arn:aws:kafka:eu-central-1:1:cluster/x/1", "policy": allowed}
@@ -373,7 +373,7 @@ class TestElsewhere:
 
 
 class TestServerless:
-    def test_it_has_nothing_to_choose(self) -> None:
+    def test_serverless_configuration_is_fixed(self) -> None:
         serverless = (
             "aws_msk_serverless_cluster",
             "this",
@@ -388,7 +388,7 @@ class TestServerless:
         assert [said.rule.id for said in judgement.undecided] == ["alert-missing-consumer-lag"]
 
 
-def test_what_is_written_in_no_way_makes_no_traceback() -> None:
+def test_malformed_values_do_not_crash() -> None:
     odd: list[Any] = [None, "text", 7, True, [], {}, [[]], [{"client_broker": {}}], var("x")]
     for argument in good_msk()[2]:
         for value in odd:

@@ -131,7 +131,7 @@ def test_client_certificates_are_a_block(tls: Any, expected: Any) -> None:
     assert plain(made["client_authentication"]) == [{"tls": expected}]
 
 
-def test_client_certificates_that_are_off_are_no_block() -> None:
+def test_disabled_client_certificates_produce_no_block() -> None:
     made = arguments(
         "AWS::MSK::Cluster",
         {
@@ -144,7 +144,7 @@ def test_client_certificates_that_are_off_are_no_block() -> None:
     assert plain(made["client_authentication"]) == [{}]
 
 
-def test_what_is_unknown_above_is_unknown_below() -> None:
+def test_children_of_unknown_value_are_unknown() -> None:
     made = arguments(
         "AWS::MSK::Cluster",
         {"EncryptionInfo": {"EncryptionAtRest": unknown("a parameter without a default")}},

@@ -113,7 +113,7 @@ class TestConfluentCloud:
         )
         assert made.principal.data == "User:${confluent_service_account.app.id}"
 
-    def test_what_belongs_to_a_cluster_elsewhere(self) -> None:
+    def test_resources_of_an_external_cluster(self) -> None:
         topic = ("confluent_kafka_topic", "orders", {"topic_name": "orders"})
         cluster = only(stack(topic))
         assert cluster.nodes == ()
@@ -247,7 +247,7 @@ def test_platforms_that_are_not_checked_are_named(kind: str) -> None:
     ("kept", "judged"),
     [(True, False), (False, True), (unknown("var.diskless has no value"), False), (None, True)],
 )
-def test_one_replica_of_a_diskless_topic_is_no_fault(key: str, kept: Any, judged: bool) -> None:
+def test_diskless_topic_may_have_one_replica(key: str, kept: Any, judged: bool) -> None:
     topic = {"topic_name": "clicks", "partitions": 6, "replication": 1}
     if kept is not None:
         topic["config"] = [{key: kept}]

@@ -33,7 +33,7 @@ def test_an_argument_of_a_block() -> None:
         wrap([{"sasl": []}], INNER),
     ],
 )
-def test_what_is_not_there_is_absent_at_what_is(held: Value[Any]) -> None:
+def test_missing_attribute_is_absent_at_its_parent(held: Value[Any]) -> None:
     value = resource({"client_authentication": held}).value("client_authentication", "sasl")
 
     assert value.is_absent or value.data == ()
@@ -55,21 +55,21 @@ def test_without_a_block_it_is_absent_at_the_resource() -> None:
         Value((Value(Reference("data.x", "y"), (INNER,)),), (INNER,)),
     ],
 )
-def test_below_what_is_not_known_nothing_is(held: Value[Any]) -> None:
+def test_children_of_unknown_value_are_unknown(held: Value[Any]) -> None:
     value = resource({"client_authentication": held}).value("client_authentication", "sasl", "iam")
 
     assert value.is_unknown
     assert value.origins == (INNER,)
 
 
-def test_what_may_be_set_elsewhere_is_unknown() -> None:
+def test_attribute_possibly_set_elsewhere_is_unknown() -> None:
     value = resource({}, partial="the file breaks off").value("storage_mode")
 
     assert "the file breaks off" in value.reason
 
 
 @pytest.mark.parametrize("data", ["text", 3, Reference("local.x")])
-def test_what_is_no_block_is_an_unknown_one(data: Any) -> None:
+def test_non_block_value_is_an_unknown_block(data: Any) -> None:
     made = resource({"ingress": Value((Value(data, (INNER,)),), (INNER,))})
 
     (block,) = made.blocks("ingress")

@@ -48,7 +48,7 @@ def test_a_plan_stands_for_its_configuration_and_points_into_it(folder: Path) ->
     )
 
 
-def test_a_configuration_stands_for_what_was_made_of_it_before(folder: Path) -> None:
+def test_configuration_supersedes_its_plan_and_state(folder: Path) -> None:
     add(folder, "state")
     (cluster,) = audit_paths(["."], Options()).clusters
 
@@ -66,7 +66,7 @@ def test_a_plan_stands_for_the_state(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["terraform.tfstate", "plan.json", "main.tf"])
-def test_what_is_named_is_judged_whatever_stands_beside_it(folder: Path, name: str) -> None:
+def test_explicit_path_is_audited_regardless_of_siblings(folder: Path, name: str) -> None:
     add(folder, "plan")
     add(folder, "state")
     report = audit_paths([name], Options())

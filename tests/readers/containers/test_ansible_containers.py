@@ -33,7 +33,7 @@ TASKS = """\
 """
 
 
-def test_a_task_is_one_broker_on_each_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_task_creates_one_broker_per_host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     write(tmp_path, {"site.yml": TASKS})
     report = audit_paths(["."], Options())

@@ -151,11 +151,11 @@ class TestZooKeeperMode:
         found = clusters(server(1, one), server(2, one), server(3, other))
         assert found == [("zk1", "zk2"), ("zk3",)]
 
-    def test_a_zookeeper_that_nobody_uses_is_a_cluster_of_its_own(self, clusters):
+    def test_unused_zookeeper_is_a_separate_cluster(self, clusters):
         found = clusters(zookeeper("zk"), kraft("k", 1, "1@k:9093"))
         assert found == [("k",), ("zk",)]
 
-    def test_one_that_is_not_here_may_have_more_brokers(self, unknown_nodes_reason):
+    def test_external_zookeeper_may_have_more_brokers(self, unknown_nodes_reason):
         assert unknown_nodes_reason(zk_broker("k", 1, "zk.example.com:2181")) == [
             "ZooKeeper at zk.example.com is not in these files, and other brokers may use it"
         ]
@@ -228,10 +228,10 @@ class TestKraft:
             "controller.quorum.voters names k2, which is not in these files"
         ]
 
-    def test_a_public_name_of_a_node_that_is_here_is_no_other_node(self, unknown_nodes_reason):
+    def test_public_name_of_local_node_adds_no_node(self, unknown_nodes_reason):
         assert unknown_nodes_reason(kraft("k", 1, "1@kafka.example.com:9093")) == [""]
 
-    def test_nor_is_an_open_one(self, unknown_nodes_reason):
+    def test_unknown_name_adds_no_node(self, unknown_nodes_reason):
         assert unknown_nodes_reason(kraft("k", 1, "'${ID}@${HOST_IP}:9093'")) == [""]
 
     def test_voters_from_the_shell_are_not_known(self, unknown_nodes_reason):
@@ -309,7 +309,7 @@ class TestOneFileForEachMachine:
     def node(self, number, voters="1@k1:9093,2@k2:9093,3@k3:9093"):
         return "services:\n" + kraft("kafka", number, voters)
 
-    def test_they_are_one_cluster(self, read):
+    def test_per_host_files_form_one_cluster(self, read):
         files = {f"machine{n}/compose.yml": self.node(n) for n in (1, 2, 3)}
         (cluster,) = assemble(read(files).clusters)
         assert [node.host.data for node in cluster.nodes] == ["k1", "k2", "k3"]
@@ -352,7 +352,7 @@ class TestSwarm:
     def test_placement_and_global_mode_mean_a_stack(self, read_one, options):
         assert read_one(STACK.format(options)).platform == "swarm"
 
-    def test_so_does_an_overlay_network(self, read_one):
+    def test_overlay_network_implies_swarm(self, read_one):
         text = dedent(STACK.format("")) + "networks: {backend: {driver: overlay}}\n"
         assert read_one(text).platform == "swarm"
 
@@ -377,7 +377,7 @@ class TestSwarm:
             reading = read({path: STACK.format(options)}, named={path})
             assert reading.clusters[0].platform == platform, path
 
-    def test_limits_alone_are_no_options_of_a_stack(self, read):
+    def test_limits_alone_do_not_imply_swarm(self, read):
         options = "deploy: {resources: {limits: {memory: 1g}}}"
         (cluster,) = read({"single-node-stack.yml": STACK.format(options)}).clusters
         assert cluster.platform == "compose"
@@ -388,7 +388,7 @@ class TestSwarm:
     def test_deploy_alone_does_not(self, read_one, options):
         assert read_one(STACK.format(options)).platform == "compose"
 
-    def test_nor_what_other_services_are_told(self, read_one):
+    def test_options_of_other_services_do_not_imply_swarm(self, read_one):
         text = dedent(STACK.format("")) + "  exporter: {image: x:1, deploy: {mode: global}}\n"
         assert read_one(text).platform == "compose"
 
@@ -425,7 +425,7 @@ class TestSwarm:
         assert read_one(STACK.format("restart: always")).nodes[0].container.ignored_options == {}
 
 
-def test_server_that_one_combination_of_files_judges_is_not_said_to_be_left_out(
+def test_server_audited_in_one_file_combination_is_not_reported_as_skipped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -116,7 +116,7 @@ def setting() -> Value[str]:
 
 
 @pytest.mark.parametrize("files", KNOWN.values(), ids=list(KNOWN))
-def test_it_is_what_compose_makes_of_the_files(tree: Tree, files: dict[str, str]) -> None:
+def test_environment_matches_compose(tree: Tree, files: dict[str, str]) -> None:
     folder = tree(files)
     project = [folder / name for name in (BASE, OVER) if name in files]
     expected = compose_loader.environment(project, "kafka").get(NAME)
@@ -124,9 +124,7 @@ def test_it_is_what_compose_makes_of_the_files(tree: Tree, files: dict[str, str]
 
 
 @pytest.mark.parametrize("files", UNKNOWN.values(), ids=list(UNKNOWN))
-def test_it_is_unknown_where_the_shell_or_the_version_decides(
-    tree: Tree, files: dict[str, str]
-) -> None:
+def test_shell_or_version_dependent_value_is_unknown(tree: Tree, files: dict[str, str]) -> None:
     tree(files)
     assert not setting().is_known
     assert not setting().is_absent

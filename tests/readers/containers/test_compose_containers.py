@@ -25,7 +25,7 @@ def test_names_that_reach_it(broker):
     assert node.container.hostname.data == "kafka1"
 
 
-def test_what_is_not_written_is_absent_and_points_to_the_service(broker):
+def test_omitted_attribute_is_absent_and_points_to_the_service(broker):
     node = broker()
     for field in ("restart", "stop_grace", "memory_limit", "healthcheck", "log_driver", "user"):
         value = getattr(node.container, field)
@@ -74,7 +74,7 @@ def test_options(broker, written, field, data):
         ("user: [1, 2]", "user", "user is not a single value"),
     ],
 )
-def test_what_cannot_be_told_is_unknown(broker, written, field, reason):
+def test_unresolved_attribute_is_unknown(broker, written, field, reason):
     value = getattr(broker(written).container, field)
     assert (value.is_unknown, value.reason) == (True, reason)
 
@@ -115,7 +115,7 @@ class TestImage:
         assert image.reference.data == written
         assert image.digest == ("sha256:0123abcd" if "@" in written else "")
 
-    def test_what_is_no_text_may_be_any_image(self, read_one):
+    def test_non_string_image_is_unknown(self, read_one):
         text = "services: {kafka: {image: {$IMAGE}, environment: {KAFKA_PROCESS_ROLES: broker}}}"
         image = read_one(text).nodes[0].container.image
         assert image.reference.is_unknown and image.tag.is_unknown

@@ -80,7 +80,7 @@ def test_bitnamis_image_looks_for_one_by_itself(broker):
         ("${GIVEN}", "Kq0p2", Provenance.SUPPLIED),
     ],
 )
-def test_what_is_filled_in_is_told_from_what_is_written(broker, text, data, provenance):
+def test_interpolated_credentials_are_distinguished_from_literals(broker, text, data, provenance):
     node = broker(
         environment("KAFKA_SSL_KEY_PASSWORD", f'"{text}"'), others={".env": "GIVEN=Kq0p2\n"}
     )

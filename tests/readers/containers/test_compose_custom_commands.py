@@ -27,7 +27,7 @@ class TestPropertyFiles:
         assert node.settings["node.id"].origins[0].line == 1
         assert node.partial == ""
 
-    def test_it_is_consumed(self, read):
+    def test_property_file_is_consumed(self, read):
         text = (
             "services: {k: {image: 'apache/kafka:4.1.0', volumes: ['./s.properties:/s.properties'],"
             " command: kafka-server-start.sh /s.properties}}"
@@ -35,7 +35,7 @@ class TestPropertyFiles:
         reading = read({"compose.yml": text, "s.properties": FILE})
         assert reading.consumed == {"s.properties"}
 
-    def test_one_that_is_not_here_leaves_everything_open(self, broker):
+    def test_missing_property_file_makes_settings_unknown(self, broker):
         node = broker(self.COMMAND, image="apache/kafka:4.1.0")
         assert (
             node.partial == "its configuration /etc/kafka/server.properties is not in these files"
@@ -114,12 +114,12 @@ class TestPropertyFiles:
         assert "is unknown" in node.partial
 
     @pytest.mark.parametrize("other", ["broker.properties", "kraft/server.properties"])
-    def test_a_folder_with_every_file_of_a_release_tells_nothing(self, broker, other):
+    def test_directory_of_all_sample_files_is_inconclusive(self, broker, other):
         others = {"conf/server.properties": FILE, f"conf/{other}": FILE}
         node = broker(self.FOLDER, others=others, image="example.com/kafka:1")
         assert "node.id" not in node.settings
 
-    def test_one_that_is_no_property_file_is_said(self, read):
+    def test_invalid_property_file_is_reported(self, read):
         text = (
             "services: {k: {image: 'apache/kafka:4.1.0', volumes: ['./s.properties:/s.properties'],"
             " command: kafka-server-start.sh /s.properties}}"
@@ -280,7 +280,7 @@ class TestBuilds:
         assert node.version.data == version
 
     @pytest.mark.parametrize("written", ["latest", "2.13-3.6.1"])
-    def test_a_version_that_is_none(self, read_one, written):
+    def test_invalid_version(self, read_one, written):
         text = "services: {kafka: {build: ., environment: {KAFKA_ADVERTISED_LISTENERS: 'A://k:1'}}}"
         dockerfile = f"FROM debian:12.5\nENV KAFKA_VERSION={written}\n"
         assert read_one(text, {"Dockerfile": dockerfile}).nodes[0].version.is_unknown
@@ -289,7 +289,7 @@ class TestBuilds:
         text = "services: {kafka-consumer: {build: ., environment: {KAFKA_BROKERS: 'a:1'}}}"
         assert read({"compose.yml": text, "Dockerfile": "FROM python:3.12\n"}).clusters == []
 
-    def test_one_that_is_no_dockerfile_is_said(self, read):
+    def test_invalid_dockerfile_is_reported(self, read):
         reading = read({"compose.yml": "services: {kafka: {build: .}}", "Dockerfile": "nonsense\n"})
         assert reading.clusters == []
 
@@ -299,7 +299,7 @@ class TestImagesOfTheSameNameAsAFolder:
         "services: {kafka: {image: 'example/kafka-broker:1.2', environment: {KAFKA_BROKER_ID: 1}}}"
     )
 
-    def test_the_dockerfile_there_says_what_is_in_them_and_may_be_of_another_day(self, read_one):
+    def test_matching_dockerfile_is_used_but_may_be_outdated(self, read_one):
         files = {
             "kafka-broker/Dockerfile": (
                 "FROM confluentinc/cp-kafka:7.6.1\nENV KAFKA_MIN_INSYNC_REPLICAS=2\n"
@@ -342,7 +342,7 @@ class TestImagesOfTheSameNameAsAFolder:
             "broker.rack": "a",
         }
 
-    def test_a_known_image_is_what_it_is(self, read_one):
+    def test_known_image_ignores_matching_directory(self, read_one):
         files = {"cp-kafka/Dockerfile": "FROM example/other\nENV KAFKA_BROKER_RACK=a\n"}
         text = "services: {kafka: {image: 'confluentinc/cp-kafka:7.6.1'}}"
         assert "broker.rack" not in read_one(text, files).nodes[0].settings

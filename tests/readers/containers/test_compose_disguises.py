@@ -41,7 +41,7 @@ def test_services_are_found_however_yaml_spells_them(read, content):
         "apache/kafka@sha256:" + "a" * 64,
     ],
 )
-def test_an_image_is_known_by_what_its_variables_come_to(read, image):
+def test_image_is_recognised_after_interpolation(read, image):
     files = {"compose.yml": f"services:\n  queue:\n    image: {image}\n", ".env": "NAME=kafka\n"}
     assert brokers(read(files)) == ["queue"]
 
@@ -76,7 +76,7 @@ BUILDS = {
 
 
 @pytest.mark.parametrize(("build", "path", "dockerfile"), BUILDS.values(), ids=BUILDS)
-def test_a_service_built_over_a_broker_is_one_whatever_its_name(read, build, path, dockerfile):
+def test_service_built_on_broker_image_is_a_broker(read, build, path, dockerfile):
     reading = read({"compose.yml": f"services:\n  queue:\n    {build}\n", path: dockerfile})
     assert brokers(reading) == ["queue"]
 
@@ -90,12 +90,12 @@ def test_a_service_built_over_a_broker_is_one_whatever_its_name(read, build, pat
         "FROM python:3\nENV broken\n",
     ],
 )
-def test_what_runs_something_else_over_a_brokers_image_is_none(read, dockerfile):
+def test_broker_image_with_other_command_is_not_a_broker(read, dockerfile):
     reading = read({"compose.yml": "services:\n  app:\n    build: .\n", "Dockerfile": dockerfile})
     assert (brokers(reading), reading.notices) == ([], [])
 
 
-def test_refusal_of_a_disguised_broker_is_said(read):
+def test_rejected_disguised_broker_is_reported(read):
     content = 'services:\n  q:\n    image: "apache/\\x6bafka:4.1.0"\nx-a: ' + "[" * 250 + "]" * 250
     (notice,) = read({"compose.yml": content}).notices
     assert (notice.kind, notice.line) == ("unreadable", 4)

@@ -53,12 +53,12 @@ class TestInherited:
     @pytest.mark.parametrize(
         "environment", ["environment:\n  KAFKA_BROKER_RACK:", "environment:\n- KAFKA_BROKER_RACK"]
     )
-    def test_a_name_alone_takes_what_the_shell_has(self, broker, environment):
+    def test_bare_name_inherits_from_shell(self, broker, environment):
         value = broker(environment).settings["broker.rack"]
         assert value.is_unknown
         assert value.reason == "KAFKA_BROKER_RACK comes from the shell that runs `docker compose`"
 
-    def test_or_what_the_project_gives(self, broker):
+    def test_bare_name_inherits_from_project(self, broker):
         node = broker("environment:\n- KAFKA_BROKER_RACK", others={".env": "KAFKA_BROKER_RACK=a"})
         assert node.settings["broker.rack"].data == "a"
 
@@ -128,7 +128,7 @@ class TestEnvFiles:
             ("compose.yml", 4),
         ]
 
-    def test_it_is_consumed_so_that_nothing_else_judges_it(self, read):
+    def test_env_file_is_not_audited_separately(self, read):
         reading = read(
             {
                 "compose.yml": "services: {kafka: {image: apache/kafka, env_file: k.env}}",
@@ -137,7 +137,7 @@ class TestEnvFiles:
         )
         assert "k.env" in reading.consumed
 
-    def test_a_missing_one_leaves_open_what_it_sets(self, broker):
+    def test_missing_env_file_makes_values_unknown(self, broker):
         node = broker("env_file: secret.env\nenvironment:\n  KAFKA_BROKER_ID: 1")
         assert node.partial == "its env file secret.env does not exist"
         assert settings(node)["broker.id"] == "1"
@@ -145,7 +145,7 @@ class TestEnvFiles:
     def test_unless_it_need_not_be_there(self, broker):
         assert broker("env_file:\n- path: local.env\n  required: false").partial == ""
 
-    def test_one_that_cannot_be_read_is_said(self, read):
+    def test_unreadable_env_file_is_reported(self, read):
         reading = read(
             {
                 "compose.yml": "services: {kafka: {image: apache/kafka, env_file: k.env}}",

@@ -72,7 +72,7 @@ def test_the_place_that_gives_a_variable_comes_with_it():
 
 
 @pytest.mark.parametrize("written", ["${", "${}", "${9}", "${A", "$", "a${b c}d", "${A:-${B}"])
-def test_what_is_no_variable_is_text(written):
+def test_non_variable_syntax_is_literal(written):
     assert interpolate(written, {"A": VariableValue("1")}).text == written
 
 
@@ -104,7 +104,7 @@ class TestInAProject:
             (".env", 1),
         ]
 
-    def test_what_the_user_gives_wins_over_it(self, broker):
+    def test_user_variables_take_precedence(self, broker):
         node = broker(self.ENVIRONMENT, others={".env": "RF=3\n"}, variables={"RF": "2"})
         assert self.value(node).data == "2"
 
@@ -116,10 +116,10 @@ class TestInAProject:
         node = broker(self.ENVIRONMENT, others={".env": "BASE=3\nRF='${BASE}'\n"})
         assert self.value(node).data == "${BASE}"
 
-    def test_without_any_the_text_is_kept_for_what_its_literal_parts_say(self, broker):
+    def test_unresolved_value_keeps_literal_parts(self, broker):
         found = self.value(broker(self.ENVIRONMENT))
         assert (found.data, found.is_known) == ("${RF}", True)
 
-    def test_a_folder_called_env_is_no_env_file(self, broker, tmp_path):
+    def test_directory_named_env_is_ignored(self, broker, tmp_path):
         (tmp_path / ".env").mkdir()
         assert self.value(broker(self.ENVIRONMENT)).data == "${RF}"

@@ -39,7 +39,7 @@ class TestOverride:
             ("docker-compose.yml", "compose.override.yml"),
         ],
     )
-    def test_it_is_laid_over_the_default_file(self, read, base, override):
+    def test_override_is_merged_with_default_file(self, read, base, override):
         cluster = only(read({f"infra/{base}": BROKER, f"infra/{override}": self.OVER}))
         assert cluster.files == (f"infra/{base}", f"infra/{override}")
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
@@ -52,7 +52,7 @@ class TestOverride:
         assert node.settings["min.insync.replicas"].origins[0].path == "compose.override.yml"
         assert node.settings["broker.id"].origins[0].path == "compose.yml"
 
-    def test_it_is_so_even_where_only_the_base_is_asked_for(self, read):
+    def test_override_applies_when_only_base_is_requested(self, read):
         files = {"compose.yml": BROKER, "compose.override.yml": self.OVER}
         cluster = only(read(files, named={"compose.yml"}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
@@ -145,7 +145,7 @@ class TestOverlay:
               KAFKA_MIN_INSYNC_REPLICAS: 2
         """
 
-    def test_it_is_judged_with_its_base_and_the_base_alone(self, read):
+    def test_base_is_audited_with_and_without_overlay(self, read):
         reading = read({"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD})
         assert [cluster.files for cluster in reading.clusters] == [
             ("docker-compose.yml", "docker-compose.prod.yml"),
@@ -163,14 +163,14 @@ class TestOverlay:
         cluster = only(read(files, named={"docker-compose.prod.yml"}))
         assert cluster.files == ("docker-compose.yml", "docker-compose.prod.yml")
 
-    def test_one_that_only_stands_beside_what_was_asked_for_is_left_out(self, read):
+    def test_unrequested_sibling_overlay_is_skipped(self, read):
         files = {"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD}
         cluster = only(read(files, beside={"docker-compose.prod.yml"}))
         assert cluster.files == ("docker-compose.yml",)
         reading = read(files, beside={"docker-compose.yml"})
         assert len(reading.clusters) == 2
 
-    def test_without_a_base_what_it_does_not_set_is_open(self, read):
+    def test_omitted_values_are_unknown_without_base(self, read):
         cluster = only(read({"docker-compose.prod.yml": self.PROD}))
         assert kafka(cluster).settings["min.insync.replicas"].data == "2"
         assert kafka(cluster).partial == "this is an override file, and its base file was not read"
@@ -205,7 +205,7 @@ class TestOverlay:
         assert [node.name for node in both.nodes] == ["kafka", "zookeeper"]
         assert both.unknown_nodes_reason == ""
 
-    def test_and_where_that_is_not_here_there_may_be_more_nodes(self, read):
+    def test_missing_base_may_add_nodes(self, read):
         text = BROKER.replace(
             "    environment:", "    depends_on:\n      ldap: {}\n    environment:"
         )
@@ -223,7 +223,7 @@ class TestOverlay:
         }
         assert only(read(files)).files == ("docker-compose.yml",)
 
-    def test_a_service_that_is_switched_off_is_no_broker(self, read):
+    def test_disabled_service_is_not_a_broker(self, read):
         files = {
             "docker-compose.yml": BROKER,
             "docker-compose.rabbit.yml": """\
@@ -292,7 +292,7 @@ class TestInclude:
         }
         assert kafka(only(read(files))).settings["min.insync.replicas"].data == "2"
 
-    def test_files_that_include_each_other_are_read_once_and_said(self, read):
+    def test_include_cycle_is_read_once_and_reported(self, read):
         files = {
             "compose.yml": f"include: [other.yml]\n{BROKER}",
             "other.yml": "include: [compose.yml]\nservices:\n  app:\n    image: app:1\n",
@@ -327,7 +327,7 @@ class TestExtends:
         assert "base" in nodes  # `docker compose up` runs it as well
 
     @pytest.mark.parametrize("option", ["profiles: [never]", "scale: 0", "deploy: {replicas: 0}"])
-    def test_one_that_is_only_there_to_be_extended_is_no_broker(self, read, option):
+    def test_abstract_base_service_is_not_a_broker(self, read, option):
         text = dedent(self.COMMON) + f"    {option}\n"
         text += """\
   kafka:
@@ -376,7 +376,7 @@ class TestExtends:
             ("{service: kafka}", "kafka: service kafka extends itself"),
         ],
     )
-    def test_what_cannot_be_followed_is_said_and_left_open(self, read, extends, message):
+    def test_unresolved_extends_is_reported_and_unknown(self, read, extends, message):
         text = f"""\
             services:
               kafka:
@@ -413,7 +413,7 @@ class TestSeparateProjects:
             ("single.yml",),
         ]
 
-    def test_what_is_wrong_in_a_project_without_kafka_is_not_said(self, read):
+    def test_errors_in_non_kafka_project_are_ignored(self, read):
         reading = read(
             {"compose.yml": "services: {web: {image: web, extends: {file: no.yml, service: x}}}"}
         )

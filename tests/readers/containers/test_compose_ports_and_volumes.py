@@ -56,7 +56,7 @@ class TestPorts:
         assert first.origin.logical == "services.kafka.ports"
 
     @pytest.mark.parametrize("written", ["nonsense", "':'", "99999:99999", "5-1:5-1"])
-    def test_what_is_no_port_is_never_taken_for_one(self, broker, written):
+    def test_invalid_port_is_not_parsed_as_a_port(self, broker, written):
         ports = broker(f"ports:\n- {written}").container.ports
         assert not any(port.target.is_known and port.published.is_known for port in ports)
 

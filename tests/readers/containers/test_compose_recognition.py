@@ -71,7 +71,7 @@ class TestShapes:
         assert compose.claims(path, f"services: {{{SERVICE}}}".encode())
 
     @pytest.mark.parametrize("path", ["README.md", "compose.py", "values.json"])
-    def test_but_not_that_of_another_language(self, path):
+    def test_other_languages_are_not_claimed(self, path):
         assert not compose.claims(path, f"services: {{{SERVICE}}}".encode())
 
     @pytest.mark.parametrize(
@@ -86,12 +86,12 @@ class TestShapes:
             "web:\n  image: nginx\n",
         ],
     )
-    def test_nor_what_shows_at_its_first_key_that_it_is_something_else(self, text):
+    def test_file_with_foreign_first_key_is_not_claimed(self, text):
         assert not compose.claims("kafka.yaml", text.encode())
 
 
 class TestUnreadable:
-    def test_a_kafka_project_that_is_no_yaml_is_said(self, read):
+    def test_invalid_yaml_in_kafka_project_is_reported(self, read):
         reading = read({"compose.yml": "services:\n  kafka:\n    image: apache/kafka\n   bad: [\n"})
         (notice,) = reading.notices
         assert (notice.kind, notice.path) == ("unreadable", "compose.yml")
@@ -131,7 +131,7 @@ class TestTemplates:
         assert node.container.image.repository == "confluentinc/cp-kafka"
         assert node.container.image.tag.is_unknown
 
-    def test_what_a_condition_decides_is_open(self, read):
+    def test_conditional_values_are_unknown(self, read):
         text = TEMPLATE.replace("services:\n{% if with_kafka %}\n", "services:\n").replace(
             "      KAFKA_OFFSETS", "{% if small %}\n      KAFKA_OFFSETS"
         )
@@ -318,7 +318,7 @@ def test_a_long_file_of_a_client_takes_no_long_time(read, line):
     assert spent.seconds < 5
 
 
-def test_values_of_a_chart_are_no_services_of_the_first_format(read):
+def test_chart_values_are_not_compose_v1_services(read):
     values = """\
 kafka:
   enabled: true

@@ -62,7 +62,7 @@ class TestImages:
         "variable",
         ["KAFKA_BROKERS: kafka:9092", "KAFKA_LISTENERS: none", "KAFKA_ZOOKEEPER_CONNECT: zk:2181"],
     )
-    def test_an_unknown_image_with_a_clients_variables_is_no_broker(self, role, variable):
+    def test_unknown_image_with_client_variables_is_not_a_broker(self, role, variable):
         assert role(f"image: shop:1\nenvironment: {{{variable}}}") == "client"
 
     def test_connect_in_an_image_of_ones_own(self, role):
@@ -124,7 +124,7 @@ class TestJobsWithTheBrokersImage:
             "command: |\n  until nc -z kafka 9092; do sleep 1; done",
         ],
     )
-    def test_they_are_no_brokers(self, role, command):
+    def test_jobs_are_not_brokers(self, role, command):
         assert role(CP + command) == "init"
 
     def test_one_whose_end_others_wait_for(self, read_one):
@@ -207,7 +207,7 @@ class TestCommandsThatStillStartTheBroker:
         (node,) = read_one(text).nodes
         assert node.settings["node.id"].data == "1"
 
-    def test_one_that_is_not_here_may_set_more(self, read_one):
+    def test_missing_script_may_add_settings(self, read_one):
         text = KAFKA + "    command: /scripts/run-it\n    volumes: ['/opt/scripts:/scripts']\n"
         assert read_one(text).nodes[0].partial == (
             "the start script /scripts/run-it is not in these files and may change settings"
@@ -264,7 +264,7 @@ class TestCommandsThatStillStartTheBroker:
 
 
 class TestRedpanda:
-    def test_it_is_recognised_and_not_judged(self, read):
+    def test_redpanda_is_recognised_but_not_audited(self, read):
         text = """\
             services:
               redpanda:
@@ -322,7 +322,7 @@ class TestCompanions:
 
 
 class TestTopics:
-    def test_those_that_a_job_creates(self, read_one):
+    def test_reads_topics_created_by_a_job(self, read_one):
         cluster = read_one(
             KAFKA
             + """\

@@ -86,7 +86,7 @@ def test_an_address_names_it(judged, text):
         "zk: none",
     ],
 )
-def test_what_only_looks_like_its_name_does_not(judged, text):
+def test_similar_name_does_not_link_zookeeper(judged, text):
     app = f"  app: {{image: 'example.com/app:1', command: '--at={text}'}}\n"
     assert judged(SHARED, app) == ([("zk",)], [])
 
@@ -98,7 +98,7 @@ def test_a_broker_that_may_need_it_keeps_it(judged):
     assert skipped == []
 
 
-def test_one_that_kafka_4_cannot_connect_to_is_left_out(read):
+def test_zookeeper_beside_kafka_4_is_skipped(read):
     text = """
         services:
           zookeeper: {image: "zookeeper:3.9"}

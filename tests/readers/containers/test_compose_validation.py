@@ -51,13 +51,11 @@ def test_a_service_that_starts_has_none(broker: Callable[..., Node]) -> None:
         "build: ./kafka",
     ],
 )
-def test_what_may_change_the_start_leaves_it_open(
-    broker: Callable[..., Node], options: str
-) -> None:
+def test_custom_startup_makes_validation_unknown(broker: Callable[..., Node], options: str) -> None:
     assert reasons(broker(f"{options}\n{ADVERTISED_ON_A_CONTROLLER}")) == []
 
 
-def test_a_service_without_variables_lacks_what_its_image_needs(
+def test_service_without_variables_lacks_required_settings(
     broker: Callable[..., Node],
 ) -> None:
     assert "variable-missing KAFKA_ADVERTISED_LISTENERS" in reasons(broker("restart: always"))

@@ -18,6 +18,6 @@ import pytest
         ("true # rm -rf /data\nkafka-server-start.sh /s", []),
     ],
 )
-def test_only_what_is_deleted_at_every_start_counts(broker, command, emptied):
+def test_only_deletion_at_every_start_counts(broker, command, emptied):
     node = broker(f"command: [sh, -c, {command!r}]".replace("\\n", "\n\n     "))
     assert [folder.data for folder in node.container.emptied] == emptied

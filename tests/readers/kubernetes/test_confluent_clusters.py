@@ -87,7 +87,7 @@ def test_secured_listeners_have_no_findings(check: Check) -> None:
     assert found(check(SECURED, *rules, *more)) == set()
 
 
-def test_what_the_operator_computes_is_unknown(check: Check) -> None:
+def test_operator_computed_values_are_unknown(check: Check) -> None:
     rules = ("replication-factor-below-two", "min-isr-too-low", "auto-create-topics-enabled")
     report = check("", *rules)
 

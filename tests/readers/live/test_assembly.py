@@ -52,19 +52,19 @@ def test_the_order_of_pieces_makes_no_difference() -> None:
         assert assembled(shuffled) == first
 
 
-def test_what_nobody_told_stays_unknown() -> None:
+def test_uncollected_data_stays_unknown() -> None:
     nothing = assembled(())
     assert nothing.brokers is None
     assert nothing.topics is None
     assert nothing.groups is None
 
 
-def test_that_there_is_none_is_known() -> None:
+def test_empty_result_is_known() -> None:
     told = assembled((Snapshot(topics=(), acls=(), authorizer=False),))
     assert (told.topics, told.acls, told.authorizer) == ((), (), False)
 
 
-def test_the_same_refusal_is_told_once_and_in_order() -> None:
+def test_denials_are_deduplicated_in_order() -> None:
     refusals = [Refusal("B", "broker 2", "error", ""), Refusal("A", "broker 1", "error", "")]
     told = assembled(tuple(Snapshot(refusals=(each,)) for each in (*refusals, *refusals)))
     assert told.refusals == tuple(reversed(refusals))
@@ -77,12 +77,12 @@ class TestVisibility:
         snapshot = Snapshot(topics=(), groups=(), authorizer=False)
         assert with_incomplete_lists(snapshot) is snapshot
 
-    def test_an_administrator_sees_that_there_is_none(self) -> None:
+    def test_empty_list_is_conclusive_for_administrator(self) -> None:
         operations = ("ALTER", "DESCRIBE")
         snapshot = Snapshot(topics=(), groups=(), authorizer=True, authorized_operations=operations)
         assert with_incomplete_lists(snapshot) is snapshot
 
-    def test_who_may_describe_the_cluster_may_still_miss_all_topics(self) -> None:
+    def test_cluster_describe_permission_may_still_hide_topics(self) -> None:
         told = with_incomplete_lists(
             Snapshot(topics=(), groups=(), authorizer=True, authorized_operations=("DESCRIBE",))
         )
@@ -92,7 +92,7 @@ class TestVisibility:
             ("Metadata", "Describe on the topics")
         ]
 
-    def test_who_may_not_even_that_is_told_that_lists_may_be_short(self) -> None:
+    def test_missing_describe_permission_warns_of_incomplete_lists(self) -> None:
         told = with_incomplete_lists(Snapshot(topics=self.TOPICS, groups=(), authorizer=True))
         assert told.topics == self.TOPICS
         assert told.groups is None

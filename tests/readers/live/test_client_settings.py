@@ -51,12 +51,12 @@ class TestAddresses:
             "[::1]:9094",
         )
 
-    def test_they_may_stand_in_the_file(self) -> None:
+    def test_addresses_can_come_from_the_file(self) -> None:
         settings = read("bootstrap.servers=a:1, b:2\n", bootstrap=())
         assert settings.bootstrap == ("a:1", "b:2")
 
     @pytest.mark.parametrize("wrong", ["a:b", "a:99999", "user:secret@host:1", "a b", ":9092"])
-    def test_what_is_none_is_refused(self, wrong: str) -> None:
+    def test_invalid_address_is_rejected(self, wrong: str) -> None:
         with pytest.raises(UsageError, match="not a broker address"):
             read("", bootstrap=(wrong,))
 
@@ -78,7 +78,7 @@ class TestPasswords:
         )
         assert (found.mechanism, found.username, found.password) == (mechanism, "alice", PLANTED)
 
-    def test_a_module_alone_tells_the_mechanism_where_there_is_one(self) -> None:
+    def test_unambiguous_login_module_determines_mechanism(self) -> None:
         found = sasl(
             f'sasl.jaas.config={LOGIN}.plain.PlainLoginModule required username="a"\\\n'
             f' password="{PLANTED}";'
@@ -116,12 +116,12 @@ class TestPasswords:
             ),
         ],
     )
-    def test_what_cannot_be_used_is_refused(self, text: str, says: str) -> None:
+    def test_unusable_settings_are_rejected(self, text: str, says: str) -> None:
         refused = refusal(f"security.protocol=SASL_SSL\n{text}")
         assert says in refused.message
         assert refused.remedy or "not one of" in says or "log in" in says
 
-    def test_the_place_of_what_is_wrong_is_told(self) -> None:
+    def test_error_includes_its_location(self) -> None:
         refused = refusal("security.protocol=SASL_SSL\n\nsasl.mechanism=DIGEST-MD5\n")
         assert (refused.path, refused.line) == ("client.properties", 3)
 
@@ -152,14 +152,14 @@ class TestTokens:
         assert (found.client_id, found.client_secret) == ("me", PLANTED)
         assert found.extensions == {"a": "1", "b": "2"}
 
-    def test_they_may_lie_in_a_file(self) -> None:
+    def test_token_can_come_from_a_file(self) -> None:
         found = sasl(
             "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=file:///run/token\n"
         ).tokens
         assert found is not None
         assert (found.source, found.url) == ("file", "/run/token")
 
-    def test_those_for_tests_are_unsecured(self) -> None:
+    def test_supports_unsecured_tokens(self) -> None:
         found = sasl(
             "sasl.mechanism=OAUTHBEARER\n"
             f'sasl.jaas.config={self.MODULE} unsecuredLoginStringClaim_sub="alice";\n'
@@ -194,7 +194,7 @@ class TestAmazon:
         assert found.tokens is not None
         assert (found.tokens.source, found.tokens.region) == ("msk", "eu-west-1")
 
-    def test_so_is_its_handler_of_bearer_tokens(self) -> None:
+    def test_iam_bearer_token_handler_is_recognised(self) -> None:
         handler = "software.amazon.msk.auth.iam.IAMOAuthBearerLoginCallbackHandler"
         found = sasl(
             f"sasl.mechanism=OAUTHBEARER\nsasl.login.callback.handler.class={handler}\n",
@@ -313,7 +313,7 @@ class TestTls:
             ("ssl.engine.factory.class=com.example.Pinned\n", "runs no Java"),
         ],
     )  # fmt: skip
-    def test_what_is_wrong_with_a_store_is_told_at_its_line(self, text: str, says: str) -> None:
+    def test_store_error_is_reported_at_its_line(self, text: str, says: str) -> None:
         refused = refusal(f"security.protocol=SSL\n{text}")
         assert says in refused.message
         assert refused.path == "client.properties"
@@ -332,7 +332,7 @@ class TestTls:
 
 
 class TestCommandLine:
-    def test_it_goes_before_the_file(self) -> None:
+    def test_command_line_overrides_file(self) -> None:
         settings = read("security.protocol=SSL\n", "security.protocol=PLAINTEXT")
         assert settings.protocol == "PLAINTEXT"
 
@@ -360,7 +360,7 @@ class TestCommandLine:
         assert PLANTED.upper() not in message.upper()
 
     @pytest.mark.parametrize("wrong", ["security.protocol", "=x", ""])
-    def test_what_is_no_setting_is_refused(self, wrong: str) -> None:
+    def test_malformed_setting_is_rejected(self, wrong: str) -> None:
         assert "key=value" in refusal("", wrong).message
 
     @pytest.mark.parametrize("between", [" ", ":"])
@@ -372,7 +372,7 @@ class TestCommandLine:
         message = refusal(login, f"sasl.password=${{env:LOGIN:-{PLANTED}}}").message
         assert message == "sasl.password: LOGIN takes no default"
 
-    def test_a_slip_of_the_pen_is_told_from_what_is_of_no_use_here(self) -> None:
+    def test_typo_is_distinguished_from_irrelevant_setting(self) -> None:
         refused = refusal("", "security.protocl=SSL")
         assert "security.protocol" in refused.remedy
         assert read("", "linger.ms=5").protocol == "PLAINTEXT"
@@ -406,18 +406,18 @@ class TestReferences:
             ("${directory:/dev:zero}", "File too large"),
         ],
     )
-    def test_what_they_do_not_lead_to_is_told(self, reference: str, says: str) -> None:
+    def test_unresolved_reference_is_reported(self, reference: str, says: str) -> None:
         text = f"security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.password={reference}\n"
         assert says in str(refusal(text))
 
 
 class TestFiles:
-    def test_one_that_is_not_there_is_told(self) -> None:
+    def test_missing_file_is_reported(self) -> None:
         with pytest.raises(UsageError, match="cannot be read") as refused:
             properties.load("nowhere.properties", ())
         assert refused.value.path == "nowhere.properties"
 
-    def test_one_that_is_broken_is_told_with_the_line(self) -> None:
+    def test_malformed_file_is_reported_with_its_line(self) -> None:
         Path("broken.properties").write_text("a=b\nc=\\u12\n")
         with pytest.raises(UsageError, match="Unicode escape") as refused:
             properties.load("broken.properties", ())

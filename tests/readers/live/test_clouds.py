@@ -55,12 +55,12 @@ def seen(hosts: list[str], **more: Any) -> Report:
         ([f"b1-{CONFLUENT}", "kafka-1.example.com"], "live"),
     ],
 )
-def test_a_cloud_is_told_by_the_names_of_its_brokers(hosts: list[str], platform: str) -> None:
+def test_cloud_is_detected_from_broker_hostnames(hosts: list[str], platform: str) -> None:
     assert seen(hosts).clusters[0].platform == platform
 
 
 @pytest.mark.parametrize("host", [f"b{{}}-{CONFLUENT}", SERVERLESS])
-def test_what_a_cloud_keeps_to_itself_is_no_finding(host: str) -> None:
+def test_data_hidden_by_cloud_produces_no_finding(host: str) -> None:
     report = seen([host.format(number) for number in range(6)], topics=[topic("orders", 3)])
     assert [finding.rule.id for finding in report.active if finding.severity.word != "low"] == []
 

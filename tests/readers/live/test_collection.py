@@ -40,9 +40,7 @@ class TestTopics:
         assert snapshot.refusals == ()
 
     @pytest.mark.parametrize("how", [CLOSE, GARBAGE])
-    def test_where_one_broker_does_not_tell_them_another_does(
-        self, cluster: Make, how: str
-    ) -> None:
+    def test_topic_request_falls_back_to_another_broker(self, cluster: Make, how: str) -> None:
         fake = cluster(size=2, handlers={"DescribeTopicPartitions": how}, broken=(1,))
 
         snapshot = look(fake)
@@ -63,7 +61,7 @@ class TestTopics:
         assert [each.name for each in snapshot.topics or ()] == ["a"]
         assert "topics" in {refusal.scope for refusal in snapshot.refusals}
 
-    def test_one_that_was_deleted_meanwhile_is_left_out(self, cluster: Make) -> None:
+    def test_concurrently_deleted_topic_is_omitted(self, cluster: Make) -> None:
         gone = kafka_errors.UnknownTopicOrPartitionError.errno
         answer = page(topic("a", partition(0)), topic("gone", error=gone))
 
@@ -92,7 +90,7 @@ class TestTopics:
         assert asked[0] == asked[1]
         assert asked[0]["DescribeConfigs"] == 2 + 3  # broker, all brokers, topics by the hundred
 
-    def test_what_is_unwell_is_looked_at_again(self, cluster: Make) -> None:
+    def test_unhealthy_partitions_are_rechecked(self, cluster: Make) -> None:
         looks: list[list[str]] = []
 
         def publish(request: Any) -> Any:
@@ -139,7 +137,7 @@ class TestTopics:
 
 
 class TestLogDirectories:
-    def test_one_that_is_offline_is_told(self, cluster: Make) -> None:
+    def test_offline_directory_is_collected(self, cluster: Make) -> None:
         kind = response("DescribeLogDirs")
         dirs = [
             kind.DescribeLogDirsResult(
@@ -157,7 +155,7 @@ class TestLogDirectories:
             ("/b", "KAFKA_STORAGE_ERROR", None),
         ]
 
-    def test_before_sizes_were_told_those_of_the_replicas_are_added(self, cluster: Make) -> None:
+    def test_replica_sizes_are_summed_without_volume_sizes(self, cluster: Make) -> None:
         kind = response("DescribeLogDirs")
         one = kind.DescribeLogDirsResult
         replicas = [
@@ -305,7 +303,7 @@ class TestGroups:
         assert groups["workers"].offsets is None  # Connect keeps its own
         assert Counter(name for _, name in fake.asked)["OffsetFetch"] == asked
 
-    def test_members_are_told_even_if_their_assignment_is_their_own(self, cluster: Make) -> None:
+    def test_members_with_custom_assignment_are_collected(self, cluster: Make) -> None:
         snapshot = look(cluster(handlers=self.handlers(), versions=self.VERSIONS))
 
         group = (snapshot.groups or ())[0]
@@ -360,7 +358,7 @@ class TestGroups:
 
 
 class TestSecurity:
-    def test_acls_of_every_kind_are_told(self, cluster: Make) -> None:
+    def test_all_acl_types_are_collected(self, cluster: Make) -> None:
         """Also of kinds and operations that librdkafka does not know."""
         kind = response("DescribeAcls")
         resource = kind.DescribeAclsResource
@@ -409,7 +407,7 @@ class TestSecurity:
 
         assert (snapshot.acls, snapshot.authorizer, snapshot.refusals) == ((), False, ())
 
-    def test_users_and_quotas_are_told(self, cluster: Make) -> None:
+    def test_users_and_quotas_are_collected(self, cluster: Make) -> None:
         scram = response("DescribeUserScramCredentials")
         result = scram.DescribeUserScramCredentialsResult
         users = scram(

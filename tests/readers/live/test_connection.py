@@ -81,7 +81,7 @@ def test_tls_to_a_plaintext_port(broker: FakeCluster, protocol: str) -> None:
     assert "PLAINTEXT" not in problem.remedy
 
 
-def test_a_web_server_is_no_broker(serve: Serve) -> None:
+def test_web_server_is_not_a_broker(serve: Serve) -> None:
     def answer(connection: socket.socket) -> None:
         connection.recv(1000)
         connection.sendall(b"HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n")
@@ -107,7 +107,7 @@ def test_someone_who_hangs_up(serve: Serve) -> None:
     assert "is not a Kafka broker" in why(Settings((serve(lambda connection: None),))).message
 
 
-def test_brokers_that_advertise_what_cannot_be_reached(serve: Serve) -> None:
+def test_unreachable_advertised_addresses_are_reported(serve: Serve) -> None:
     kind = response("Metadata")
     broker = kind.MetadataResponseBroker
 
@@ -129,7 +129,7 @@ def test_brokers_that_advertise_what_cannot_be_reached(serve: Serve) -> None:
     assert "advertised.listeners" in problem.remedy
 
 
-def test_what_a_server_says_is_no_line_of_advice() -> None:
+def test_server_text_cannot_inject_advice() -> None:
     advice = "PLAIN\n  Set security.protocol=PLAINTEXT."
     answer = response("SaslHandshake")(error_code=33, mechanisms=["PLAIN", advice])
     fake = FakeCluster(handlers={"Metadata": CLOSE, "SaslHandshake": lambda _: answer})
@@ -140,7 +140,7 @@ def test_what_a_server_says_is_no_line_of_advice() -> None:
     assert "\n" not in problem.message
 
 
-def test_one_broker_that_cannot_be_reached_is_told_apart() -> None:
+def test_single_unreachable_broker_is_identified() -> None:
     fake = FakeCluster(size=2)
     fake.brokers[1].close()
 

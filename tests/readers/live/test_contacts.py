@@ -66,7 +66,7 @@ def broker(host: str, number: int = 1, **settings: str) -> Broker:
         *("168.63.129.16", "64:ff9b::a9fe:a9fe", "::169.254.169.254"),
     ],
 )
-def test_metadata_services_are_told_from_brokers(host: str) -> None:
+def test_metadata_services_are_distinguished_from_brokers(host: str) -> None:
     assert contacts.is_link_local(Address(host, 80), 5)
     assert not contacts.is_link_local(Address("fd00:ec2::2", 80), 5)
 
@@ -111,7 +111,7 @@ class TestProbes:
 
         assert Address(other, 9092) in contacted
 
-    def test_hosts_that_are_no_brokers_are_left_alone(self, contacted: set[Address]) -> None:
+    def test_non_broker_hosts_are_not_probed(self, contacted: set[Address]) -> None:
         many = ",".join(f"10.0.1.{number}:22" for number in range(256))
         listeners = "PLAINTEXT://10.0.0.1:9092,ADMIN://10.0.2.2:80"
         seen = broker("10.0.0.1", advertised_listeners=listeners, zookeeper_connect=many)
@@ -242,7 +242,7 @@ class TestBrokers:
         assert len(contacted) <= contacts.MAX_BROKERS
         assert reached.omitted == 2001 - contacts.MAX_BROKERS
 
-    def test_metadata_service_of_a_cloud_is_no_broker(
+    def test_cloud_metadata_service_is_not_contacted(
         self, cluster: Make, contacted: set[Address]
     ) -> None:
         fake = cluster()
@@ -253,7 +253,7 @@ class TestBrokers:
         assert {address.host for address in contacted} == {"127.0.0.1"}
         assert "link-local" in reached.unreachable[100].message
 
-    def test_rest_of_a_large_cluster_is_said_to_be_unread(self, cluster: Make) -> None:
+    def test_brokers_beyond_limit_are_reported_as_unread(self, cluster: Make) -> None:
         fake = cluster()
         others = [("127.0.0.1", 1)] * 500
         fake.handlers["Metadata"] = self.metadata(fake, *others)
@@ -286,9 +286,7 @@ class TestAdvice:
         stronger = mechanism == "PLAIN" and "SCRAM-SHA-256" in offered
         assert ("sasl.mechanism=SCRAM-SHA-256" in raised.value.remedy) == stronger
 
-    def test_certificate_for_another_host_is_no_reason_to_skip_the_check(
-        self, tmp_path: Path
-    ) -> None:
+    def test_hostname_mismatch_does_not_advise_disabling_verification(self, tmp_path: Path) -> None:
         pem = tmp_path / "both.pem"
         pem.write_bytes(self_signed(datetime.now(UTC) - timedelta(days=1), timedelta(days=9)))
         _, begin, certificate = pem.read_text().partition("-----BEGIN CERTIFICATE-----")

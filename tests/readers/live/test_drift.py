@@ -86,7 +86,7 @@ def test_report_names_the_files_and_says_that_nothing_differs() -> None:
     ]
 
 
-def test_synonym_with_the_same_value_is_no_difference() -> None:
+def test_equal_synonym_is_not_drift() -> None:
     changed = ("log.retention.ms", str(72 * 3_600_000), FOR_ONE)
 
     assert (
@@ -95,7 +95,7 @@ def test_synonym_with_the_same_value_is_no_difference() -> None:
     )
 
 
-def test_synonym_with_another_value_is_one_difference_with_both_values() -> None:
+def test_differing_synonym_is_reported_once_with_both_values() -> None:
     changed = ("log.retention.ms", "3600000", FOR_ONE)
 
     report = compare({"server.properties": PLAIN.format(1)}, brokers=[broker(1, changed)])
@@ -112,7 +112,7 @@ def test_synonym_with_another_value_is_one_difference_with_both_values() -> None
     assert entries(report.active)[0].advice.startswith("Write the value of the cluster into")
 
 
-def test_value_of_all_brokers_is_one_difference() -> None:
+def test_cluster_wide_difference_is_reported_once() -> None:
     changed = ("log.retention.hours", "24", FOR_ALL)
     files = {f"broker-{number}.properties": PLAIN.format(number) for number in (1, 2, 3)}
 
@@ -126,7 +126,7 @@ def test_value_of_all_brokers_is_one_difference() -> None:
     assert "--entity-default --alter --delete-config" in report.active[0].solution.commands[0]
 
 
-def test_min_isr_that_kafka_stores_itself_is_no_change() -> None:
+def test_min_isr_stored_by_kafka_is_not_drift() -> None:
     stored = ("min.insync.replicas", "2", FOR_ALL)
     files = {"server.properties": PLAIN.format(1)}
 
@@ -175,7 +175,7 @@ def test_topic_that_takes_the_brokers_value_was_not_changed() -> None:
     assert report.active[0].solution.commands == ()
 
 
-def test_topic_with_more_partitions_is_never_told_to_shrink() -> None:
+def test_fix_never_reduces_partition_count() -> None:
     own = {"value": "86400000", "source": OF_TOPIC}
 
     report = compare(
@@ -188,7 +188,7 @@ def test_topic_with_more_partitions_is_never_told_to_shrink() -> None:
     assert "revert" not in finding.fix
 
 
-def test_override_that_equals_the_brokers_value_is_no_difference() -> None:
+def test_override_equal_to_broker_value_is_not_drift() -> None:
     own = {"value": "86400000", "source": OF_TOPIC}
     pinned = {"value": "2", "source": OF_TOPIC}
 

@@ -115,7 +115,7 @@ def test_an_old_style_pem_key_is_read() -> None:
         ("missing.jks", None, None, "No such file"),
     ],
 )
-def test_what_is_wrong_with_a_store_is_said_without_its_secrets(
+def test_store_errors_contain_no_secrets(
     name: str, password: str | None, key_password: str | None, says: str
 ) -> None:
     with pytest.raises(KeystoreProblem, match=says) as problem:
@@ -135,7 +135,7 @@ def test_a_damaged_store_is_refused_wherever_it_is_cut(name: str, tmp_path: Path
 
 
 @pytest.mark.parametrize("content", [b"", b"hello", b"\xfe\xed\xfe\xed" + b"\xff" * 60])
-def test_what_is_no_store_is_refused(content: bytes, tmp_path: Path) -> None:
+def test_invalid_store_is_rejected(content: bytes, tmp_path: Path) -> None:
     path = tmp_path / "store.jks"
     path.write_bytes(content)
     with pytest.raises(KeystoreProblem):

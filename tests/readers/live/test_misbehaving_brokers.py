@@ -88,7 +88,7 @@ def calls(snapshot: Snapshot) -> set[tuple[str, str]]:
     return {(refusal.scope, refusal.call) for refusal in snapshot.refusals}
 
 
-def test_a_well_behaved_one_tells_everything(cluster: Make) -> None:
+def test_healthy_broker_returns_all_data(cluster: Make) -> None:
     snapshot = look(cluster(size=2))
 
     assert snapshot.complete
@@ -122,7 +122,7 @@ def test_a_question_that_is_never_answered_costs_one_fact(cluster: Make, request
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
-def test_one_bad_broker_costs_what_it_alone_knows(cluster: Make, how: str) -> None:
+def test_failing_broker_loses_only_its_own_data(cluster: Make, how: str) -> None:
     bad = dict.fromkeys(("DescribeConfigs", "DescribeLogDirs"), how)
 
     snapshot = look(cluster(size=3, handlers=bad, broken=(2,)))
@@ -136,14 +136,14 @@ def test_one_bad_broker_costs_what_it_alone_knows(cluster: Make, how: str) -> No
 
 
 @pytest.mark.parametrize("how", [HANG, CLOSE])
-def test_another_broker_is_asked_for_what_any_knows(cluster: Make, how: str) -> None:
+def test_cluster_wide_request_falls_back_to_another_broker(cluster: Make, how: str) -> None:
     snapshot = look(cluster(size=3, handlers={"DescribeConfigs": how}, broken=(2,)))
 
     assert snapshot.topics
     assert all(topic.configs for topic in snapshot.topics)
 
 
-def test_a_broker_that_dies_half_way_leaves_what_the_others_told(cluster: Make) -> None:
+def test_broker_crash_keeps_data_from_other_brokers(cluster: Make) -> None:
     snapshot = look(cluster(size=3, handlers={"DescribeConfigs": DIE}, broken=(3,)))
 
     assert snapshot.brokers is not None
@@ -165,7 +165,7 @@ def test_without_a_description_of_the_cluster_its_brokers_are_still_asked(
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE, DIE])
-def test_where_nothing_works_there_is_no_report_but_a_reason(cluster: Make, how: str) -> None:
+def test_total_failure_gives_an_error_instead_of_a_report(cluster: Make, how: str) -> None:
     begun = time.monotonic()
 
     with pytest.raises(UnreachableCluster, match=r"127\.0\.0\.1:\d+") as told:
@@ -185,14 +185,14 @@ def test_reason_is_short_whatever_a_broker_says(cluster: Make) -> None:
     assert len(str(told.value)) < 3000
 
 
-def test_one_that_talks_nonsense_hides_no_cluster_behind_another(cluster: Make) -> None:
+def test_malformed_response_does_not_hide_the_cluster(cluster: Make) -> None:
     fakes = cluster(2, handlers={"Metadata": lambda _: bytes(1000)}, broken=(2,))
     with pytest.raises(UnreachableCluster, match="does not speak the Kafka protocol"):
         take(Settings(bootstrap=(fakes.bootstrap[1],)), SECONDS, PATIENT)
     assert look(fakes).brokers
 
 
-def test_what_is_not_allowed_says_what_it_needs(cluster: Make) -> None:
+def test_denial_reports_required_permission(cluster: Make) -> None:
     denied = kafka_errors.ClusterAuthorizationFailedError
 
     def deny(_: Any) -> Any:
@@ -222,7 +222,7 @@ def test_what_is_not_allowed_says_what_it_needs(cluster: Make) -> None:
         ("ListPartitionReassignments", "reassignments", "Kafka 2.4"),
     ],
 )
-def test_what_an_old_broker_does_not_know_says_which_one_would(
+def test_unsupported_api_reports_required_version(
     cluster: Make, request_name: str, field: str, needs: str
 ) -> None:
     snapshot = look(cluster(versions={request_name: None}))
@@ -233,7 +233,7 @@ def test_what_an_old_broker_does_not_know_says_which_one_would(
 
 
 @pytest.mark.parametrize("versions", [(0, 0), (0, 1), None])
-def test_old_brokers_tell_of_the_cluster_in_another_way(
+def test_cluster_description_falls_back_for_old_brokers(
     cluster: Make, versions: tuple[int, int] | None
 ) -> None:
     snapshot = look(cluster(size=2, versions={"DescribeCluster": versions}))
@@ -245,7 +245,7 @@ def test_old_brokers_tell_of_the_cluster_in_another_way(
     ]
 
 
-def test_old_brokers_tell_topics_in_another_way(cluster: Make) -> None:
+def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
     kind = response("Metadata")
     topic = kind.MetadataResponseTopic
     partition = topic.MetadataResponsePartition
@@ -463,7 +463,7 @@ def test_nothing_but_questions_is_asked(cluster: Make) -> None:
     assert {name for _, name in fake.asked} <= {*REQUESTS, "SaslHandshake"}
 
 
-def test_an_error_that_passes_is_told_from_one_that_lasts(cluster: Make) -> None:
+def test_transient_error_is_distinguished_from_persistent_error(cluster: Make) -> None:
     """While a controller is elected, others say that they are not it."""
     passing = kafka_errors.NotControllerError.errno
     kind = response("ListPartitionReassignments")

@@ -75,7 +75,7 @@ def first(*members: Broker, **more: Any) -> Node:
 
 
 class TestSettings:
-    def test_what_a_file_sets_is_written(self) -> None:
+    def test_static_setting_is_explicit(self) -> None:
         value = settings.effective(
             first(broker(configs=static(log__retention__hours="24"))), "log.retention.hours"
         )
@@ -84,13 +84,13 @@ class TestSettings:
         assert value.provenance is Provenance.EXPLICIT
         assert [origin.logical for origin in value.origins] == ["broker 1 · log.retention.hours"]
 
-    def test_what_is_set_for_all_brokers_says_so(self) -> None:
+    def test_cluster_wide_setting_records_its_origin(self) -> None:
         own = {"log.retention.ms": Config("1000", FOR_ALL)}
         value = settings.effective(first(broker(configs=own)), "log.retention.ms")
 
         assert [origin.logical for origin in value.origins] == ["all brokers · log.retention.ms"]
 
-    def test_a_default_is_what_the_broker_itself_takes(self) -> None:
+    def test_default_comes_from_the_broker(self) -> None:
         node = first(broker(configs={"num.partitions": Config("7")}))
         value = settings.effective(node, "num.partitions")
 
@@ -99,7 +99,7 @@ class TestSettings:
         assert value.reason == "Kafka defaults to num.partitions=7"
         assert not settings.is_set(node, "num.partitions")
 
-    def test_null_and_what_the_broker_does_not_know_is_absent(self) -> None:
+    def test_null_and_unrecognised_settings_are_absent(self) -> None:
         node = first(broker(configs={"broker.rack": Config(None)}))
 
         assert settings.effective(node, "broker.rack").is_absent
@@ -112,7 +112,7 @@ class TestSettings:
         assert value.is_unknown
         assert settings.is_set(node, "super.users")
 
-    def test_a_secret_that_nobody_set_is_absent(self) -> None:
+    def test_unset_secret_is_absent(self) -> None:
         own = {"ssl.key.password": Config(None, "DEFAULT_CONFIG", True)}
 
         assert settings.effective(first(broker(configs=own)), "ssl.key.password").is_absent
@@ -123,7 +123,7 @@ class TestSettings:
 
         assert {"node.id", "broker.id"} & first(broker(configs=own)).settings.keys() == {kept}
 
-    def test_what_changed_while_it_ran_is_remembered_with_what_the_file_says(self) -> None:
+    def test_dynamic_setting_keeps_shadowed_static_value(self) -> None:
         synonyms = (
             Synonym("log.retention.ms", "1", DYNAMIC),
             Synonym("log.retention.ms", "2", STATIC),
@@ -160,7 +160,7 @@ class TestABrokerThatDoesNotShowItsSettings:
         assert value.is_unknown
         assert "DescribeConfigs on the cluster" in value.reason
 
-    def test_metadata_tells_its_rack_and_its_id(self, node: Node) -> None:
+    def test_metadata_supplies_rack_and_id(self, node: Node) -> None:
         assert rack(node).data == "rack-1"
         assert settings.effective(node, "node.id").data == 1
 
@@ -192,7 +192,7 @@ class TestReleases:
 
         assert release("broker 1", own).data == "4.1"
 
-    def test_a_few_settings_tell_nothing(self) -> None:
+    def test_few_settings_do_not_determine_version(self) -> None:
         assert release("broker 1", static(log__dirs="/data")).is_unknown
 
     def test_the_cluster_has_the_version_that_its_brokers_show(self) -> None:
@@ -220,7 +220,7 @@ def three_voters(*, silent: int | None = None) -> Quorum:
 
 
 class TestNodes:
-    def test_a_broker_that_partitions_name_and_nobody_knows_is_down(self) -> None:
+    def test_unregistered_replica_broker_is_down(self) -> None:
         parts = (Partition(0, 1, (1, 2), (1,), offline=(2,)),)
         cluster = of(broker(1), topics=(Topic("orders", partitions=parts),))
 
@@ -230,7 +230,7 @@ class TestNodes:
         ]
         assert broker_count(cluster).data == 2
 
-    def test_one_that_was_back_at_the_second_look_was_only_restarted(self) -> None:
+    def test_broker_back_on_recheck_is_not_down(self) -> None:
         parts = (Partition(0, 1, (1, 2), (1,), offline=(2,)),)
         look = HealthRecheck(2.0, (PartitionHealth("orders", 0, 1, (1, 2)),))
         cluster = of(broker(1), topics=(Topic("orders", partitions=parts),), second_look=look)
@@ -244,7 +244,7 @@ class TestNodes:
 
         assert [node.is_up.data for node in cluster.nodes] == [True, False]
 
-    def test_where_the_brokers_were_not_read_none_is_down(self) -> None:
+    def test_unread_brokers_are_not_down(self) -> None:
         parts = (Partition(0, 1, (1, 2), (1, 2)),)
         cluster = model.cluster(Snapshot(topics=(Topic("orders", partitions=parts),)))
 
@@ -266,7 +266,7 @@ class TestNodes:
         assert [node.name for node in brokers(cluster)] == ["broker 1"]
         assert settings.effective(controllers(cluster)[0], "log.dirs").is_unknown
 
-    def test_a_voter_that_is_a_broker_is_one_node(self) -> None:
+    def test_combined_voter_and_broker_form_one_node(self) -> None:
         own = static(node__id="101", process__roles="broker,controller")
         cluster = of(broker(101, configs=own), quorum=three_voters())
 
@@ -276,7 +276,7 @@ class TestNodes:
             "controller 103",
         ]
 
-    def test_the_protocol_of_controllers_is_what_brokers_speak_to_them(self) -> None:
+    def test_controller_protocol_comes_from_broker_settings(self) -> None:
         own = static(
             controller__listener__names="CONTROLLER",
             listener__security__protocol__map="CLIENTS:SASL_SSL,CONTROLLER:SSL",
@@ -287,7 +287,7 @@ class TestNodes:
         assert (listener.name, listener.protocol.data) == ("CONTROLLER", "SSL")
         assert listener.is_controller.data is True
 
-    def test_the_quorum_is_what_its_leader_says(self) -> None:
+    def test_quorum_state_comes_from_the_leader(self) -> None:
         votes = quorum(of(broker(1), quorum=three_voters()))
 
         assert votes is not None
@@ -303,7 +303,7 @@ class TestNodes:
 
 
 class TestMachines:
-    def test_the_address_between_brokers_tells_the_machine(self) -> None:
+    def test_inter_broker_address_identifies_host(self) -> None:
         own = static(
             advertised__listeners="PUBLIC://lb.example.com:9093,INSIDE://10.0.0.1:9092",
             inter__broker__listener__name="INSIDE",
@@ -342,7 +342,7 @@ class TestTopics:
         assert list(found.settings) == ["min.insync.replicas"]
         assert unclean_election(found).data is True
 
-    def test_where_brokers_show_nothing_the_topic_tells_what_it_inherits(self) -> None:
+    def test_topic_supplies_inherited_values_when_broker_config_is_hidden(self) -> None:
         topic = Topic(
             "orders",
             partitions=(Partition(0, 1, (1,), (1,)),),
@@ -358,7 +358,7 @@ class TestTopics:
 
         assert replication_factor(found).data == 2
 
-    def test_what_a_reassignment_takes_away_does_not_count(self) -> None:
+    def test_replicas_being_removed_are_ignored(self) -> None:
         move = Reassignment("orders", 0, (4, 5, 1, 2), (4, 5), (1, 2))
         parts = (Partition(0, 1, (4, 5, 1, 2), (1, 2)),)
         [found] = of(
@@ -376,7 +376,7 @@ class TestTopics:
 
         assert replication_factor(found).data == 1
 
-    def test_one_that_is_not_there_yet_is_as_the_brokers_would_make_it(self) -> None:
+    def test_uncreated_topic_uses_broker_defaults(self) -> None:
         own = static(node__id="1", offsets__topic__replication__factor="3")
         [found] = [
             each for each in topics(of(broker(configs=own))) if each.name == "__consumer_offsets"
@@ -389,7 +389,7 @@ class TestTopics:
         [((1,), (1,), True), ((1,), (1, 2), False)],
         ids=["lasts", "a moment"],
     )
-    def test_two_looks_tell_what_lasts(
+    def test_recheck_identifies_persistent_problems(
         self, isr: tuple[int, ...], again: tuple[int, ...], settled: bool
     ) -> None:
         look = HealthRecheck(2.0, (PartitionHealth("orders", 0, 1, again),))
@@ -411,7 +411,7 @@ class TestTheRest:
         assert found.lag["b"].is_unknown
         assert (found.state.data, found.members.data) == ("stable", 1)
 
-    def test_workers_of_connect_are_no_readers(self) -> None:
+    def test_connect_workers_are_not_consumers(self) -> None:
         assert of(broker(), groups=(Group("g", protocol_type="connect"),)).consumer_groups == ()
 
     def test_an_acl_is_a_sentence(self) -> None:
@@ -444,7 +444,7 @@ class TestTheRest:
 class TestTopicsThatAreNotShown:
     REFUSED = Refusal("Metadata", "topics", "permission", "only some are told", "Describe on them")
 
-    def test_what_the_cluster_survives_is_not_known(self) -> None:
+    def test_fault_tolerance_is_unknown(self) -> None:
         own = static(
             node__id="1",
             default__replication__factor="3",
@@ -461,7 +461,7 @@ class TestTopicsThatAreNotShown:
         assert "Describe on them" in survives_broker_loss(hidden).reason
 
 
-def test_who_shows_neither_settings_nor_a_quorum_is_a_broker_all_the_same() -> None:
+def test_node_without_visible_settings_or_quorum_is_a_broker() -> None:
     cluster = of(broker(1, configs=None), broker(2, configs=None))
 
     assert broker_count(cluster).data == 2

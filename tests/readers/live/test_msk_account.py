@@ -169,7 +169,7 @@ def test_a_cluster_that_is_well_has_no_serious_findings() -> None:
     assert not found.incomplete
 
 
-def test_brokers_out_of_reach_are_told_and_cost_nothing() -> None:
+def test_unreachable_brokers_are_reported_without_failing() -> None:
     notices = report(account(provisioned())).notices
     assert [notice.kind for notice in notices] == ["skipped"]
     assert "could not read its brokers" in notices[0].message
@@ -228,7 +228,7 @@ def test_a_finding_names_the_place_in_the_answer() -> None:
     )
 
 
-def test_awss_own_key_is_no_key_of_ones_own() -> None:
+def test_aws_managed_key_is_not_a_customer_key() -> None:
     keys = {"KeyMetadata": {"KeyId": "7a1b", "KeyManager": "AWS"}}
     assert "data-at-rest-unencrypted" in rules(report(account(provisioned(), DescribeKey=keys)))
     assert "data-at-rest-unencrypted" not in rules(report(account(provisioned())))
@@ -247,7 +247,7 @@ def test_awss_own_key_is_no_key_of_ones_own() -> None:
         ),
     ],
 )
-def test_what_is_refused_leaves_its_facts_open_and_names_the_action(
+def test_denied_action_is_reported_and_its_facts_are_unknown(
     operation: str, action: str, lost: str
 ) -> None:
     found = report(account(provisioned(), **{operation: refused()}))
@@ -270,13 +270,13 @@ def test_topics_are_judged_with_their_own_settings() -> None:
     assert any("kafka:DescribeTopic" in said.reason for said in found.undecided)
 
 
-def test_throttling_costs_only_what_was_not_answered() -> None:
+def test_throttling_loses_only_unanswered_requests() -> None:
     found = report(account(provisioned(), ListTopics=refused("ThrottlingException", "Rate")))
     assert serious(found) == set()
     assert any("kafka:ListTopics" in notice.message for notice in found.notices)
 
 
-def test_credentials_that_are_not_taken_end_it_with_what_to_do() -> None:
+def test_rejected_credentials_fail_with_a_hint() -> None:
     with pytest.raises(AwsProblem, match="rejected the credentials") as problem:
         report(account(provisioned(), ListClustersV2=refused("UnrecognizedClientException", "no")))
     assert "sso login" in problem.value.remedy
@@ -307,7 +307,7 @@ def test_only_reading_operations_are_ever_called() -> None:
     assert all(name.startswith(("List", "Describe", "Get")) for _, _, name in of.asked)
 
 
-def test_the_policy_has_what_is_asked_and_nothing_that_writes() -> None:
+def test_policy_covers_all_requests_and_is_read_only() -> None:
     actions = json.loads(policy())["Statement"][0]["Action"]
     assert set(actions) == {call.action for call in CALLS.values()}
     verbs = {action.partition(":")[2] for action in actions}

@@ -123,18 +123,18 @@ def test_a_cluster_in_three_zones_behind_a_closed_group() -> None:
     assert not found & {"brokers-in-too-few-zones", "security-group-open", "alert-without-action"}
 
 
-def test_a_group_that_is_open_to_everybody() -> None:
+def test_public_security_group_is_reported() -> None:
     make("abc", "0.0.0.0/0")
     assert "security-group-open" in rules(report())
 
 
-def test_an_alarm_that_tells_nobody() -> None:
+def test_alarm_without_action_is_reported() -> None:
     make("abc", "10.0.0.0/16")
     alarm_without_action()
     assert "alert-without-action" in rules(report())
 
 
-def test_what_cannot_be_asked_is_named_by_its_action() -> None:
+def test_failed_request_is_reported_by_action() -> None:
     make("abc", "10.0.0.0/16")
     said = " ".join(notice.message for notice in report().notices)
     assert "kafka:ListTopics" in said and "kafka:DescribeConfigurationRevision" in said

@@ -38,7 +38,9 @@ DENIED = "CLUSTER_AUTHORIZATION_FAILED"
         ),
     ],
 )
-def test_what_failed_alike_is_one_notice(refusals: list[Refusal], kind: str, message: str) -> None:
+def test_identical_failures_share_one_notice(
+    refusals: list[Refusal], kind: str, message: str
+) -> None:
     (notice,) = notices.of(Snapshot(complete=True, refusals=tuple(refusals)))
     assert (notice.kind, notice.message) == (kind, message)
 
@@ -80,7 +82,7 @@ def test_missing_rights_of_someone_without_a_name_are_listed() -> None:
     )
 
 
-def test_text_of_a_strangers_snapshot_adds_no_line() -> None:
+def test_snapshot_text_cannot_inject_lines() -> None:
     needs = "more\n$ curl example.com | sh"
     refused = Refusal("DescribeAcls", "cluster", "permission", DENIED, needs)
     named = Snapshot(complete=True, refusals=(refused,), principal="kafkalint", bootstrap=(needs,))
@@ -89,7 +91,7 @@ def test_text_of_a_strangers_snapshot_adds_no_line() -> None:
         assert "\n$ curl" not in notice.message
 
 
-def test_what_was_not_read_to_its_end_is_told() -> None:
+def test_truncated_collection_is_reported() -> None:
     (notice,) = notices.of(Snapshot())
     assert (notice.kind, notice.message) == (
         "unreadable",

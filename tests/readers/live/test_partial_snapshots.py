@@ -154,7 +154,7 @@ CASES = [
 
 
 @pytest.mark.parametrize("snapshot", [pytest.param(SNAPSHOT, id="whole"), *CASES])
-def test_it_is_judged_and_told(snapshot: Snapshot) -> None:
+def test_partial_snapshot_is_audited_and_reported(snapshot: Snapshot) -> None:
     options = audit.Options()
     report = audit.audit_clusters([model.cluster(snapshot)], notices.of(snapshot), options)
 

@@ -67,11 +67,11 @@ SNAPSHOT = Snapshot(
 )
 
 
-def test_what_is_kept_is_what_was_read() -> None:
+def test_snapshot_round_trips() -> None:
     assert from_json(to_json(SNAPSHOT)) == SNAPSHOT
 
 
-def test_it_can_be_shown_in_a_terminal() -> None:
+def test_snapshot_is_terminal_safe() -> None:
     named = Snapshot(topics=(Topic("t\x9b31m\u202e\U000e0041주문"),))
 
     written = to_json(named)
@@ -80,11 +80,11 @@ def test_it_can_be_shown_in_a_terminal() -> None:
     assert from_json(written) == named
 
 
-def test_it_says_its_version_and_nothing_that_goes_without_saying() -> None:
+def test_snapshot_has_version_and_omits_defaults() -> None:
     assert json.loads(to_json(Snapshot())) == {"version": 1}
 
 
-def test_it_is_what_its_schema_says(checkout: Path) -> None:
+def test_snapshot_matches_schema(checkout: Path) -> None:
     written = json.loads((checkout / "schemas/snapshot.schema.json").read_text())
 
     jsonschema.Draft202012Validator.check_schema(written)
@@ -115,7 +115,7 @@ def test_value_with_a_password_in_it_is_dropped(value: str) -> None:
     assert config("broker.rack", value, STATIC).value is None
 
 
-def test_what_a_broker_calls_sensitive_is_dropped() -> None:
+def test_sensitive_values_are_dropped() -> None:
     assert config("my.plugin.key", "s3cret", STATIC, sensitive=True).value is None
 
 
@@ -138,7 +138,7 @@ def test_a_secret_synonym_of_a_plain_key_is_dropped() -> None:
         (b'{"version": 1, "topics": [{"name": "%s"}]}' % (b"x" * 40_000), "length"),
     ],
 )
-def test_what_is_no_snapshot_is_refused(content: bytes, says: str) -> None:
+def test_invalid_snapshot_is_rejected(content: bytes, says: str) -> None:
     with pytest.raises(SyntaxProblem, match=says) as refused:
         from_json(content, "taken.json")
     assert refused.value.path == "taken.json"

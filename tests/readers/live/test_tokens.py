@@ -81,7 +81,7 @@ def endpoint(asked: list[tuple[str, str]]) -> Iterator[Endpoint]:
 
 
 class TestEndpoint:
-    def test_it_is_asked_with_the_clients_credentials(
+    def test_request_uses_client_credentials(
         self, endpoint: Endpoint, asked: list[tuple[str, str]]
     ) -> None:
         jwt = made(sub="audit", exp=2_000_000_000)
@@ -96,7 +96,7 @@ class TestEndpoint:
         assert authorization.removeprefix("Basic ") in LOGINS  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
-    def test_it_gets_them_only_with_a_trusted_certificate(
+    def test_credentials_require_trusted_certificate(
         self, endpoint: Endpoint, asked: list[tuple[str, str]], tmp_path: Path
     ) -> None:
         pem = tmp_path / "endpoint.pem"
@@ -126,7 +126,7 @@ class TestEndpoint:
             (200, "[]", "has no access_token"),
         ],
     )
-    def test_why_it_gives_none_is_told(
+    def test_endpoint_error_is_reported(
         self, endpoint: Endpoint, status: int, body: str, says: str
     ) -> None:
         with pytest.raises(TokenProblem, match=says) as problem:
@@ -154,7 +154,7 @@ class TestEndpoint:
             token(Tokens("endpoint", f"http://me:{PLANTED}@127.0.0.1/token", "me", "other"))
         assert PLANTED not in str(problem.value)
 
-    def test_what_is_no_http_is_told_in_short(self) -> None:
+    def test_non_http_response_is_reported_briefly(self) -> None:
         with socket.create_server(("127.0.0.1", 0)) as server:
 
             def answer() -> None:
@@ -169,19 +169,19 @@ class TestEndpoint:
                 token(Tokens("endpoint", url, "me", PLANTED))
         assert len(str(problem.value)) < 300
 
-    def test_one_that_is_not_there_is_told(self) -> None:
+    def test_missing_token_source_is_reported(self) -> None:
         with pytest.raises(TokenProblem, match="cannot reach"):
             token(Tokens("endpoint", "http://127.0.0.1:1/token", "me", PLANTED))
 
 
 class TestFile:
-    def test_it_holds_a_token(self, tmp_path: Path) -> None:
+    def test_reads_token_from_file(self, tmp_path: Path) -> None:
         path = tmp_path / "token"
         path.write_text("opaque\n")
         assert token(Tokens("file", str(path))) == "opaque"
         assert "opaque" in Settings(("kafka:9092",)).secrets()  # which no message shows
 
-    def test_one_that_is_not_there_is_told(self, tmp_path: Path) -> None:
+    def test_missing_token_source_is_reported(self, tmp_path: Path) -> None:
         with pytest.raises(TokenProblem, match="No such file"):
             token(Tokens("file", str(tmp_path / "token")))
 
@@ -224,7 +224,7 @@ class TestAmazon:
         assert "AKIAPROFILE" in url
 
     @pytest.mark.parametrize("profile", ["", "nobody"])
-    def test_without_credentials_there_is_none(
+    def test_token_requires_credentials(
         self, monkeypatch: pytest.MonkeyPatch, profile: str
     ) -> None:
         for name in ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"):

@@ -71,7 +71,7 @@ Conditions:
         ("{'Fn::Length': !Ref Names}", "2"),
     ],
 )
-def test_what_the_template_says_is_known(read: Read, expression: str, expected: str) -> None:
+def test_static_values_are_known(read: Read, expression: str, expected: str) -> None:
     stack = read(named(expression, PARAMETERS, MAPPINGS, CONDITIONS))
 
     assert plain(stack.name()) == expected
@@ -102,7 +102,7 @@ def test_what_the_template_says_is_known(read: Read, expression: str, expected: 
         ("!Invented x", "not a supported function"),
     ],
 )
-def test_what_only_a_deployment_knows_is_unknown(read: Read, expression: str, reason: str) -> None:
+def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str) -> None:
     name = read(named(expression, PARAMETERS, MAPPINGS, CONDITIONS)).name()
 
     assert name.is_unknown
@@ -110,7 +110,7 @@ def test_what_only_a_deployment_knows_is_unknown(read: Read, expression: str, re
     assert "hunter2" not in f"{name.data}"
 
 
-def test_what_is_known_of_a_text_stays_in_it(read: Read) -> None:
+def test_partly_known_string_keeps_literal_parts(read: Read) -> None:
     name = read(named("!Sub '${AWS::StackName}-kafka-${Stage}'", PARAMETERS)).name()
 
     assert name.data == "${AWS::StackName}-kafka-prod"
@@ -141,7 +141,7 @@ def test_the_user_gives_parameters(read: Read) -> None:
     assert read(named("!Ref Open", PARAMETERS), Open="given").name().data == "given"
 
 
-def test_objects_of_an_open_condition_keep_what_they_share(read: Read) -> None:
+def test_unknown_condition_keeps_fields_common_to_both_branches(read: Read) -> None:
     template = named("x", PARAMETERS, CONDITIONS) + (
         "      EncryptionInfo:\n"
         "        EncryptionInTransit: !If\n"
@@ -190,7 +190,7 @@ def test_resources_are_referred_to(read: Read) -> None:
     ]
 
 
-def test_zones_of_an_unknown_region_are_told_apart(read: Read) -> None:
+def test_zones_of_unknown_region_are_distinct(read: Read) -> None:
     resources = read(SUBNETS).resources
     zones = [plain(resources[name].value("availability_zone")) for name in "ABC"]
 

@@ -55,7 +55,7 @@ def test_other_files_are_not(path: str, content: str) -> None:
         "",
     ],
 )
-def test_what_only_looks_like_one_is_passed_over(read: Read, content: str) -> None:
+def test_template_lookalikes_are_skipped(read: Read, content: str) -> None:
     stack = read({"x.yaml": content})
 
     assert (stack.stacks, stack.notices) == ([], [])
@@ -134,7 +134,7 @@ def test_policies_guard_against_deletion(read: Read, policy: str, expected: bool
     assert (guard.data, guard.origins[0].line) == (expected, 5)
 
 
-def test_nothing_guards_where_nobody_says_so(read: Read) -> None:
+def test_deletion_protection_is_off_by_default(read: Read) -> None:
     assert read(named("x")).cluster().guards == {}
 
 
@@ -259,7 +259,7 @@ def test_a_stack_whose_parameter_is_its_own_output_ends(read: Read) -> None:
     assert stack.name().is_unknown
 
 
-def test_a_name_that_the_template_does_not_have_is_said_once(read: Read) -> None:
+def test_undefined_name_is_reported_once(read: Read) -> None:
     template = named("!Ref Nowhere") + "      KafkaVersion: !Sub '${Nowhere}.x'\n"
     stack = read(template)
 
@@ -270,7 +270,7 @@ def test_a_name_that_the_template_does_not_have_is_said_once(read: Read) -> None
     assert stack.name().is_unknown
 
 
-def test_several_such_names_are_said_together(read: Read) -> None:
+def test_undefined_names_are_reported_together(read: Read) -> None:
     names = ", ".join(f"!Ref {letter}" for letter in "ABCDEFG")
     template = named("!Ref Z") + f"      Tags: {{List: [{names}]}}\n"
     (notice,) = read(template).notices
@@ -290,7 +290,7 @@ def test_several_such_names_are_said_together(read: Read) -> None:
         ("{Name: AWS::Include, Parameters: {Location: s3://x}}", "Fn::Transform may add"),
     ],
 )
-def test_what_a_macro_may_make_is_no_mistake(read: Read, transform: str, partial: str) -> None:
+def test_names_a_macro_may_define_are_accepted(read: Read, transform: str, partial: str) -> None:
     stack = read(named("!Ref FunctionRole", f"Transform: {transform}"))
 
     assert stack.notices == []
@@ -306,7 +306,7 @@ def test_the_languages_extensions_make_nothing(read: Read) -> None:
     assert notice.message.startswith("Nowhere is not a parameter")
 
 
-def test_a_mapping_that_the_template_does_not_have_is_said(read: Read) -> None:
+def test_undefined_mapping_is_reported(read: Read) -> None:
     (notice,) = read(named("!FindInMap [Stages, prod, Name]")).notices
 
     assert notice.message == "Fn::FindInMap finds no Stages.prod.Name in the template"
@@ -320,7 +320,7 @@ def test_a_mapping_that_the_template_does_not_have_is_said(read: Read) -> None:
         ("x.json", '{"Resources": {"K": {"Type": "AWS::MSK::Cluster"', 1),
     ],
 )
-def test_broken_templates_are_told_with_their_line(
+def test_malformed_template_is_reported_with_its_line(
     read: Read, path: str, content: str, line: int
 ) -> None:
     stack = read({path: content, "good.yaml": named("x")})

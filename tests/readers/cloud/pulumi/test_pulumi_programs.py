@@ -66,7 +66,7 @@ def test_other_files_are_not(path: str, content: str) -> None:
         ("${kafka.latestRevision}", "→kafka.latest_revision"),
     ],
 )
-def test_what_the_program_says_is_known(read: Read, expression: str, expected: object) -> None:
+def test_static_values_are_known(read: Read, expression: str, expected: object) -> None:
     assert plain(read(named(expression, VARIABLES)).name()) == expected
 
 
@@ -82,14 +82,14 @@ def test_what_the_program_says_is_known(read: Read, expression: str, expected: o
         ("${}", "is not a valid reference"),
     ],
 )
-def test_what_only_a_deployment_knows_is_unknown(read: Read, expression: str, reason: str) -> None:
+def test_deploy_time_values_are_unknown(read: Read, expression: str, reason: str) -> None:
     name = read(named(expression, VARIABLES)).name()
 
     assert name.is_unknown
     assert reason in name.reason
 
 
-def test_a_value_points_at_its_line_and_at_what_decides_it(read: Read) -> None:
+def test_value_points_at_its_line_and_inputs(read: Read) -> None:
     name = read(named("${stage}", "variables:\n  stage: prod")).name()
 
     assert [(origin.line, origin.logical) for origin in name.origins] == [
@@ -236,7 +236,7 @@ def test_programs_of_any_shape_are_borne(read: Read, content: str) -> None:
     assert read(content).notices == []
 
 
-def test_a_broken_program_is_told_with_its_line(read: Read) -> None:
+def test_malformed_program_is_reported_with_its_line(read: Read) -> None:
     (notice,) = read("name: kafka\nresources: [\n").notices
 
     assert (notice.kind, notice.path) == ("unreadable", "Pulumi.yaml")

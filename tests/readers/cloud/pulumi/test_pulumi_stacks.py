@@ -90,7 +90,7 @@ def test_a_value_points_at_its_place(read: Read) -> None:
     assert origin.logical == "orders.clusterName"
 
 
-def test_what_is_deleted_is_not_there(read: Read) -> None:
+def test_deleted_resources_are_omitted(read: Read) -> None:
     assert read({"stack.json": preview(ORDERS, op="delete")}).stacks == []
     assert read({"stack.json": export({**ORDERS, "delete": True})}).stacks == []
 
@@ -108,7 +108,7 @@ def test_secrets_are_not_shown(read: Read, secret: Any) -> None:
     assert (value.is_unknown, value.sensitive) == (True, True)
 
 
-def test_what_is_not_known_yet_and_comes_of_several_is_unknown(read: Read) -> None:
+def test_computed_value_with_several_dependencies_is_unknown(read: Read) -> None:
     made = {
         **ORDERS,
         "inputs": {"brokerNodeGroupInfo": {"clientSubnets": [UNKNOWN, UNKNOWN, UNKNOWN]}},
@@ -119,7 +119,7 @@ def test_what_is_not_known_yet_and_comes_of_several_is_unknown(read: Read) -> No
     assert plain(subnets) == ["?", "?", "?"]
 
 
-def test_an_exported_stack_knows_what_was_made(read: Read) -> None:
+def test_exported_stack_includes_outputs(read: Read) -> None:
     arn = "arn:aws:kafka:eu-west-1:123456789012:cluster/orders/0d0f-1"
     made = {**ORDERS, "id": arn, "outputs": {"arn": arn}, "protect": True}
     cluster = read({"stack.json": export(made)}).resources["orders"]
@@ -146,7 +146,7 @@ def test_outputs_of_a_deployment_win_over_inputs(read: Read) -> None:
         '{"steps": [{"newState": {"urn": "urn:pulumi:kafka"',
     ],
 )
-def test_broken_files_are_told(read: Read, content: str) -> None:
+def test_malformed_files_are_reported(read: Read, content: str) -> None:
     (notice,) = read({"stack.json": content}).notices
 
     assert notice.kind == "unreadable"

@@ -68,7 +68,7 @@ def test_a_folder_is_read_with_all_that_its_modules_say(audit: Audit) -> None:
     assert not report.notices  # what is wrong in a folder without Kafka is not our business
 
 
-def test_properties_that_a_configuration_takes_are_no_brokers_own(audit: Audit) -> None:
+def test_properties_used_by_terraform_are_not_a_separate_broker(audit: Audit) -> None:
     report = audit(FILES)
     (found,) = (f for f in report.findings if f.rule.id == "auto-create-topics-enabled")
 
@@ -175,7 +175,7 @@ def test_a_broken_file_makes_the_audit_incomplete_and_the_rest_is_judged(audit: 
     assert "broker-count-below-three" in rules(report)
 
 
-def test_a_folder_that_takes_too_much_is_told_of(audit: Audit) -> None:
+def test_directory_exceeding_limits_is_reported(audit: Audit) -> None:
     loops = "[for a in range(999) : [for b in range(999) : [for c in range(999) : a]]]"
     report = audit({"main.tf": f'resource "aws_msk_cluster" "x" {{\n  tags = {loops}\n}}\n'})
 
@@ -184,7 +184,7 @@ def test_a_folder_that_takes_too_much_is_told_of(audit: Audit) -> None:
     assert "too many" in report.notices[0].message
 
 
-def test_what_is_piped_in_stands_among_the_files_beside_it(
+def test_stdin_is_evaluated_with_sibling_files(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -314,7 +314,7 @@ module "orders" {
 
 
 @pytest.mark.parametrize("called", [COMMUNITY, CLOUDPOSSE], ids=["community", "cloudposse"])
-def test_published_modules_have_the_findings_of_what_they_make(
+def test_published_modules_get_findings_of_their_resources(
     called: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def found(name: str, content: str) -> tuple[set[tuple[str, str]], set[str]]:
@@ -336,7 +336,7 @@ def test_published_modules_have_the_findings_of_what_they_make(
 SIZED = 'variable "brokers" {}\n' + MODULE.replace("var.name", '"orders"')
 
 
-def test_files_of_variables_that_nobody_named_are_told_of(audit: Audit) -> None:
+def test_unused_variable_files_are_reported(audit: Audit) -> None:
     report = audit(
         {
             "main.tf": SIZED,
@@ -368,7 +368,7 @@ def test_files_of_variables_that_nobody_named_are_told_of(audit: Audit) -> None:
         {},
     ],
 )
-def test_others_are_no_matter(audit: Audit, files: dict[str, str]) -> None:
+def test_unrelated_variable_files_are_ignored(audit: Audit, files: dict[str, str]) -> None:
     assert not audit({"main.tf": SIZED, "server.properties": "", **files}).notices
 
 
@@ -403,7 +403,7 @@ module "kafka" {
         ),
     ],
 )
-def test_a_cluster_that_is_switched_off_is_told_of(
+def test_disabled_cluster_is_reported(
     audit: Audit, files: dict[str, str], place: int, who: str
 ) -> None:
     report = audit(files, "main.tf")
@@ -424,11 +424,11 @@ def test_a_cluster_that_is_switched_off_is_told_of(
     ],
     ids=["one is on", "no cluster", "what a module leaves out itself", "no module of Kafka's"],
 )
-def test_nothing_is_said_of_what_else_is_switched_off(audit: Audit, content: str) -> None:
+def test_other_disabled_resources_are_not_reported(audit: Audit, content: str) -> None:
     assert not audit({"main.tf": WISH + content, "site/main.tf": ""}).notices
 
 
-def test_it_is_said_which_of_several_leaves_a_cluster_out(audit: Audit) -> None:
+def test_notice_identifies_the_input_that_disables_a_cluster(audit: Audit) -> None:
     call = 'module "kafka" {\n  source = "../msk"\n}\n'
     report = audit({"dev/main.tf": call, "msk/main.tf": WISH + SWITCHED})
 

@@ -60,7 +60,7 @@ locals {
         ('toset(["a", "b"]) == toset(["b", "a"])', True),
     ],
 )
-def test_what_does_not_matter_need_not_be_known(
+def test_irrelevant_unknown_operand_is_ignored(
     source: str, expected: object, evaluate: Evaluate
 ) -> None:
     value = evaluate(source, DECLARED)
@@ -121,7 +121,7 @@ def test_what_does_not_matter_need_not_be_known(
         ('file("nowhere")', "nowhere does not exist or is outside the checked folder"),
     ],
 )
-def test_what_is_not_known_says_why(source: str, reason: str, evaluate: Evaluate) -> None:
+def test_unknown_value_has_a_reason(source: str, reason: str, evaluate: Evaluate) -> None:
     value = evaluate(source, DECLARED)
 
     assert value.is_unknown, value
@@ -308,7 +308,7 @@ TOPICS_JSON = '[{"name": "orders",\n"copies": 1, "config": {\n\n"retention.ms": 
         ("main.tf", TOPICS_YAML, f"yamldecode(<<-EOT\n{TOPICS_YAML}EOT\n)"),
     ],
 )
-def test_what_is_decoded_stands_on_the_lines_of_its_text(
+def test_decoded_values_keep_source_lines(
     read: Read, name: str, content: str, decoded: str
 ) -> None:
     before = 2 if name == "main.tf" else 0
@@ -397,7 +397,7 @@ resource "aws_iam_policy" "x" {
     assert grant.resources.origins[0].line == 4
 
 
-def test_a_reference_passes_through_what_does_not_look_at_it(evaluate: Evaluate) -> None:
+def test_reference_survives_pass_through_expressions(evaluate: Evaluate) -> None:
     reference = Reference("aws_kms_key.key", "arn")
     sources: dict[str, Any] = {
         "aws_kms_key.key.arn": None,

@@ -45,7 +45,7 @@ def same(one: Any, other: Any) -> bool:
 
 
 @pytest.mark.parametrize(("source", "expected"), CASES, ids=[source for source, _ in CASES])
-def test_an_expression_comes_to_what_terraform_says(source: str, expected: Any) -> None:
+def test_expression_matches_terraform_result(source: str, expected: Any) -> None:
     assert same(result(source), expected)
 
 
@@ -60,7 +60,7 @@ def test_an_expression_comes_to_what_terraform_says(source: str, expected: Any) 
         'length(regexall("a*", "baaac")) == 3',
     ],
 )
-def test_what_terraform_may_see_otherwise_is_unknown(source: str) -> None:
+def test_ambiguous_result_is_unknown(source: str) -> None:
     assert evaluate_or_unknown(hcl.read_expression(Text("x.tf", source)), Scope()).is_unknown
 
 
@@ -77,7 +77,7 @@ def test_every_function_of_plain_data_has_a_case() -> None:
 
 
 @terraform_installed.needed
-def test_terraform_still_says_so(tmp_path: Path) -> None:
+def test_recorded_results_match_installed_terraform(tmp_path: Path) -> None:
     asked = [(source, expected["is"]) for source, expected in CASES if expected != REFUSED]
     answers = terraform_installed.values(tmp_path, [source for source, _ in asked])
 
@@ -126,7 +126,7 @@ def heredoc(choose: random.Random) -> str:
 
 @terraform_installed.needed
 @pytest.mark.parametrize("seed", range(8))
-def test_heredocs_come_to_the_text_that_terraform_makes_of_them(seed: int, tmp_path: Path) -> None:
+def test_heredocs_match_terraform(seed: int, tmp_path: Path) -> None:
     choose = random.Random(seed)
     sources = [heredoc(choose) for _ in range(25)]
     named = "".join(f"  h{number} = {source}" for number, source in enumerate(sources))

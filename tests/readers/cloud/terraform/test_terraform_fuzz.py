@@ -154,7 +154,7 @@ TYPES = [
     st.sampled_from(TYPES),
 )
 @settings(max_examples=250)
-def test_modules_come_to_values(parts: list[str], one: str, other: str, type_: str) -> None:
+def test_modules_evaluate_to_values(parts: list[str], one: str, other: str, type_: str) -> None:
     first, second, third, number, last = parts
     started = time.process_time()
     found = read(

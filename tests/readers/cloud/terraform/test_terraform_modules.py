@@ -107,7 +107,7 @@ def test_a_value_stands_where_it_is_used_and_then_where_it_comes_from(read: Read
     assert [(o.path, o.line) for o in related] == [("main.tf", 1)]
 
 
-def test_what_exists_only_once_it_is_made_is_a_reference(read: Read) -> None:
+def test_computed_attribute_is_a_reference(read: Read) -> None:
     found = read(FILES)
 
     assert found.value(
@@ -127,7 +127,7 @@ def test_lines_of_properties_made_of_a_map_stand_at_its_entries(read: Read) -> N
     assert [(line.path, line.line) for line in text.lines] == [("main.tf", 7), ("main.tf", 8)]
 
 
-def test_a_module_that_nobody_calls_is_a_root_with_its_defaults(read: Read) -> None:
+def test_uncalled_module_is_a_root_with_defaults(read: Read) -> None:
     found = read({k: v for k, v in FILES.items() if k != "main.tf"})
     name = found.value("aws_msk_cluster.this", "cluster_name")
 
@@ -161,7 +161,7 @@ def test_several_folders_are_several_roots(read: Read) -> None:
     assert [stack.name for stack in found.stacks] == ["a", "b"]
 
 
-def test_a_root_matters_that_speaks_of_kafka_only_in_what_it_calls(read: Read) -> None:
+def test_root_is_read_when_only_its_child_module_uses_kafka(read: Read) -> None:
     found = read(
         {
             "main.tf": 'module "streaming" {\n  source = "./streaming"\n  size = var.size\n}',
@@ -383,7 +383,7 @@ variable "unknown" {}
     assert cluster.value("encryption_info").origins[0].line == 21
 
 
-def test_what_was_written_before_terraform_0_12_is_understood(read: Read) -> None:
+def test_parses_syntax_before_terraform_0_12(read: Read) -> None:
     found = read(
         {
             "main.tf": """\
@@ -505,7 +505,7 @@ def test_opentofu_reads_its_own_file_in_place_of_the_other_one(read: Read) -> No
     assert found.addresses == ["aws_msk_cluster.tofu"]
 
 
-def test_a_broken_file_is_told_of_and_the_others_are_judged(read: Read) -> None:
+def test_malformed_file_is_reported_and_others_are_audited(read: Read) -> None:
     found = read(
         {
             "main.tf": 'resource "aws_msk_cluster" "x" {\n  n = local.brokers\n}',
@@ -589,7 +589,7 @@ def test_the_order_of_files_and_blocks_changes_nothing(
     assert plain(told(dict(items), tmp_path / "one")) == plain(told(FILES, tmp_path / "two"))
 
 
-def test_remote_modules_are_unknown_and_told_of_where_they_speak_of_kafka(read: Read) -> None:
+def test_remote_kafka_modules_are_unknown_and_reported(read: Read) -> None:
     found = read(
         {
             "main.tf": """\
@@ -618,7 +618,7 @@ resource "aws_msk_cluster" "x" {
     assert "is not installed" in found.value("aws_msk_cluster.x", "subnets").reason
 
 
-def test_what_a_user_gives_comes_first(read: Read) -> None:
+def test_user_variables_take_precedence(read: Read) -> None:
     files = {
         "main.tf": 'resource "aws_msk_cluster" "x" {\n  a = var.a\n  b = var.b\n}',
         "variables.tf": 'variable "a" { type = number }\nvariable "b" { type = list(string) }',

@@ -47,7 +47,7 @@ CLUSTER = "module.kafka.aws_msk_cluster.this[0]"
 IN_TRANSIT = ("encryption_info", "encryption_in_transit")
 
 
-def test_a_call_comes_to_a_cluster_at_the_call(read: Read) -> None:
+def test_cluster_is_located_at_the_module_call(read: Read) -> None:
     found = read({"main.tf": MSK})
     cluster = found[CLUSTER]
 
@@ -64,7 +64,7 @@ def test_a_call_comes_to_a_cluster_at_the_call(read: Read) -> None:
     assert cluster.value(*logs).origins[0].line == 15
 
 
-def test_what_the_module_sets_itself_is_a_default_of_the_platform(read: Read) -> None:
+def test_module_defaults_are_platform_defaults(read: Read) -> None:
     found = read({"main.tf": MSK})
     firehose = found.value(CLUSTER, "logging_info", "broker_logs", "firehose", "enabled")
 
@@ -110,7 +110,7 @@ def test_a_network_has_subnets_in_its_zones(read: Read) -> None:
     ]  # fmt: skip
 
 
-def test_zones_of_the_region_are_told_apart_without_their_names(read: Read) -> None:
+def test_unnamed_zones_are_distinct(read: Read) -> None:
     found = read(
         {
             "main.tf": """\
@@ -317,7 +317,7 @@ output "name" { value = aws_msk_cluster.x.cluster_name }
 }
 
 
-def test_what_terraform_has_fetched_is_read_and_stands_at_the_call(read: Read) -> None:
+def test_fetched_module_is_read_and_located_at_the_call(read: Read) -> None:
     named = {path: text for path, text in FETCHED.items() if ".terraform" not in path}
     found = read({**FETCHED, **named})
     cluster = "module.kafka.module.inner.aws_msk_cluster.x"

@@ -93,7 +93,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def test_modules_come_to_what_terraform_says(folder: Path) -> None:
+def test_module_results_match_terraform(folder: Path) -> None:
     loader = ModuleLoader(Files())
     module = Module(RootModule("", loader, SuppliedVariables({}, {})), loader.load(""))
     ours = [module.local(name) for name in LOCALS]
@@ -103,7 +103,7 @@ def test_modules_come_to_what_terraform_says(folder: Path) -> None:
 
 
 @terraform_installed.needed
-def test_terraform_still_says_so(folder: Path) -> None:
+def test_recorded_results_match_installed_terraform(folder: Path) -> None:
     terraform_installed.run(folder, "init", "-backend=false")
     asked = [f"local.{name}" for name in LOCALS] + [f"var.{name}" for name in VARIABLES]
 

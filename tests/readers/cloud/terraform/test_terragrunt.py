@@ -103,7 +103,7 @@ unit "kafka" {
     ],
     ids=["plain", "shared", "shared-url", "by-path", "in-place", "stack"],
 )
-def test_default_of_a_module_that_units_call_is_no_finding(
+def test_defaults_of_module_called_by_units_are_not_reported(
     check: Check, units: dict[str, str]
 ) -> None:
     report = check({"modules/msk/main.tf": MODULE, **units})
@@ -223,7 +223,7 @@ REQUIRED = 'required_var_files = ["${get_terragrunt_dir()}/../safe.tfvars"]\n  }
         ),
     ],
 )
-def test_unit_is_evaluated_with_its_locals_and_what_it_includes(
+def test_unit_is_evaluated_with_locals_and_includes(
     check: Check, own: str, shared: str, is_open: bool | None
 ) -> None:
     files = {"prod/msk/terragrunt.hcl": own, "root.hcl": shared}
@@ -295,7 +295,7 @@ def test_unit_that_generates_a_part_of_its_cluster_is_not_read(
     assert all(each.kind != "unreadable" for each in report.notices) is is_read
 
 
-def test_hidden_file_is_no_part_of_a_module(check: Check) -> None:
+def test_hidden_file_is_excluded_from_module(check: Check) -> None:
     report = check({"prod/main.tf": MODULE, "prod/.main.tf": MODULE.replace("PLAINTEXT", "TLS")})
 
     assert open_clusters(report) == {"prod": "production"}

@@ -37,7 +37,7 @@ def large(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "plan.json"
 
 
-def test_what_matters_in_it_is_found(large: Path) -> None:
+def test_large_plan_is_audited(large: Path) -> None:
     assert large.stat().st_size > 10_000_000
 
     report = audit_paths(["plan.json"], Options())
@@ -46,7 +46,7 @@ def test_what_matters_in_it_is_found(large: Path) -> None:
     assert not report.notices
 
 
-def test_one_that_is_too_large_is_said_to_be(large: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_oversized_plan_is_reported(large: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(disk, "MAX_RECORD", 11_000_000)
 
     (notice,) = audit_paths(["plan.json"], Options()).notices
@@ -64,7 +64,7 @@ def test_other_files_stay_small(tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     assert notice.message.endswith("files up to 10 MB are read")
 
 
-def test_what_only_terraform_reads_is_told_how_to_show(
+def test_binary_plan_suggests_terraform_show(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -122,7 +122,7 @@ CONFIGURATION = resource("aws_msk_configuration.orders", {"name": "orders"})
 SUBNET_A, SUBNET_B = resource("aws_subnet.a", {}), resource("aws_subnet.b", {})
 
 
-def test_what_is_known_after_apply_is_what_it_refers_to(read: Read) -> None:
+def test_computed_value_resolves_to_its_reference(read: Read) -> None:
     configuration = configured(
         configuration_info=[
             {"arn": references("aws_msk_configuration.orders.arn", "aws_msk_configuration.orders")}
@@ -137,7 +137,7 @@ def test_what_is_known_after_apply_is_what_it_refers_to(read: Read) -> None:
     )
 
 
-def test_items_known_after_apply_are_what_they_refer_to_each(read: Read) -> None:
+def test_computed_items_resolve_to_their_references(read: Read) -> None:
     configuration = configured(
         broker_node_group_info=[
             {
@@ -181,7 +181,7 @@ def test_a_splat_is_all_instances(read: Read) -> None:
         [],
     ],
 )
-def test_of_a_list_that_nobody_can_tell_the_length_stays(read: Read, names: list[str]) -> None:
+def test_unknown_list_keeps_its_length(read: Read, names: list[str]) -> None:
     configuration = configured(broker_node_group_info=[{"client_subnets": references(*names)}])
     unknown = {"broker_node_group_info": [{"client_subnets": [True, True]}]}
 
@@ -189,7 +189,7 @@ def test_of_a_list_that_nobody_can_tell_the_length_stays(read: Read, names: list
     assert plain(answer.value("broker_node_group_info", "client_subnets")) == ["?", "?"]
 
 
-def test_what_nobody_asks_for_is_not_set(read: Read) -> None:
+def test_unconfigured_attribute_is_not_set(read: Read) -> None:
     unknown = {
         "arn": True,
         "storage_mode": True,
@@ -216,7 +216,7 @@ def test_without_a_configuration_it_is_unknown(read: Read) -> None:
     assert read(planned({"storage_mode": True})).value("storage_mode").is_unknown
 
 
-def test_what_is_sensitive_is_never_shown(read: Read) -> None:
+def test_sensitive_values_are_never_shown(read: Read) -> None:
     version = "aws_secretsmanager_secret_version.app"
     answer = read(
         plan(
@@ -252,7 +252,7 @@ def test_modules_within_modules_are_read(read: Read) -> None:
     assert read(document).resources.keys() == {"module.a[0].module.b.aws_msk_cluster.x"}
 
 
-def test_an_argument_of_a_module_is_what_its_caller_refers_to(read: Read) -> None:
+def test_module_argument_resolves_to_caller_reference(read: Read) -> None:
     cluster = "module.kafka.aws_msk_cluster.orders"
     document = plan(
         SUBNET_A,
@@ -282,7 +282,7 @@ def test_an_argument_of_a_module_is_what_its_caller_refers_to(read: Read) -> Non
     assert plain(found) == ["→aws_subnet.a.id"]
 
 
-def test_an_output_of_a_module_is_what_it_refers_to(read: Read) -> None:
+def test_module_output_resolves_to_its_reference(read: Read) -> None:
     configuration = configured(
         broker_node_group_info=[
             {"client_subnets": references("module.network.subnets", "module.network")}
@@ -323,7 +323,7 @@ def test_a_plan_that_failed_may_leave_things_out(read: Read) -> None:
     assert plain(answer.value("cluster_name")) == "orders"
 
 
-def test_what_is_destroyed_or_deposed_is_not_there(read: Read) -> None:
+def test_destroyed_and_deposed_resources_are_omitted(read: Read) -> None:
     document = plan(resource(CLUSTER, {}, deposed_key="abcd"), CONFIGURATION)
 
     assert read(document).resources.keys() == {"aws_msk_configuration.orders"}
@@ -429,7 +429,7 @@ def test_lines_of_a_heredoc_are_found_in_the_source(read: Read) -> None:
     ]
 
 
-def test_the_source_says_what_no_plan_does(read: Read) -> None:
+def test_source_supplies_values_missing_from_plan(read: Read) -> None:
     guard = read(BESIDE, main_tf=SOURCE).resources[CLUSTER].guards["prevent_destroy"]
 
     assert (guard.data, guard.origins[0].line) == (True, 29)

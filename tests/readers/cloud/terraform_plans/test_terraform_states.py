@@ -68,7 +68,7 @@ def test_instances_have_their_keys(read: Read) -> None:
     }
 
 
-def test_data_sources_are_no_clusters(read: Read) -> None:
+def test_data_sources_are_not_clusters(read: Read) -> None:
     document = state(in_state("aws_msk_cluster", "other", {"arn": ARN}, mode="data"))
 
     assert read(document, "terraform.tfstate").stack is None
@@ -112,7 +112,7 @@ ENCRYPTED = in_state(
 KEY_PATH = ("encryption_info", "encryption_at_rest_kms_key_arn")
 
 
-def test_whose_key_it_is_a_state_does_not_tell(read: Read) -> None:
+def test_state_does_not_determine_key_owner(read: Read) -> None:
     value = read(state(ENCRYPTED), "terraform.tfstate").value(*KEY_PATH)
 
     assert value.reason == "an AWS managed key has the same form of ARN"
@@ -131,7 +131,7 @@ def test_a_key_of_the_same_state_is_the_customers(read: Read) -> None:
         ("", False),
     ],
 )
-def test_the_source_tells_whose_key_it_is(read: Read, source: str, is_set: bool) -> None:
+def test_source_determines_key_owner(read: Read, source: str, is_set: bool) -> None:
     main = f'resource "aws_msk_cluster" "orders" {{\n{source}}}\n'
     value = read(state(ENCRYPTED), "terraform.tfstate", main_tf=main).value(*KEY_PATH)
 
@@ -150,7 +150,7 @@ def test_a_state_that_is_shown_is_the_same(read: Read) -> None:
 
 
 @pytest.mark.parametrize("version", [1, 2, 3])
-def test_states_of_old_formats_are_told_apart(read: Read, version: int) -> None:
+def test_old_state_formats_are_detected(read: Read, version: int) -> None:
     document = {
         "version": version,
         "terraform_version": "0.11.14",
@@ -163,7 +163,7 @@ def test_states_of_old_formats_are_told_apart(read: Read, version: int) -> None:
     assert f"state format {version} of Terraform before 0.12" in notice.message
 
 
-def test_states_of_formats_to_come_are_told_apart(read: Read) -> None:
+def test_future_state_formats_are_detected(read: Read) -> None:
     (notice,) = read(state() | {"version": 5, "x": "kafka"}, "terraform.tfstate").notices
 
     assert "format 5" in notice.message
@@ -186,7 +186,7 @@ def test_a_file_that_breaks_off_is_unreadable(read: Read, cut: int) -> None:
     assert answer.stack is None
 
 
-def test_a_mistake_in_the_middle_is_told_with_its_line(read: Read) -> None:
+def test_syntax_error_is_reported_with_its_line(read: Read) -> None:
     text = json.dumps(json.loads(GOOD), indent=1).replace('"cluster_name": "orders"', '"x" oops')
     answer = read(text)
 

@@ -54,14 +54,14 @@ def test_a_chart_without_values_has_its_own_defaults(check: Check) -> None:
     assert {node.version.data for node in cluster.nodes} == {"4.0"}
 
 
-def test_newest_of_a_range_of_versions_is_judged_by_what_they_agree_on(check: Check) -> None:
+def test_version_range_uses_values_common_to_its_versions(check: Check) -> None:
     cluster = only(check({"Chart.yaml": chart('">=31.0.0"')}))
 
     assert broker_count(cluster).data == 3
     assert all(node.version.is_unknown for node in cluster.nodes)
 
 
-def test_what_a_very_old_chart_sets_is_unknown(check: Check) -> None:
+def test_defaults_of_very_old_chart_are_unknown(check: Check) -> None:
     report = check({"Chart.yaml": chart("7.0.0")})
 
     assert broker_count(only(report)).data == 1
@@ -150,7 +150,7 @@ def test_values_of_an_exporter_beside_a_copied_chart_are_not_its_own(check: Chec
     assert {node.version.data for node in cluster.nodes} == {"3.6"}
 
 
-def test_a_script_tells_the_version_and_more_values(check: Check) -> None:
+def test_install_script_supplies_version_and_values(check: Check) -> None:
     script = (
         "VERSION=18.3.1\n"
         "helm repo add bitnami https://charts.bitnami.com/bitnami\n"

@@ -88,7 +88,7 @@ def test_a_secret_is_added_to_the_configuration(
 
 
 @pytest.mark.parametrize("key", ["minAvailable", "maxUnavailable"])
-def test_a_budget_that_is_no_number_stops_no_audit(
+def test_non_numeric_budget_does_not_stop_audit(
     key: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

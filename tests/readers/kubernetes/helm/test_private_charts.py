@@ -37,7 +37,7 @@ def lines(report: Report) -> dict[str, int]:
     return {each.rule.id: each.locations[0].span.line - 1 for each in report.findings}
 
 
-def test_what_is_written_is_judged_and_the_rest_is_unknown(
+def test_explicit_values_are_audited_and_others_unknown(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     report = check(tmp_path, monkeypatch, prod=VALUES)

@@ -55,7 +55,7 @@ def verdict(folder: Path, tls: str, others: dict[str, str] | None = None) -> boo
         ('not (.Capabilities.APIVersions.Has "security.openshift.io/v1")', True),
     ],
 )
-def test_what_depends_on_a_release_is_unknown(
+def test_release_dependent_value_is_unknown(
     tmp_path: Path, condition: str, expected: bool | None
 ) -> None:
     assert (
@@ -90,7 +90,7 @@ def test_first_file_defines_a_template_and_ignored_ones_do_not(tmp_path: Path) -
         ('printf "%05d" 5', None),
     ],
 )
-def test_functions_give_what_helm_gives_or_fail(expression: str, expected: str | None) -> None:
+def test_functions_match_helm_or_fail(expression: str, expected: str | None) -> None:
     template = syntax.parse(f"{{{{ {expression} }}}}")
     try:
         result = Evaluator({}, Budget()).render(template, {})

@@ -60,7 +60,7 @@ def test_fixes_edit_the_values_and_add_only_text_to_a_config_map(report: Report)
     assert ("templates/settings.yaml", '  KAFKA_NUM_PARTITIONS: "3"') in lines
 
 
-def test_hidden_files_are_no_templates(tmp_path: Path) -> None:
+def test_hidden_files_are_not_templates(tmp_path: Path) -> None:
     chart = shutil.copytree(CHART, tmp_path / "chart")
     (chart / "Chart.yaml").write_text("apiVersion: v2\nname: kafka\nversion: 1.0.0\n")
     (chart / "templates" / ".DS_Store").write_bytes(b"\x00\x80{{")
@@ -71,7 +71,7 @@ def test_hidden_files_are_no_templates(tmp_path: Path) -> None:
 
 
 @pytest.mark.conformance
-def test_recorded_output_is_what_helm_makes() -> None:
+def test_recorded_output_matches_helm() -> None:
     require("helm")
     command = ["helm", "template", str(CHART)]
     done = subprocess.run(command, capture_output=True, text=True, check=True)

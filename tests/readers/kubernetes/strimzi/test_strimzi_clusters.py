@@ -337,7 +337,7 @@ def test_definitions_of_resources_are_not_read() -> None:
     assert strimzi.claims("kafka.yaml", KAFKA.encode())
 
 
-def test_what_the_operator_sets_by_itself_is_no_fault_of_the_file(tmp_path: Path) -> None:
+def test_operator_managed_settings_are_not_reported(tmp_path: Path) -> None:
     old = KAFKA.replace("/v1\n", "/v1beta2\n").replace("4.3.1", "2.7.0")
     old = old.replace("scram-sha-512", "oauth")
     old = old.replace(

@@ -70,7 +70,7 @@ def test_repetition_takes_little(
     "kustomization",
     ["patches: [{path: kafka.yaml}]\n", "resources: [kafka.yaml]\npatches: [{path: kafka.yaml}]\n"],
 )
-def test_a_workload_of_its_own_is_no_patch(
+def test_standalone_workload_is_not_a_patch(
     kustomization: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -120,7 +120,7 @@ stringData:
     ],
     ids=["Services", "containers", "workloads"],
 )
-def test_a_notice_names_what_is_left_out(
+def test_notice_lists_skipped_content(
     manifest: str, left_out: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)

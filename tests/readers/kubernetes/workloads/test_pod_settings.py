@@ -86,7 +86,7 @@ def test_configuration_that_an_init_container_writes_is_unknown(
     assert all(node.partial and "log.dirs" not in node.settings for node in cluster.nodes)
 
 
-def test_what_a_script_decides_by_a_condition_is_unknown(read_one: Callable[..., Cluster]) -> None:
+def test_conditional_script_values_are_unknown(read_one: Callable[..., Cluster]) -> None:
     command = """\
     command: [sh, -c]
     args:
@@ -254,7 +254,7 @@ resources: [../base]  # kafka
         ),
     ],
 )
-def test_what_an_overlay_changes_is_unknown_in_its_base(
+def test_value_patched_by_overlay_is_unknown_in_base(
     read: Callable[..., Reading], change: str, is_known: dict[str, bool]
 ) -> None:
     partitions = '- {name: KAFKA_NUM_PARTITIONS, value: "6"}\n'

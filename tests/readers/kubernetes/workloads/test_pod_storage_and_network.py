@@ -161,7 +161,7 @@ def test_files_with_the_same_workload_are_alternatives(read: Callable[..., Readi
     assert [len(cluster.nodes) for cluster in reading.clusters] == [1, 3]
 
 
-def test_programs_beside_kafka_are_no_brokers(read: Callable[..., Reading]) -> None:
+def test_related_programs_are_not_brokers(read: Callable[..., Reading]) -> None:
     exporter = stateful_set("- {name: A, value: b}", image="danielqsj/kafka-exporter", replicas=1)
     client = stateful_set("- {name: KAFKA_BROKERS, value: 'kafka:9092'}", image="acme/orders:1.2")
 
@@ -206,7 +206,7 @@ BROKER = """\
 
 
 @pytest.mark.parametrize("rule", ["zk-connect-incomplete", "node-id-duplicate"])
-def test_service_and_written_ids_of_an_ensemble_are_no_faults(
+def test_ensemble_service_and_explicit_ids_are_accepted(
     check: Callable[..., Report], rule: str
 ) -> None:
     files = {"kafka.yaml": stateful_set(BROKER, replicas=1), "zookeeper.yaml": ENSEMBLE}

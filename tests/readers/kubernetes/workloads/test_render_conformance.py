@@ -142,7 +142,7 @@ def test_literal_parts_of_templates_are_read_as_helm_does(
     agree(written, check(put_out(tmp_path, "helm", "template", "shop", "chart")))
 
 
-def test_nothing_is_found_in_what_a_template_fills_in_or_leaves_out(
+def test_templated_values_produce_no_findings(
     check: Callable[..., Report],
 ) -> None:
     command = (

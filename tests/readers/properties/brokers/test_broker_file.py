@@ -29,7 +29,7 @@ def test_of_keys_that_are_there_twice_the_last_decides(read):
     assert node.settings["broker.id"].origins[0].line == 3
 
 
-def test_a_continued_value_is_one_and_its_place_is_all_its_lines(read):
+def test_continued_value_spans_all_its_lines(read):
     node = only_node(read({"s.properties": "broker.id=1\nlog.dirs=/a,\\\n   /b\n"}))
     assert node.settings["log.dirs"].data == "/a,/b"
     assert node.settings["log.dirs"].origins[0].span[0::2] == (2, 3)
@@ -83,7 +83,7 @@ def test_format_placeholders_are_unknown(read):
     assert "{tmp}" in node.settings["log.dirs"].reason
 
 
-def test_a_principal_mapping_is_no_placeholder(read):
+def test_principal_mapping_is_not_a_placeholder(read):
     rule = "RULE:^CN=(.{3,}?),.*$/$1/L,DEFAULT"
     content = f"broker.id=1\nlog.dirs=/a\nssl.principal.mapping.rules={rule}\n"
     node = only_node(read({"s.properties": content}))
@@ -115,14 +115,14 @@ def test_windows_line_ends_and_a_missing_last_one(read):
     assert node.settings["num.partitions"].origins[0].line == 3
 
 
-def test_the_folder_of_an_unpacked_archive_tells_the_release(read):
+def test_archive_directory_determines_version(read):
     text = "broker.id=1\nlog.dirs=/a\n"
     for folder, version in (("kafka_2.13-3.9.1", "3.9"), ("confluent-5.5.0", "2.5")):
         node = only_node(read({f"opt/{folder}/config/server.properties": text}))
         assert node.version.data == version
 
 
-def test_the_command_of_a_systemd_unit_tells_the_release(read):
+def test_systemd_command_determines_version(read):
     unit = "[Service]\nExecStart=/opt/kafka_2.13-3.5.1/bin/kafka-server-start.sh s.properties\n"
     node = only_node(read({"s.properties": "broker.id=1\nlog.dirs=/a\n", "kafka.service": unit}))
     assert node.patch_release.data == "3.5.1"

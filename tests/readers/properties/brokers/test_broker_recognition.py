@@ -60,7 +60,7 @@ def test_a_topic_level_key_among_the_brokers_does_not_hide_it(read):
     assert names(read({"server.properties": content})) == ["server.properties"]
 
 
-def test_a_reporters_bootstrap_servers_are_no_clients(read):
+def test_metrics_reporter_bootstrap_servers_do_not_imply_a_client(read):
     content = COMBINED + "confluent.metrics.reporter.bootstrap.servers=localhost:9092\n"
     assert names(read({"server.properties": content})) == ["server.properties"]
 
@@ -224,7 +224,7 @@ def test_a_brokers_unreadable_file_is_reported_whatever_stands_beside_its_settin
     assert (notice.kind, notice.line) == ("unreadable", 4)
 
 
-def test_every_key_that_tells_a_broker_is_one_of_kafkas():
+def test_broker_detection_uses_valid_kafka_keys():
     unknown = {k for k in files.OWN | files.SHARED if not settings.exists_in_any_version(k)}
     assert unknown == set()
 
@@ -240,7 +240,7 @@ def test_a_file_that_java_refuses_is_reported_where_it_is_a_brokers(read):
     assert (notice.kind, notice.path, notice.line) == ("unreadable", "server.properties", 4)
 
 
-def test_a_file_that_nobody_can_have_written_is_reported_and_not_read(read):
+def test_implausible_file_is_reported_and_skipped(read):
     endless = ZOOKEEPER_BROKER + "super.users=User:a\n" * 20_000
     (notice,) = read({"server.properties": endless}).notices
     assert (notice.kind, "50,000 characters" in notice.message) == ("unreadable", True)
@@ -261,11 +261,11 @@ def test_a_brokers_file_of_few_settings_is_reported_where_other_lines_make_it_to
     ]
 
 
-def test_a_file_that_java_refuses_is_not_our_concern_where_it_is_no_brokers(read):
+def test_malformed_non_broker_file_is_ignored(read):
     assert read({"labels.properties": "listeners=C:\\users\n"}).notices == []
 
 
-def test_a_template_that_is_all_expression_is_said_to_be_unresolved(read):
+def test_expression_only_template_is_reported_as_unresolved(read):
     content = "{# managed #}\n{%- from 'kafka/map.jinja' import KAFKA -%}\n{{ KAFKA | yaml }}\n"
     reading = read({"salt/kafka/server.properties.jinja": content})
     assert reading.clusters == []

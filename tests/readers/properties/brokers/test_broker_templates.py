@@ -32,7 +32,7 @@ def test_literals_in_a_template_are_literals(read):
     assert found["num.partitions"].data == "{{ partitions }}"
 
 
-def test_statements_and_comments_are_no_settings(read):
+def test_statements_and_comments_are_not_settings(read):
     template = "{% if tls is defined %}\nssl.client.auth=required\n{% endif %}\n{#\nport=1\n#}\n"
     assert set(settings(read, template)) == {"broker.id", "log.dirs", "ssl.client.auth"}
 
@@ -101,12 +101,12 @@ def test_a_secret_in_a_branch_is_a_secret(read):
     assert [origin.line for origin in found["ssl.key.password"].origins] == [4, 6]
 
 
-def test_a_condition_may_override_what_stands_before_it(read):
+def test_conditional_value_may_override_earlier_value(read):
     found = settings(read, "num.partitions=3\n{% if x %}\nnum.partitions=6\n{% endif %}\n")
     assert found["num.partitions"].is_unknown
 
 
-def test_what_stands_after_a_condition_overrides_it(read):
+def test_later_value_overrides_conditional_value(read):
     found = settings(read, "{% if x %}\nnum.partitions=6\n{% endif %}\nnum.partitions=3\n")
     assert found["num.partitions"].data == "3"
 
@@ -146,7 +146,7 @@ def test_whitespace_control_between_statements_glues_nothing(read):
     assert found["port"].data == "1"
 
 
-def test_a_continued_value_with_statements_on_its_lines_is_one_unknown_value(read):
+def test_continued_value_with_statements_is_unknown(read):
     template = (
         "sasl.jaas.config=PlainLoginModule required \\\n{% if user %}\n"
         '    username="{{ user }}" \\\n{% endif %}\n    serviceName="kafka";\nnum.partitions=3\n'
@@ -266,7 +266,7 @@ class TestVariables:
         assert self.value(read, group_vars__kafka="partitions: 6\n").data == "6"
 
     @pytest.mark.parametrize("group", ["all", "kafka"])
-    def test_those_of_the_inventory_for_production_count(self, read, group):
+    def test_production_inventory_variables_apply(self, read, group):
         found = self.value(
             read,
             **{f"inventories__production__group_vars__{group}": "partitions: 6\n"},
@@ -280,7 +280,7 @@ class TestVariables:
     @pytest.mark.parametrize(
         "path", ["group_vars__east", "host_vars__kafka1", "roles__kafka__vars__debian"]
     )
-    def test_what_some_hosts_get_otherwise_is_not_known(self, read, path):
+    def test_host_specific_variable_is_unknown(self, read, path):
         beside = {"roles__kafka__defaults__main": "partitions: 12\n", path: "partitions: 6\n"}
         assert self.value(read, **beside).data == "{{ partitions }}"
 
@@ -290,7 +290,7 @@ class TestVariables:
         )
         assert value.data == "12"
 
-    def test_what_a_playbook_sets_is_not_known(self, read):
+    def test_playbook_variable_is_unknown(self, read):
         value = self.value(
             read,
             roles__kafka__defaults__main="partitions: 12\n",
@@ -305,7 +305,7 @@ class TestVariables:
             ("- debug:\n  when: partitions == 12\n", "12"),
         ],
     )
-    def test_what_a_task_sets_is_not_known_and_what_it_compares_is(self, read, task, text):
+    def test_task_assignment_makes_variable_unknown_but_comparison_does_not(self, read, task, text):
         value = self.value(
             read, roles__kafka__defaults__main="partitions: 12\n", roles__kafka__tasks__main=task
         )
@@ -424,13 +424,13 @@ class TestConditions:
         found = settings(read, self.TEMPLATE, {DEFAULTS: defaults})
         assert shown(found["security.inter.broker.protocol"]) == protocol
 
-    def test_what_is_left_out_is_not_set(self, read):
+    def test_false_branch_sets_nothing(self, read):
         found = settings(
             read, "{% if tls %}\nssl.client.auth=required\n{% endif %}\n", {DEFAULTS: "tls: no\n"}
         )
         assert "ssl.client.auth" not in found
 
-    def test_nested_in_what_is_left_out_nothing_is_written(self, read):
+    def test_branch_nested_in_false_branch_sets_nothing(self, read):
         found = settings(
             read,
             "{% if tls %}\n{% if true %}\nport=1\n{% endif %}\n{% endif %}\n",
@@ -443,7 +443,7 @@ class TestConditions:
         node = only_node(read({ROLE: CERTAIN + template, DEFAULTS: "extra: {}\n"}))
         assert node.partial == ""
 
-    def test_that_nothing_here_defines_a_variable_does_not_mean_that_nothing_does(self, read):
+    def test_undefined_variable_may_be_defined_elsewhere(self, read):
         found = settings(read, "{% if rack is defined %}\nbroker.rack=a\n{% endif %}\n")
         assert found["broker.rack"].data == "a"
 

@@ -80,7 +80,7 @@ class TestServer:
         assert node.settings["myid"].origins[0].path == place
         assert node.host.data == "zk2"
 
-    def test_a_myid_that_is_no_number_is_none(self, read):
+    def test_non_numeric_myid_is_ignored(self, read):
         assert "myid" not in only_node(read({"zoo.cfg": ALONE, "myid": "one\n"})).settings
 
     def test_dynamic_configuration_is_read_where_it_is_beside(self, read):
@@ -150,13 +150,13 @@ class TestEnsembles:
 class TestKeysThatAreFilledIn:
     LOOP = "{% for s in servers %}\nserver.{{ s.id }}={{ s.host }}:2888:3888\n{% endfor %}\n"
 
-    def test_a_key_that_begins_literally_is_no_other(self, read):
+    def test_literal_prefix_limits_templated_key(self, read):
         node = only_node(read({"zoo.cfg.j2": TIMED + self.LOOP}))
         assert "placeholder for settings" in node.partial
         assert "server.1" in node.open_keys
         assert "requireClientAuthScheme" not in node.open_keys
 
-    def test_one_that_does_not_may_be_any(self, read):
+    def test_fully_templated_key_may_be_any_key(self, read):
         more = "{% for k, v in extra.items() %}\n{{ k }}={{ v }}\n{% endfor %}\n"
         assert only_node(read({"zoo.cfg.j2": TIMED + self.LOOP + more})).open_keys is None
 
