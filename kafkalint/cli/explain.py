@@ -121,7 +121,7 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
 
 def _nothing(name: str, rules: list[str]) -> UsageError:
     from kafkalint.cli.pages import kind_page, setting_page, variable_page
-    from kafkalint.knowledge.definitions.foreign_keys import owner
+    from kafkalint.knowledge.definitions.unknown_keys import owner
 
     if variable_page.looks_like_one(name):
         remedy = did_you_mean(name, variable_page.names())

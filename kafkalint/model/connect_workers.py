@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from kafkalint.core.values import Origin, Provenance, Value, absent
-from kafkalint.knowledge.definitions import foreign_keys
 from kafkalint.knowledge.definitions import settings as definitions
+from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.model import RelatedService
 
 _WORKER = "connect-worker"
@@ -46,6 +46,6 @@ def unprefixed_client_settings(service: RelatedService) -> dict[str, str]:
     return {
         key: client
         for key in (service.settings if service.role == "connect" else ())
-        if "." in key and (client := _CLIENTS.get(foreign_keys.clients(key)))
+        if "." in key and (client := _CLIENTS.get(unknown_keys.clients(key)))
         if not definitions.exists_in_any_version(key, _WORKER)
     }

@@ -10,7 +10,7 @@ from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.syntax.escapes import unescaped
-from kafkalint.syntax.places import Places
+from kafkalint.syntax.source_map import Places
 
 MAX_BYTES = 10_000_000
 MAX_LINES = 1_000_000  # a line break may be two of them

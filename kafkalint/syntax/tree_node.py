@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple, Protocol
 
 from kafkalint.core.values import Origin, Span
-from kafkalint.syntax.places import Places
+from kafkalint.syntax.source_map import Places
 from kafkalint.syntax.text import Lines, Text
 
 

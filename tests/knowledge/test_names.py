@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from kafkalint.knowledge.definitions import foreign_keys, settings
+from kafkalint.knowledge.definitions import settings, unknown_keys
 
 
 @pytest.mark.parametrize(
@@ -39,12 +39,12 @@ from kafkalint.knowledge.definitions import foreign_keys, settings
     ],
 )
 def test_suggests_closest_name(key: str, meant: str) -> None:
-    assert foreign_keys.nearest(key) == meant
+    assert unknown_keys.nearest(key) == meant
 
 
 def test_topics_have_keys_of_their_own() -> None:
-    assert foreign_keys.nearest("retention.msec", "topic") == "retention.ms"
-    assert foreign_keys.nearest("cleanup.polices", "topic") == "cleanup.policy"
+    assert unknown_keys.nearest("retention.msec", "topic") == "retention.ms"
+    assert unknown_keys.nearest("cleanup.polices", "topic") == "cleanup.policy"
 
 
 @pytest.mark.parametrize(
@@ -62,16 +62,16 @@ def test_topics_have_keys_of_their_own() -> None:
     ],
 )
 def test_whose_a_key_is(key: str, whose: str) -> None:
-    assert foreign_keys.owner(key).startswith(whose)
-    assert bool(foreign_keys.owner(key)) == bool(whose)
+    assert unknown_keys.owner(key).startswith(whose)
+    assert bool(unknown_keys.owner(key)) == bool(whose)
 
 
 def test_settings_of_other_programs() -> None:
-    assert {"producers", "consumers"} <= {*foreign_keys.clients("security.protocol")}
-    assert foreign_keys.clients("max.request.size") == ("producers",)
-    assert foreign_keys.clients("connect.rest.port") == ("Connect workers",)
-    assert "producers" in foreign_keys.clients("listener.name.internal.sasl.mechanism")
-    assert foreign_keys.clients("broker.colour") == ()
+    assert {"producers", "consumers"} <= {*unknown_keys.clients("security.protocol")}
+    assert unknown_keys.clients("max.request.size") == ("producers",)
+    assert unknown_keys.clients("connect.rest.port") == ("Connect workers",)
+    assert "producers" in unknown_keys.clients("listener.name.internal.sasl.mechanism")
+    assert unknown_keys.clients("broker.colour") == ()
 
 
 @pytest.mark.parametrize(
@@ -79,14 +79,14 @@ def test_settings_of_other_programs() -> None:
     [("kafka", "kafka", 0), ("kafka", "kakfa", 1), ("kafka", "kafkas", 1), ("kafka", "fka", 2)],
 )
 def test_edit_distance(one: str, other: str, far: int) -> None:
-    assert foreign_keys.distance(one, other, 2) == foreign_keys.distance(other, one, 2) == far
+    assert unknown_keys.distance(one, other, 2) == unknown_keys.distance(other, one, 2) == far
 
 
 def test_words_too_far_apart_are_not_measured() -> None:
-    assert foreign_keys.distance("kafka", "zookeeper", 2) == 3
+    assert unknown_keys.distance("kafka", "zookeeper", 2) == 3
 
 
 @given(st.text(alphabet=st.characters(categories=("L", "N", "P", "Z")), max_size=60))
 def test_any_text_gives_a_key_or_none(text: str) -> None:
-    near = foreign_keys.nearest(text)
+    near = unknown_keys.nearest(text)
     assert not near or settings.exists_in_any_version(near)

@@ -8,8 +8,8 @@ from spans import cut
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.core.values import Origin, Span
 from kafkalint.syntax import properties
-from kafkalint.syntax.places import Marks
 from kafkalint.syntax.properties import Property
+from kafkalint.syntax.source_map import Marks
 from kafkalint.syntax.text import Text
 
 

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Value, unknown
-from kafkalint.knowledge.definitions import foreign_keys
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.definitions import unknown_keys
 from kafkalint.knowledge.platforms import ENCODED
 from kafkalint.model import Setting, Topic
 from kafkalint.model.facts.managed.platform_duties import platform_of
@@ -28,7 +28,7 @@ def broker_setting(setting: Setting) -> Problems:
     elif key not in platform.keys and kafka_settings.exists_in_any_version(key):
         yield Problem("key-undocumented", value.origins, date=platform.as_of)
     elif key not in platform.keys:
-        yield Problem("key-unknown", value.origins, similar=foreign_keys.nearest(key) or "")
+        yield Problem("key-unknown", value.origins, similar=unknown_keys.nearest(key) or "")
     elif key in platform.ranges:
         text = value.get() or ""
         if placeholder(text):

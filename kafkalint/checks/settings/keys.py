@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
-from kafkalint.knowledge.definitions import foreign_keys, history
+from kafkalint.knowledge.definitions import history, unknown_keys
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
 from kafkalint.model.facts.msk.clusters import is_rejected_by_msk
@@ -39,7 +39,7 @@ def unknown_key(setting: Setting) -> Problems:
         return
     if OPTION.match(key):
         yield Problem("command-line-option", item=key)
-    elif foreign_keys.clients(key):
+    elif unknown_keys.clients(key):
         keys = kafka_settings.relations()["of_brokers"].get(key, [])
         is_needed = len(keys) == 1 and not is_set(setting.node, keys[0])
         yield Problem("client-setting", item=key, broker_keys=keys, is_needed=is_needed)

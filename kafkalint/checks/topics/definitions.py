@@ -10,8 +10,8 @@ from typing import Any
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge import versions
-from kafkalint.knowledge.definitions import foreign_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.knowledge.definitions import unknown_keys, validation
 from kafkalint.model import Topic
 from kafkalint.model.facts.health.partition_state import partitions_sharing_racks, racks
 from kafkalint.model.facts.nodes.possible_versions import possible_versions
@@ -45,7 +45,7 @@ def invalid_definition(topic: Topic) -> Problems:
         yield Problem("replicas-invalid")
     if topic.cluster.running is None:
         for key, value in topic.settings.items():
-            if not key.startswith(_OF_OTHERS) and not foreign_keys.owner(key):
+            if not key.startswith(_OF_OTHERS) and not unknown_keys.owner(key):
                 yield from _setting(key, value, _possible(topic))
         yield from _compaction_lags(topic)
         yield from _remote_storage(topic)
@@ -59,7 +59,7 @@ def _possible(topic: Topic) -> tuple[str, ...]:
 def _setting(key: str, value: Value[str], possible: tuple[str, ...]) -> Problems:
     if not kafka_settings.exists_in_any_version(key, "topic"):
         yield Problem(
-            "key-unknown", value.origins, key, intended=foreign_keys.nearest(key, "topic")
+            "key-unknown", value.origins, key, intended=unknown_keys.nearest(key, "topic")
         )
         return
     if placeholder(value.or_else("") or ""):

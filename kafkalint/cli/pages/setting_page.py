@@ -9,8 +9,8 @@ from kafkalint.cli.pages import deployment_aspects, wording
 from kafkalint.engine.rule import Rule
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import history, settings, zookeeper
-from kafkalint.knowledge.definitions.foreign_keys import may_be_of_a_listener
 from kafkalint.knowledge.definitions.settings import Definition
+from kafkalint.knowledge.definitions.unknown_keys import may_be_of_a_listener
 from kafkalint.knowledge.images import defaults as image_defaults
 from kafkalint.knowledge.images.defaults import ImageDefault
 from kafkalint.reporters.text.paint import Paint

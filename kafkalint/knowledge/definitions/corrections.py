@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings, validation
-from kafkalint.knowledge.definitions.foreign_keys import distance
+from kafkalint.knowledge.definitions.unknown_keys import distance
 
 _LONGEST = 80  # what is longer is no slip of the pen
 _AMOUNT = regex(r"([+-]?[0-9]{1,15}(?:\.[0-9]{1,6})?)\s*([A-Za-z]+)")

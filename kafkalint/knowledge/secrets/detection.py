@@ -227,7 +227,7 @@ def _differ(one: str, other: str, limit: int) -> int:
     """How many slips lie between two words; more than `limit` for many."""
     if abs(len(one) - len(other)) > limit or len(set(one) ^ set(other)) > 2 * limit:
         return limit + 1
-    from kafkalint.knowledge.definitions.foreign_keys import distance
+    from kafkalint.knowledge.definitions.unknown_keys import distance
 
     return distance(one, other, limit)
 

@@ -14,9 +14,9 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
-from kafkalint.knowledge.alerts import by_metric
 from kafkalint.model import Alert
 from kafkalint.readers.alerts import exported_names, notification_routes, scrape_jobs
+from kafkalint.readers.alerts.metric_alerts import by_metric
 from kafkalint.readers.alerts.notification_routes import Routes
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import placeholders, promql, template_tags, yaml

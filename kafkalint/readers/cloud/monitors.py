@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kafkalint.knowledge.alerts import by_metric
 from kafkalint.model import Alert
+from kafkalint.readers.alerts.metric_alerts import by_metric
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.cloud.typed_arguments import text
 

@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge import jaas, versions
-from kafkalint.knowledge.images import jvm, secured
+from kafkalint.knowledge.images import confluent_security, jvm
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.readers.containers.described_container import DescribedContainer
 from kafkalint.syntax.placeholders import placeholder
@@ -134,7 +134,7 @@ def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
         return
     names = (*_FOR_TLS, *(_FOR_CLIENTS if wanted in ("required", "requested") else ()))
     paths = {
-        name: secured.SECRETS + str(variables[name].data).strip()
+        name: confluent_security.SECRETS + str(variables[name].data).strip()
         for name in (f"KAFKA_SSL_{each}" for each in names if "SSL://" in advertised)
         if name in variables and variables[name].data and not placeholder(variables[name].data)
     }
@@ -172,7 +172,7 @@ def of_zookeeper_login(
     """Confluent's check of ZooKeeper, which waits for a login as soon as there is a JAAS file."""
     family, options = described.family, described.environment.get("KAFKA_OPTS")
     sasl_enabled = described.environment.get("ZOOKEEPER_SASL_ENABLED")
-    secured = settings.get("zookeeper.ssl.client.enable")
+    confluent_security = settings.get("zookeeper.ssl.client.enable")
     if family is None or family.behaviour != "cp_kafka" or "zookeeper.connect" not in settings:
         return
     if options is None or "login.config" not in (text := str(options.or_else(""))):
@@ -180,7 +180,9 @@ def of_zookeeper_login(
     is_off = (
         sasl_enabled is not None and str(sasl_enabled.or_else("false")).strip().lower() == "false"
     )
-    is_skipped = "process.roles" in settings or (secured and secured.or_else("true") == "true")
+    is_skipped = "process.roles" in settings or (
+        confluent_security and confluent_security.or_else("true") == "true"
+    )
     is_named = "sasl.clientconfig" in text or "Client" in jaas.sections(login.or_else("Client{}"))
     if not (is_off or is_skipped or is_named):
         yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *login.origins))

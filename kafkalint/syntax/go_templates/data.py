@@ -9,8 +9,8 @@ from typing import Any
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
-from kafkalint.syntax.places import Marks, without_marks
 from kafkalint.syntax.scalar import boolean, integer, is_text, number
+from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 Function = Callable[..., Any]

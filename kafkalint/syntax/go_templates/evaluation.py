@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.syntax.go_templates import functions, syntax
 from kafkalint.syntax.go_templates.data import UNKNOWN, Unseen, is_true, text_of
-from kafkalint.syntax.places import without_marks
+from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
 """Templates that include each other, blocks and parentheses, all within one another."""

@@ -21,7 +21,7 @@ from kafkalint.syntax.go_templates import number_functions as numbers
 from kafkalint.syntax.go_templates import text_functions as texts
 from kafkalint.syntax.go_templates.data import UNKNOWN, Function, is_true, of_node, text_of, to_yaml
 from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
-from kafkalint.syntax.places import Marks, without_marks
+from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 
 

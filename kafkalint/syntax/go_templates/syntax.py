@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
-from kafkalint.syntax.places import Kind, without_marks, without_space_behind
+from kafkalint.syntax.source_map import Kind, without_marks, without_space_behind
 
 MAX_DEPTH = 40
 

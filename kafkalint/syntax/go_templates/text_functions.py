@@ -11,7 +11,7 @@ from kafkalint.core.bounded_patterns import PatternError, admit, matches
 from kafkalint.core.regex import regex
 from kafkalint.syntax.go_templates.data import UNKNOWN, Function, text_of
 from kafkalint.syntax.go_templates.syntax import TemplateError
-from kafkalint.syntax.places import without_marks
+from kafkalint.syntax.source_map import without_marks
 
 _VERB = regex(r"%([-+ #0]*)(\d*)(?:\.(\d+))?([a-zA-Z%])")
 _WIDEST = 1000  # characters of a number

@@ -10,7 +10,7 @@ from __future__ import annotations
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import variable_names
-from kafkalint.knowledge.images import distribution, jvm, secured
+from kafkalint.knowledge.images import confluent_security, distribution, jvm
 from kafkalint.knowledge.images.behaviours import cp_kafka
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
@@ -44,7 +44,7 @@ def apply(draft: ImageConfiguration) -> None:
     draft.discards_defaults = bool(file or mapped)
     if draft.first_set("KAFKA_PROCESS_ROLES") is None or not _is_controller(draft):
         _derive_listeners(draft)
-    secured.read_files(draft)
+    confluent_security.read_files(draft)
     _refuse(draft)
     cp_kafka.identify(draft)
     jvm.read(draft, "KAFKA_JMX_PORT")
@@ -66,4 +66,4 @@ def _refuse(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None and _is_controller(draft):
         draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
-    secured.refuse_without_options(draft)
+    confluent_security.refuse_without_options(draft)

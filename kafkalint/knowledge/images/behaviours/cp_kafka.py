@@ -10,7 +10,7 @@ from __future__ import annotations
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import variable_names
-from kafkalint.knowledge.images import jvm, secured
+from kafkalint.knowledge.images import confluent_security, jvm
 from kafkalint.knowledge.images.configuration import ImageConfiguration
 from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.images.property_lines import listen_everywhere
@@ -63,7 +63,7 @@ def apply(draft: ImageConfiguration) -> None:
         if draft.first_set(variable) is None:
             draft.supply(_key(variable), text)
     derive_listeners(draft)
-    secured.read_files(draft, also_for_controllers=draft.family.name == "cp-server")
+    confluent_security.read_files(draft, also_for_controllers=draft.family.name == "cp-server")
     if draft.family.name == "cp-server":
         _balance(draft)
     _refuse(draft)
@@ -130,7 +130,7 @@ def _refuse(draft: ImageConfiguration) -> None:
         value = draft.first_set(variable)
         if value is not None:
             draft.refuse("variable-forbidden", variable, value)
-    secured.refuse_without_options(draft)
+    confluent_security.refuse_without_options(draft)
 
 
 def _has_all(family: Family) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
-from kafkalint.knowledge.definitions import foreign_keys, history, validation
+from kafkalint.knowledge.definitions import history, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Setting
 from kafkalint.model.facts import fact, once, subject
@@ -47,7 +47,7 @@ def is_unknown_key(setting: Setting) -> bool:
     is_elsewhere = (
         key.startswith("cfg.") or ":" in key or is_only_topic_key(key) or history.is_ancient(key)
     )
-    if is_elsewhere or kafka_settings.exists_in_any_version(key) or foreign_keys.owner(key):
+    if is_elsewhere or kafka_settings.exists_in_any_version(key) or unknown_keys.owner(key):
         return False
     is_judged = container is None or bool(container.image and container.image.family)
     return is_judged and not is_of_msk(setting.node)
@@ -57,7 +57,7 @@ def is_unknown_key(setting: Setting) -> bool:
 def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
     """Whether another program may read the key; false for a misspelled one."""
     key, node, variable = setting.name, setting.node, variable_of(setting)
-    if similar_key(setting) or foreign_keys.clients(key) or OPTION.match(key):
+    if similar_key(setting) or unknown_keys.clients(key) or OPTION.match(key):
         return known(False, setting.anchor)
     other = f"something else in the container may read {variable.name}" if variable else ""
     if reason := other or reading_plugin(node) or node.partial:
@@ -79,7 +79,7 @@ def reading_plugin(node: Node) -> str:
 @once
 def nearest_key(setting: Setting) -> str:
     """The key that was probably intended, in the node's version; "" if that is unclear."""
-    key = "" if foreign_keys.clients(setting.name) else similar_key(setting)
+    key = "" if unknown_keys.clients(setting.name) else similar_key(setting)
     if key and kafka_settings.definition(key, possible_versions(setting.node)[-1]) is None:
         return history.advice(key).instead or key
     return key
@@ -87,7 +87,7 @@ def nearest_key(setting: Setting) -> str:
 
 def similar_key(setting: Setting) -> str:
     """Return the key of any Kafka version that an unknown key resembles, or an empty string."""
-    return foreign_keys.nearest(setting.name) if setting.name in guessed_keys(setting.node) else ""
+    return unknown_keys.nearest(setting.name) if setting.name in guessed_keys(setting.node) else ""
 
 
 @fact

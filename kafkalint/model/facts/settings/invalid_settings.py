@@ -13,7 +13,7 @@ from functools import lru_cache
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.knowledge import versions
-from kafkalint.knowledge.definitions import foreign_keys, history, validation
+from kafkalint.knowledge.definitions import history, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Setting, Variable
 from kafkalint.model.facts import fact, once, subject
@@ -61,7 +61,7 @@ def _is_written(key: str, value: Value[str], node: Node) -> bool:
 def _fits(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
     """Whether each version has `key`, not deprecated, and accepts `text`."""
     if not kafka_settings.exists_in_any_version(key):
-        return not is_only_topic_key(key) and bool(foreign_keys.owner(key))
+        return not is_only_topic_key(key) and bool(unknown_keys.owner(key))
     if address_typo(key, text or "")[0]:
         return False
     deprecated = history.deprecated_in(key)

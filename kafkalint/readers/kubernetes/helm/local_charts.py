@@ -25,7 +25,7 @@ from kafkalint.syntax.go_templates.syntax import (
     parse,
     with_marks,
 )
-from kafkalint.syntax.places import Kind, Marks
+from kafkalint.syntax.source_map import Kind, Marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping
 
