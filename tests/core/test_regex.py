@@ -101,8 +101,9 @@ def test_a_start_compiles_none_that_nothing_needs() -> None:
         "compile_ = re.compile\n"
         "re.compile = lambda text, flags=0: seen.append(text) or compile_(text, flags)\n"
         "import kafkalint.cli.check\n"
-        "from kafkalint import facts, sources\n"
-        "sources.load()\n"
+        "from kafkalint import readers\n"
+        "from kafkalint.model import facts\n"
+        "readers.load()\n"
         "facts.load()\n"
         "print(seen)\n"
     )

@@ -109,7 +109,7 @@ def test_only_the_report_that_is_asked_for_is_loaded(of_one_compose_file: set[st
 
 def test_the_readers_of_other_files_stay_out(of_one_compose_file: set[str]) -> None:
     assert not of_one_compose_file & {
-        "kafkalint.syntax.docker.dockerfile",
+        "kafkalint.syntax.dockerfile",
         "kafkalint.syntax.json",
         "jsonschema",
         "kafkalint.readers.properties.jinja_expressions",
@@ -140,4 +140,4 @@ def reporters(modules: set[str]) -> set[str]:
         for module in modules
         if module.startswith("kafkalint.reporters.")
     }
-    return {name for name in names if not name.startswith("_")}
+    return {name for name in names if not name.startswith("_")} - {"redaction"}

@@ -11,18 +11,18 @@ import pytest
 
 from kafkalint.workspace import disk
 
-OTHER_WAYS = {
+FILE_SYSTEM_CALLS = {
     *("open", "io.open", "os.open", "os.stat", "os.lstat", "os.scandir", "os.listdir", "os.walk"),
     *("os.access", "os.readlink", "os.path.exists", "os.path.lexists", "os.path.isfile"),
     *("os.path.isdir", "os.path.islink", "os.path.realpath", "os.path.getmtime"),
 }
-MAY_GO_THEM = {
-    "files.disk": "all other modules ask here",
-    "rules.catalogue": "looks at what ships with kafkalint",
-    "files.package_data": "looks at what ships with kafkalint",
-    "files.submodules": "looks at what ships with kafkalint",
-    "config.configuration": "tells folders from files among the paths of the command line",
-    "files.git": "makes the folder of a temporary checkout",
+ALLOWED_MODULES = {
+    "workspace.disk": "all other modules ask here",
+    "engine.catalogue": "looks at what ships with kafkalint",
+    "core.package_data": "looks at what ships with kafkalint",
+    "core.submodules": "looks at what ships with kafkalint",
+    "cli.config.configuration": "tells folders from files among the paths of the command line",
+    "workspace.git": "makes the folder of a temporary checkout",
     "cli.outcome": "writes",
     "cli.terminal": "writes",
 }
@@ -34,15 +34,15 @@ def calls(path: Path) -> set[str]:
     return {ast.unparse(node.func) for node in ast.walk(tree) if isinstance(node, ast.Call)}
 
 
-def test_nothing_on_the_way_of_a_check_looks_at_the_disk_itself(checkout: Path) -> None:
+def test_only_allowed_modules_access_the_file_system(checkout: Path) -> None:
     package = checkout / "kafkalint"
     found = {
-        ".".join(path.relative_to(package).with_suffix("").parts): calls(path) & OTHER_WAYS
+        ".".join(path.relative_to(package).with_suffix("").parts): calls(path) & FILE_SYSTEM_CALLS
         for path in package.rglob("*.py")
         if "live" not in path.relative_to(package).with_suffix("").parts
     }
 
-    assert {name for name, ways in found.items() if ways} == set(MAY_GO_THEM)
+    assert {name for name, ways in found.items() if ways} == set(ALLOWED_MODULES)
 
 
 class TestWriting:
