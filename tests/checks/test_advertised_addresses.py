@@ -91,7 +91,7 @@ def test_one_file(settings: dict[str, str], said: str) -> None:
     assert (problem(node) == "") is (said == "")
 
 
-def test_before_3_0_a_host_has_a_key_of_its_own() -> None:
+def test_host_has_a_separate_key_before_3_0() -> None:
     node = kafka(version="2.8", zookeeper__connect="zk:2181", advertised__host__name="localhost")
     cluster(node)
     assert "local-only" in problem(node)
@@ -135,7 +135,7 @@ def test_a_broker_on_localhost_needs_a_published_port() -> None:
     assert "port-not-published" not in problem(shared)
 
 
-def test_an_address_of_the_host_needs_a_port_that_is_open_there() -> None:
+def test_host_address_requires_a_published_port() -> None:
     node = in_container("kafka", "A://:1", "A://192.168.1.20:1", ports=((1, 1),))
     assert node.container
     own = replace(node.container.ports[0], host_ip=known("127.0.0.1", HERE))
@@ -228,7 +228,7 @@ def test_neighbours_are_sent_to_themselves(address: str, network: str, lost: boo
         ("8.8.8.8:9092", ((19092, 9092),), False),
     ],
 )
-def test_another_port_than_the_published_one(
+def test_advertised_port_differs_from_published_port(
     advertised: str, ports: tuple[tuple[int, int], ...], wrong: bool
 ) -> None:
     node = in_container("kafka", "A://:9092", f"A://{advertised}", ports)
@@ -265,7 +265,7 @@ def test_the_brokers_own_listener_by_its_name(called: str, is_theirs: bool) -> N
 
 
 @pytest.mark.parametrize("own", ["BROKERS", "INTERNAL"])
-def test_brokers_that_meet_on_loopback_have_their_clients_there_too(own: str) -> None:
+def test_loopback_brokers_imply_local_clients(own: str) -> None:
     settings = {
         "process.roles": written("broker"),
         "listeners": written(f"CLIENTS://127.0.0.1:9092,{own}://127.0.0.1:9093"),

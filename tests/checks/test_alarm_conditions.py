@@ -52,11 +52,11 @@ def test_an_alarm_has_to_be_able_to_fire(
     assert found == problem.split()
 
 
-def test_more_datapoints_than_periods_never_come() -> None:
+def test_alarm_with_more_datapoints_than_periods_never_fires() -> None:
     terms = {"evaluation_periods": known(3, HERE), "datapoints": known(5, HERE)}
     assert alert_condition(alarm("MaxOffsetLag", **terms)).codes == ["datapoints-exceed-periods"]
 
 
-def test_a_threshold_that_is_not_known_leaves_it_open() -> None:
+def test_unknown_threshold_is_undecided() -> None:
     terms = {"comparison": known("gt", HERE), "threshold": unknown("var.limit", HERE)}
     assert alert_condition(alarm("OfflinePartitionsCount", **terms)).unknown

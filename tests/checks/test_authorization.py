@@ -82,7 +82,7 @@ def test_detects_where_required_client_certificates_apply(
     assert ignores_client_auth(broker(listeners=names, **settings)).data is ignored
 
 
-def test_a_cluster_authorizes_where_one_of_its_nodes_does() -> None:
+def test_one_node_with_authorizer_enables_authorization() -> None:
     assert is_authorizing(cluster(broker(), guarded())).data is True
     assert is_authorizing(cluster(broker(), zookeeper())).data is False
     assert is_authorizing(cluster(broker(authorizer__class__name="${A}"))).is_unknown

@@ -104,7 +104,7 @@ class TestPartitions:
         assert affecting(LAGS, down=(3,)) == []
         assert affecting(REFUSES, down=(2, 3)) == ["refusing"]
 
-    def test_a_disk_that_is_gone_excuses_them_too(self) -> None:
+    def test_offline_disk_explains_missing_replicas(self) -> None:
         assert affecting(LAGS._replace(offline=(3,))) == []
 
     def test_replicas_being_added_are_not_expected_in_sync(self) -> None:
@@ -131,7 +131,7 @@ class TestPartitions:
 
 
 class TestRacks:
-    def test_replicas_that_share_a_rack_though_there_is_another(self) -> None:
+    def test_replicas_share_a_rack_despite_an_unused_rack(self) -> None:
         topic = orders(WELL, Partition(1, 1, (1, 4, 2), (1, 4, 2)))
 
         assert partition_state.partitions_sharing_racks(topic).data == (1,)

@@ -25,7 +25,7 @@ def values_by_broker(mismatch: ConfigMismatch) -> list[tuple[str, ...]]:
     return [(value, *(node.name for node in nodes)) for value, nodes in mismatch.sides]
 
 
-def test_the_fewest_come_first() -> None:
+def test_minority_values_are_listed_first() -> None:
     two, one = {"min__insync__replicas": "2"}, {"min__insync__replicas": "1"}
     [found] = config_mismatches(of(two, one, two))
     assert values_by_broker(found) == [("1", "kafka-2"), ("2", "kafka-1", "kafka-3")]
@@ -33,7 +33,7 @@ def test_the_fewest_come_first() -> None:
     assert config_drift(found).problems[0].values["value"] == "1"
 
 
-def test_a_default_is_a_side_too() -> None:
+def test_default_value_counts_as_a_variant() -> None:
     [found] = config_mismatches(of({"message__max__bytes": "4000000"}, {}))
     assert values_by_broker(found) == [("4000000", "kafka-1"), ("1048588", "kafka-2")]
 

@@ -66,7 +66,7 @@ def only(repository: str, name: str, text: str = "2", **others: str) -> Environm
         (WURSTMEISTER, "KAFKA_CFG_NUM_PARTITIONS", "KAFKA_NUM_PARTITIONS"),
     ],
 )
-def test_a_variable_that_sets_nothing_and_the_one_that_does(
+def test_ineffective_variable_suggests_its_replacement(
     repository: str, name: str, right: str
 ) -> None:
     variable = only(repository, name)
@@ -180,7 +180,7 @@ def beside_a_file(file: dict[str, str], **variables: str) -> list[CheckResult]:
     ]
 
 
-def test_a_mounted_file_beats_variables_that_say_something_else() -> None:
+def test_mounted_file_overrides_conflicting_variables() -> None:
     found = beside_a_file(
         {"num.partitions": "3"},
         KAFKA_CFG_NUM_PARTITIONS="3",

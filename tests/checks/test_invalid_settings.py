@@ -39,7 +39,7 @@ def setting(version: str = "4.1", partial: str = "", **settings: str) -> Setting
     return Setting(key, made.settings[key].origins[0], node=made, value=made.settings[key])
 
 
-class TestWhichSettings:
+class TestSettingSelection:
     def test_valid_settings_are_skipped(self) -> None:
         plain = {"num__partitions": "3", "log__retention__hours": "168", "broker__rack": "a"}
         assert invalid_settings(node(**plain)) == ()
@@ -144,7 +144,7 @@ class TestDeprecatedKeys:
     def test_gone_ones_are_another_rules(self) -> None:
         assert deprecated_key(setting("4.1", log__message__format__version="3.0")) == CheckResult()
 
-    def test_of_an_unknown_version(self) -> None:
+    def test_deprecated_key_with_unknown_version(self) -> None:
         said = deprecated_key(setting("", advertised__host__name="k1"))
         assert (said.problems[0].values["since"], said.problems[0].values["removed"]) == (
             "0.10",
@@ -153,7 +153,7 @@ class TestDeprecatedKeys:
         assert deprecated_key(setting("", log__cleaner__enable="true")).unknown
 
 
-class TestKeysThatNobodyHas:
+class TestUnknownKeys:
     def test_a_slip_of_the_pen(self) -> None:
         slip = setting(min__insync__replica="2")
         assert is_unknown_key(slip)
@@ -172,7 +172,7 @@ class TestKeysThatNobodyHas:
     @pytest.mark.parametrize(
         "key", ["confluent__license", "retention__ms", "zk__connect", "cfg__listeners"]
     )
-    def test_others_speak_of_it(self, key: str) -> None:
+    def test_key_referenced_by_other_settings(self, key: str) -> None:
         assert not is_unknown_key(setting(**{key: "x"}))
 
     def test_a_plug_in_may_read_it(self) -> None:
@@ -227,7 +227,7 @@ class TestValues:
         assert invalid_value(setting("", log__segment__bytes="1000")).unknown
         assert invalid_value(setting("", log__segment__bytes="10")).codes
 
-    def test_of_listeners_that_there_are(self) -> None:
+    def test_values_for_existing_listeners(self) -> None:
         key = "listener__name__internal__ssl__client__auth"
         there = setting(**{key: "yes"}, listeners="INTERNAL://:9092")
         assert invalid_value(there).codes

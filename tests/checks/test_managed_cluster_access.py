@@ -103,7 +103,7 @@ class TestFirewalls:
         ("zookeeper", "is_open"),
         [(known(True), True), (known(False), False), (absent(), False)],
     )
-    def test_zookeepers_ports_matter_where_it_stands_behind_them(
+    def test_zookeeper_ports_matter_only_with_zookeeper(
         self, zookeeper: Value[bool], is_open: bool
     ) -> None:
         rule = Ingress(
@@ -142,7 +142,7 @@ class TestSecrets:
         problem = scram_secret(self.secret(known("app"), unknown("var.key")))
         assert problem.codes == ["name-prefix-missing"]
 
-    def test_no_key_of_ones_own(self) -> None:
+    def test_missing_customer_managed_key(self) -> None:
         assert scram_secret(self.secret(unknown("var.name"), absent())).codes == ["default-kms-key"]
 
     def test_independent_problems_are_all_reported(self) -> None:

@@ -46,7 +46,7 @@ def test_a_truststore_has_to_be_there(path: str, mount: str, fault: str) -> None
     assert [(problem.code, problem.item) for problem in found] == ([(fault, path)] if fault else [])
 
 
-def test_images_of_ones_own_may_have_the_truststore() -> None:
+def test_custom_image_may_contain_the_truststore() -> None:
     assert not list(client_settings(container("example/orders:1.0", {STORE: "/certs/trust.jks"})))
 
 

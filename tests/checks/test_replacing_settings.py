@@ -55,7 +55,7 @@ def test_value_that_does_not_fit_stays_for_people() -> None:
     assert removable_key(one).is_absent
 
 
-def test_setting_goes_where_its_replacement_is_written() -> None:
+def test_setting_is_removed_when_replacement_is_set() -> None:
     one = setting("4.1", min__insync__replica="2", min__insync__replicas="2")
     assert not replacing_keys(one).is_known
     assert removable_key(one).data == "min.insync.replica"

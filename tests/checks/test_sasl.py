@@ -62,7 +62,7 @@ def only(node: Node) -> Listener:
         (f'{PLAIN} username="a" password="${{file:/x:y}}" user_a="${{file:/x:y}}";', True),
     ],
 )
-def test_users_of_plain_may_stand_in_the_jaas_configuration(jaas: str, listed: bool) -> None:
+def test_plain_users_can_be_defined_in_jaas_config(jaas: str, listed: bool) -> None:
     node = broker(**{f"{PREFIX}.plain.sasl.jaas.config": jaas})
     assert lists_users_in_jaas(only(node)).data is listed
 
@@ -171,7 +171,7 @@ def test_tokens_are_verified_by_a_handler(settings: dict[str, str], trusting: bo
         ("4.0", (f"-D{URLS}=https://idp/jwks",), False),
     ],
 )
-def test_kafka_4_asks_no_url_that_is_not_allowed(
+def test_kafka_4_rejects_urls_outside_allowlist(
     version: str, options: tuple[str, ...], refused: bool
 ) -> None:
     settings = {HANDLER: VALIDATOR, "sasl.oauthbearer.jwks.endpoint.url": "https://idp/jwks"}

@@ -112,7 +112,7 @@ def test_a_task_and_its_volume(constraints: tuple[str, ...], loose: bool) -> Non
     assert (unpinned_volume(placed).codes == ["not-pinned"]) is loose
 
 
-def test_a_label_that_several_ask_for_keeps_none_in_place() -> None:
+def test_shared_label_does_not_pin_a_service() -> None:
     label = (known("node.labels.kafka == true", HERE),)
     one = broker(DATA, name="a", constraints=label)
     two = broker(DATA, name="b", constraints=(known("node.labels.kafka==true", HERE),))

@@ -80,13 +80,15 @@ def notices_of(*paths: str) -> list[tuple[str, str]]:
     return [(notice.path, notice.message) for notice in notices]
 
 
-class TestWhichClustersAreJudged:
-    def test_all_that_stand_in_a_named_folder(self, tree: Tree, two: tuple[Source, Source]) -> None:
+class TestClusterSelection:
+    def test_audits_all_clusters_in_a_directory(
+        self, tree: Tree, two: tuple[Source, Source]
+    ) -> None:
         tree({"b.outer": "", "in/a.inner": ""})
 
         assert clusters_of(".") == [("b.outer",), ("in/a.inner",)]
 
-    def test_of_a_named_file_but_not_of_the_files_beside_it(
+    def test_audits_explicit_file_but_not_siblings(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "", "b.outer": "", "c.inner": ""})
@@ -109,7 +111,7 @@ class TestWhichClustersAreJudged:
 
         assert clusters_of("kafka.env") == [("a.outer",)]
 
-    def test_whole_where_it_stands_in_several_files_beside_each_other(self, tree: Tree) -> None:
+    def test_audits_whole_cluster_across_sibling_files(self, tree: Tree) -> None:
         voters = ",".join(f"{number}@kafka{number}:9093" for number in (1, 2, 3))
         tree(
             {
@@ -135,23 +137,21 @@ class TestWhichClustersAreJudged:
         assert clusters_of("b.env") == []
 
 
-class TestFilesThatArePartsOfOthers:
-    def test_are_not_judged_again_by_their_own_source(
+class TestIncludedFiles:
+    def test_included_files_are_not_audited_twice(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "use server.inner", "server.inner": "", "other.inner": ""})
 
         assert clusters_of(".") == [("a.outer", "server.inner"), ("other.inner",)]
 
-    def test_are_read_without_by_their_own_source(
-        self, tree: Tree, two: tuple[Source, Source]
-    ) -> None:
+    def test_reader_excludes_consumed_files(self, tree: Tree, two: tuple[Source, Source]) -> None:
         tree({"a.outer": "use server.inner", "server.inner": "say once", "other.inner": ""})
 
         assert notices_of(".") == []
         assert two[1].given[-1] == [("other.inner", True)]
 
-    def test_are_judged_as_these_parts_though_they_alone_are_named(
+    def test_explicit_fragment_is_audited_within_its_includer(
         self, tree: Tree, two: tuple[Source, Source]
     ) -> None:
         tree({"a.outer": "use conf/server.inner", "b.outer": "", "conf/server.inner": ""})
@@ -175,9 +175,7 @@ class TestFilesThatArePartsOfOthers:
 
 
 class TestNotices:
-    def test_about_files_beside_are_nobodys_concern(
-        self, tree: Tree, two: tuple[Source, Source]
-    ) -> None:
+    def test_sibling_file_notices_are_omitted(self, tree: Tree, two: tuple[Source, Source]) -> None:
         tree({"a.outer": "say A", "b.outer": "say B"})
 
         assert notices_of("a.outer") == [("a.outer", "A")]
@@ -224,9 +222,7 @@ class TestStandardInput:
         with pytest.raises(UsageError, match="needs a file name"):
             read_clusters(["-"], options)
 
-    def test_is_not_judged_where_it_is_not_named(
-        self, tree: Tree, two: tuple[Source, Source]
-    ) -> None:
+    def test_stdin_is_audited_only_on_request(self, tree: Tree, two: tuple[Source, Source]) -> None:
         tree({})
 
         clusters, _, _ = read_clusters(["."], Options(stdin=b"", stdin_filename="a.outer"))
@@ -255,7 +251,7 @@ class TestReport:
 
         assert report.texts == {"conf/server.properties": BROKER}
 
-    def test_of_nothing_is_empty_without_a_word_and_incomplete(self, tree: Tree) -> None:
+    def test_empty_input_gives_empty_incomplete_report(self, tree: Tree) -> None:
         tree({"notes.txt": "no brokers here"})
 
         report = audit_paths(["."], Options())
@@ -263,7 +259,7 @@ class TestReport:
         assert (report.clusters, report.findings, report.notices) == ((), (), [])
         assert report.incomplete
 
-    def test_is_incomplete_where_a_kafka_file_cannot_be_read(self, tree: Tree) -> None:
+    def test_unreadable_kafka_file_makes_report_incomplete(self, tree: Tree) -> None:
         here = tree({"conf/server.properties": BROKER})
         (here / "kafka-compose.yaml").write_bytes(b"services:\n  kafka: {image: kafka}\x00\x01")
 
@@ -272,7 +268,7 @@ class TestReport:
         assert report.clusters
         assert report.incomplete
 
-    def test_is_the_same_every_time(self, tree: Tree) -> None:
+    def test_report_is_deterministic(self, tree: Tree) -> None:
         tree({f"{name}/server.properties": BROKER for name in ("b", "a", "c")})
 
         first, second = (audit_paths(["."], Options()) for _ in range(2))

@@ -58,7 +58,7 @@ class TestBugs:
         run(["check"])
         assert "hunter2" not in capsys.readouterr().err
 
-    def test_the_traceback_is_there_for_those_who_ask(
+    def test_traceback_is_available_on_request(
         self, bug: None, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setenv("KAFKALINT_DEBUG", "1")

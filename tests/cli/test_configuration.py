@@ -219,7 +219,7 @@ class TestKeys:
 class TestPrecedence:
     """The command line wins over the environment, and that over the file."""
 
-    def test_of_fail_on(self, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_fail_on_precedence(self, tree: Tree, monkeypatch: pytest.MonkeyPatch) -> None:
         tree({**FILE, ".kafkalint.yaml": f"fail-on: never\nselect: [{RULE}]\n"})
         assert run(["check"]) == 0
         monkeypatch.setenv("KAFKALINT_FAIL_ON", "high")

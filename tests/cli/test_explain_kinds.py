@@ -28,7 +28,7 @@ def test_kind_page_shows_description_and_fields(capsys: pytest.CaptureFixture[st
     assert ["node", "Node"] in [line.split() for line in fields]
 
 
-def test_a_fact_says_its_type_and_its_meaning(capsys: pytest.CaptureFixture[str]) -> None:
+def test_fact_shows_type_and_description(capsys: pytest.CaptureFixture[str]) -> None:
     page = explained("listener", capsys)
     derived = page[page.index("Derived fields") :]
     (fact,) = [line for line in derived if line.startswith("  has_truststore ")]

@@ -93,7 +93,7 @@ class TestDefinitions:
         assert row(page("broker.rack"), "default") == "none"
         assert row(page("super.users"), "default") in ("none", "empty")
 
-    def test_a_secret_is_called_one(self) -> None:
+    def test_secret_setting_is_labelled(self) -> None:
         assert row(page("ssl.keystore.password"), "secret").startswith("yes")
         assert "secret  " not in page("ssl.keystore.location")
 
@@ -122,7 +122,7 @@ class TestVersions:
         assert f"Kafka {versions.NEWEST}" in page("min.insync.replicas")
         assert "· Kafka 3.9\n" in page("zookeeper.connect")
 
-    def test_the_default_of_the_version_that_was_asked_for(self) -> None:
+    def test_shows_default_of_requested_version(self) -> None:
         assert row(page("acks", "2.8"), "default") == "1"
         assert row(page("acks", "3.0"), "default") == "all"
 
@@ -288,7 +288,7 @@ class TestCommand:
         assert status == 0
         assert "setting of producers · Kafka 2.8" in told
 
-    def test_a_rule_of_that_name_comes_first(self, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_rule_name_takes_precedence(self, capsys: pytest.CaptureFixture[str]) -> None:
         status, told = self.said(capsys, "min-isr-too-low", "--kafka-version", "4.1")
         assert status == 0
         assert told.startswith("min-isr-too-low  durability")
@@ -317,12 +317,12 @@ class TestCommand:
             assert status == 2, name
             assert "Traceback" not in told
 
-    def test_whose_it_is(self, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_foreign_key_shows_its_owner(self, capsys: pytest.CaptureFixture[str]) -> None:
         _, told = self.said(capsys, "confluent.balancer.enable")
         assert "Apache Kafka has no setting 'confluent.balancer.enable'" in told
         assert "belong to Confluent Platform" in told
 
-    def test_a_version_there_is_not(self, capsys: pytest.CaptureFixture[str]) -> None:
+    def test_nonexistent_version_is_rejected(self, capsys: pytest.CaptureFixture[str]) -> None:
         status, told = self.said(capsys, "acks", "--kafka-version", "9.9")
         assert status == 2
         assert "not a known Apache Kafka version" in told

@@ -30,7 +30,7 @@ def test_sample_directory_produces_one_finding(sample: str) -> None:
     assert rules(".") == {"sample-config-unchanged"}
 
 
-def test_sample_that_is_asked_for_by_name_is_judged_in_detail(sample: str) -> None:
+def test_explicit_sample_file_is_audited_in_detail(sample: str) -> None:
     found = rules("kafka/config/controller.properties")
     assert "log-dirs-in-tmp" in found
     assert "sample-config-unchanged" not in found

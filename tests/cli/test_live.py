@@ -124,7 +124,7 @@ def test_unreachable_cluster_reports_cause_and_hint(live: type[Told]) -> None:
     assert "spelling" in told.err
 
 
-def test_programs_get_a_report_of_it_too(live: type[Told]) -> None:
+def test_machine_readable_report_is_also_written(live: type[Told]) -> None:
     told = live(
         "--bootstrap", "kafka.invalid:9092", "--format", "json", "--format", "sarif=a.sarif"
     )

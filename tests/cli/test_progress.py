@@ -26,7 +26,7 @@ def watch(
     return stream
 
 
-def test_a_line_takes_the_place_of_the_one_before_and_goes_away(
+def test_progress_line_is_overwritten_and_cleared(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     terminal = watch(monkeypatch)

@@ -48,7 +48,7 @@ def test_a_missing_file_is_wrong_use(tmp_path: Path) -> None:
         var_files.read([str(tmp_path / "missing.tfvars")])
 
 
-def test_of_the_environment_only_terraforms_variables_are_taken(
+def test_only_terraform_environment_variables_are_used(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setenv("TF_VAR_brokers", "3")

@@ -178,9 +178,7 @@ class TestSources:
         run(["check", "--fail-on", "never", "--kafka-version", "4.0"])
         assert "· Kafka 4.0 ·" in capsys.readouterr().out
 
-    def test_a_version_that_there_is_not(
-        self, folder: Path, capsys: pytest.CaptureFixture[str]
-    ) -> None:
+    def test_nonexistent_version(self, folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
         write(folder, server__properties=OWN)
         assert run(["check", "--kafka-version", "9.9"]) == 2
         assert "is not a known Apache Kafka version" in capsys.readouterr().err

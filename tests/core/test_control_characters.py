@@ -197,7 +197,7 @@ def test_mark_without_a_width_puts_no_prompt_at_the_head_of_a_line(mark: str) ->
     assert visible("a\ufe0f 1\ufe0f\u20e3") == "a\\ufe0f 1\ufe0f\u20e3"
 
 
-def test_notice_has_no_lines_of_its_own() -> None:
+def test_notice_cannot_inject_lines() -> None:
     notice = Notice("unreadable", "compose.yml", 2, f"its env file {ADVICE} is missing")
     lines = footer.notices([notice], reporters.PLAIN, Paint(reporters.PLAIN))
     assert not any(line.lstrip().startswith("$") for line in lines)

@@ -58,20 +58,20 @@ class TestChoosing:
         assert name not in {rule.id for rule in catalogue.load(select=[group], ignore=[name])}
         assert len(catalogue.load(ignore=[group])) == len(everything) - len(of_group)
 
-    def test_a_name_that_is_not_there_is_an_error(self) -> None:
+    def test_unknown_selector_is_an_error(self) -> None:
         name = catalogue.load()[0].id
         with pytest.raises(UsageError) as raised:
             catalogue.load(select=[name[:-1]])
         assert raised.value.remedy == f"did you mean '{name}'?"
 
-    def test_finding_one(self) -> None:
+    def test_finds_a_rule_by_name(self) -> None:
         rules = catalogue.load()
         assert catalogue.find(rules[-1].id, rules) is rules[-1]
         assert catalogue.find("no-such-rule", rules) is None
 
 
 class TestUserRules:
-    def test_are_loaded_beside_the_built_in_ones(self, tmp_path: Path) -> None:
+    def test_custom_rules_load_with_built_in_rules(self, tmp_path: Path) -> None:
         folder = save(tmp_path / "house")
         rule = catalogue.find("topic-unnamed", catalogue.load([folder]))
         assert rule is not None
@@ -92,7 +92,7 @@ class TestUserRules:
         (rule,) = catalogue.user_rules(str(tmp_path / "house"), {})
         assert rule.group == "names"
 
-    def test_keys_may_stand_in_any_order(self, tmp_path: Path) -> None:
+    def test_key_order_is_irrelevant(self, tmp_path: Path) -> None:
         lines = RULE.replace("severity: {production: low, test: low, development: off}\n", "")
         late = lines + "severity: {production: high, test: low, development: off}\n"
         (rule,) = catalogue.user_rules(save(tmp_path / "house", late), {})

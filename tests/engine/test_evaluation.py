@@ -208,7 +208,7 @@ class TestLocations:
         (finding,) = judge(rule("false"), of=ORDERS).findings
         assert finding.locations == (at(1),)
 
-    def test_a_default_says_where_it_comes_from(self) -> None:
+    def test_default_reports_its_origin(self) -> None:
         defaulted = Value(1, (at(1),), Provenance.KAFKA, "Kafka 4.1 defaults to num.partitions=1")
         (finding,) = judge(rule(), of=cluster(topic("orders", defaulted))).findings
         assert (
@@ -254,7 +254,7 @@ class TestOneFindingForOnePlace:
         assert finding.message == '"orders", "bills", "returns" have 3 partitions'
         assert finding.locations == (at(5), at(10), at(20), at(30))
 
-    def test_undecided_ones_too(self) -> None:
+    def test_undecided_checks_are_merged_by_location(self) -> None:
         open_ones = cluster(*(topic(name, unknown("${P}", at(5))) for name in ("a", "b")))
         (undecided,) = judge(rule(), of=open_ones).undecided
         assert undecided.subject == "topics a, b"
@@ -275,7 +275,7 @@ class TestYielding:
             "topic.partitions > 9", "below-ten", message="{topic.name} small", yields_to=f"[{to}]"
         )
 
-    def test_silent_where_the_other_speaks_of_the_same_subject(self) -> None:
+    def test_rule_yields_to_finding_on_same_subject(self) -> None:
         both = cluster(topic("orders", written(3, 5)), topic("bills", written(7, 6)))
         findings = judge(self.yielding("too-few-partitions"), rule(), of=both).findings
         assert [(finding.rule.id, finding.subject) for finding in findings] == [
@@ -305,7 +305,7 @@ class TestYielding:
         findings = judge(self.yielding("few-topics"), whole, of=ORDERS).findings
         assert [finding.rule.id for finding in findings] == ["few-topics"]
 
-    def test_a_suppressed_finding_has_spoken(self) -> None:
+    def test_rule_yields_to_suppressed_finding(self) -> None:
         texts = {FILE: "# kafkalint: ignore-file[too-few-partitions] measured"}
         findings = judge(
             self.yielding("too-few-partitions"), rule(), of=ORDERS, texts=texts
@@ -326,7 +326,7 @@ class TestFingerprints:
         bills = judge(rule(), of=cluster(topic("bills", written(3, 5)))).findings[0]
         assert self.one(5).fingerprint != bills.fingerprint
 
-    def test_of_a_group_do_not_depend_on_its_order(self) -> None:
+    def test_group_fingerprint_is_order_independent(self) -> None:
         pair = [topic("orders", written(3, 5)), topic("bills", written(3, 5))]
         one, other = (judge(rule(), of=cluster(*each)) for each in (pair, pair[::-1]))
         assert one.findings[0].fingerprint == other.findings[0].fingerprint

@@ -90,7 +90,7 @@ def test_setting_that_needs_a_restart_is_left_to_people() -> None:
 
 
 @pytest.mark.parametrize(("key", "value"), [("unclean.leader.election.enable", "true")])
-def test_topic_that_says_it_itself_gets_a_command_of_its_own(key: str, value: str) -> None:
+def test_topic_override_gets_a_separate_command(key: str, value: str) -> None:
     said = {"name": key, "value": value, "source": "DYNAMIC_TOPIC_CONFIG"}
     config = {"value": value, "source": "DYNAMIC_TOPIC_CONFIG", "synonyms": [said]}
     topics = [{"name": "orders", "configs": {key: config}, "partitions": []}]
@@ -205,7 +205,7 @@ def test_group_name_is_quoted_for_the_shell() -> None:
 @pytest.mark.parametrize(
     "name", ["a\\'\";echo b;#", "a\\\\b", "a\\", "a\\.b", "=ls", "%self", "$(id)"]
 )
-def test_each_shell_gives_a_tool_the_name_as_it_is(shell: str, name: str) -> None:
+def test_quoted_name_survives_every_shell(shell: str, name: str) -> None:
     if shutil.which(shell) is None:
         pytest.skip(f"{shell} is not installed")
     offsets = [{"topic": "orders", "partition": 0, "committed": 0, "end": 500, "lag": 500}]

@@ -116,7 +116,7 @@ def test_value_stays_where_more_depends_on_it_than_kafka(
     assert bool(fix({"compose.yml": text + rest}, WANTS_ISR, SET_ISR)) is is_edited
 
 
-def test_setting_of_all_brokers_goes_where_they_share_their_settings(fix: Fix) -> None:
+def test_cluster_wide_setting_is_added_to_shared_block(fix: Fix) -> None:
     text = TWO_BROKERS.replace("      KAFKA_BROKER_ID: 1\n", "").replace(
         "      KAFKA_BROKER_ID: 2\n", ""
     )
@@ -203,9 +203,7 @@ spec: {replicas: 3, roles: [broker, controller]}
         ("26.0.0", "  extraConfig: |\n    min.insync.replicas=2"),
     ],
 )
-def test_first_setting_of_a_chart_stands_in_the_block_of_its_version(
-    fix: Fix, chart: str, block: str
-) -> None:
+def test_first_chart_setting_uses_version_specific_block(fix: Fix, chart: str, block: str) -> None:
     dependency = f"{{name: kafka, version: {chart}, repository: oci://example.com/bitnamicharts}}"
     files = {
         "Chart.yaml": f"apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{dependency}]\n",
@@ -256,7 +254,7 @@ def test_variable_of_a_pod_is_an_element_with_name_and_value(
     assert fix({"kafka.yaml": text}, WANTS_ISR, SET_ISR) == {"kafka.yaml": added}
 
 
-def test_variable_of_a_pod_goes_with_its_name(fix: Fix) -> None:
+def test_pod_variable_is_removed_with_its_name(fix: Fix) -> None:
     text = POD.replace("VARIABLE", '- name: KAFKA_NUM_PARTITIONS\n              value: "3"')
 
     changed = fix(
@@ -381,7 +379,7 @@ resources:
         ),
     ],
 )
-def test_argument_comes_with_its_blocks_in_the_language_of_the_file(
+def test_argument_is_added_with_parent_blocks_in_file_syntax(
     fix: Fix, path: str, text: str, lines: str
 ) -> None:
     change = "  argument: {open_monitoring.prometheus.jmx_exporter.enabled_in_broker: true}"

@@ -101,7 +101,7 @@ def test_startup_failure_includes_kafka_output(newest: Kafka, tmp_path: Path) ->
         pytest.fail("it came up")
 
 
-def test_a_jvm_that_says_nothing_is_ended(newest: Kafka, tmp_path: Path) -> None:
+def test_unresponsive_jvm_is_terminated(newest: Kafka, tmp_path: Path) -> None:
     host = Host(newest, tmp_path / "log")
     with pytest.raises(HostError, match="no answer within"):
         host.answer(seconds=0.1)

@@ -227,7 +227,7 @@ def judge_lot(bench: Bench, seed: int, folder: Path) -> None:
 
 
 @pytest.mark.parametrize("name", names("kraft"))
-def test_kraft_as_written_by_hand(kraft: Bench, name: str, tmp_path: Path) -> None:
+def test_handwritten_kraft_config_matches_broker(kraft: Bench, name: str, tmp_path: Path) -> None:
     judge_file(kraft, name, tmp_path)
 
 
@@ -237,7 +237,9 @@ def test_kraft_drawn_by_lot(kraft: Bench, seed: int, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", names("zookeeper"))
-def test_zookeeper_as_written_by_hand(with_zookeeper: Bench, name: str, tmp_path: Path) -> None:
+def test_handwritten_zookeeper_mode_config_matches_broker(
+    with_zookeeper: Bench, name: str, tmp_path: Path
+) -> None:
     judge_file(with_zookeeper, name, tmp_path)
 
 

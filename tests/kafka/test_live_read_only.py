@@ -96,7 +96,7 @@ def audit(
     )
 
 
-def test_brokers_are_asked_and_nothing_else(logged: Secured, tmp_path: Path) -> None:
+def test_audit_sends_only_read_requests(logged: Secured, tmp_path: Path) -> None:
     before = len(log_of(logged))
 
     done = audit(logged.operator, tmp_path)  # whom nobody else uses

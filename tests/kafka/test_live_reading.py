@@ -111,7 +111,7 @@ class TestThreeRacks:
             }
             assert read == seen
 
-    def test_synonyms_say_where_a_setting_could_come_from(self, snapshot: Snapshot) -> None:
+    def test_synonyms_list_setting_sources(self, snapshot: Snapshot) -> None:
         assert snapshot.brokers is not None
         configs = snapshot.brokers[0].configs
         assert configs is not None

@@ -30,7 +30,7 @@ EXPECTED = {
 }
 
 
-def test_records_that_go_too_early_or_never_are_found(newest: Kafka, tmp_path: Path) -> None:
+def test_premature_and_missing_expiry_are_reported(newest: Kafka, tmp_path: Path) -> None:
     with shapes.one_node(newest, tmp_path, SETTINGS) as cluster:
         short = {"segment.bytes": str(MEBIBYTE), "retention.bytes": str(2 * MEBIBYTE)}
         anytime = {"message.timestamp.after.max.ms": str(2**63 - 1)}

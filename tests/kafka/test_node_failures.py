@@ -354,9 +354,7 @@ def numbers(model: Model, name: str) -> tuple[int, int]:
 
 @pytest.mark.parametrize("name", NAMES)
 class TestEachTopic:
-    def test_its_replicas_are_as_many_as_predicted(
-        self, story: Story, model: Model, name: str
-    ) -> None:
+    def test_replica_count_matches_prediction(self, story: Story, model: Model, name: str) -> None:
         rf, _ = numbers(model, name)
         assert {len(story.placement[key]) for key in story.placement if key[0] == name} == {rf}
 
@@ -422,7 +420,7 @@ LOST = [("broker", "6", "without_a_broker"), ("rack", "c", "without_a_rack")]
 
 
 @pytest.mark.parametrize(("kind", "name", "loss"), LOST, ids=["a broker", "a rack"])
-class TestWhatARunningClusterForetells:
+class TestLivePredictions:
     def test_predicts_number_of_affected_partitions(
         self, story: Story, kind: str, name: str, loss: str
     ) -> None:

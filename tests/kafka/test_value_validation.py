@@ -110,7 +110,7 @@ def test_values_together(inquiry: Inquiry, say: Say) -> None:
     assert inquiry.wrong == []
 
 
-def test_a_setting_that_is_not_there_is_passed_over(inquiry: Inquiry, say: Say) -> None:
+def test_nonexistent_setting_is_ignored(inquiry: Inquiry, say: Say) -> None:
     release = inquiry.kafka.release
     missing = [
         key for key in settings.keys("broker") if settings.definition(key, release.minor) is None

@@ -80,7 +80,7 @@ CHANGES = [
 
 
 @pytest.mark.parametrize(("key", "scope", "before", "old", "after", "new"), CHANGES)
-def test_defaults_changed_when_kafka_says_they_did(
+def test_default_changes_match_kafka_releases(
     key: str, scope: str, before: str, old: object, after: str, new: object
 ) -> None:
     assert default_at(key, before, scope) == old
@@ -152,7 +152,7 @@ def test_settings_still_there_were_not_removed() -> None:
     assert settings.removed_in("no.such.key") == ""
 
 
-def test_settings_say_which_version_brought_them() -> None:
+def test_settings_record_their_first_version() -> None:
     assert settings.since("process.roles") == "2.8"
     assert settings.since("early.start.listeners") == "3.3"
     assert settings.since("controller.quorum.bootstrap.servers") == "3.8"
@@ -259,7 +259,7 @@ def test_versions_beyond_our_data_take_the_nearest(version: str) -> None:
 # ---- defaults
 
 
-def test_a_default_says_which_kafka_it_comes_from() -> None:
+def test_default_records_its_kafka_version() -> None:
     value = settings.default("min.insync.replicas", kafka("4.1.1"))
     assert (value.data, value.provenance) == (1, Provenance.KAFKA)
     assert value.reason == "Kafka 4.1 defaults to min.insync.replicas=1"
@@ -288,7 +288,7 @@ def test_an_unknown_version_leaves_a_default_unknown_where_versions_differ() -> 
         ("log.message.downconversion.enable", True),  # until 3.9
     ],
 )
-def test_versions_without_a_setting_have_no_say_in_its_default(key: str, data: bool) -> None:
+def test_versions_without_setting_do_not_affect_its_default(key: str, data: bool) -> None:
     value = settings.default(key, absent())
     assert (value.data, value.provenance) == (data, Provenance.KAFKA)
 
@@ -358,7 +358,7 @@ def test_synonyms_name_settings_that_exist() -> None:
 # ---- loading
 
 
-def test_only_the_scope_asked_for_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_requested_scope_is_loaded(monkeypatch: pytest.MonkeyPatch) -> None:
     opened: list[str] = []
 
     def noting(*below: str) -> bytes:

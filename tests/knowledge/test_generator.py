@@ -91,7 +91,7 @@ def test_settings_beyond_every_config_def_are_added_and_never_go_away(
     }
 
 
-def test_validators_that_only_name_their_class_say_nothing(generator: ModuleType) -> None:
+def test_validators_without_description_are_ignored(generator: ModuleType) -> None:
     assert generator.abridged("kafka.server.KafkaConfig$$anon$1@5e91993f") == ""
     assert generator.abridged("[1,...,100]") == "[1,...,100]"
     assert generator.abridged("[none, requested, required]") == "[none, requested, required]"

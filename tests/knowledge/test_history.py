@@ -27,7 +27,7 @@ def test_current_setting_has_no_history_entry() -> None:
     assert history.advice("min.insync.replicas") == history.Advice()
 
 
-def test_settings_that_went_before_there_is_data() -> None:
+def test_settings_removed_before_oldest_known_version() -> None:
     assert history.removed_in("log.cleanup.interval.mins") == "0.8.1"
     assert history.is_ancient("log.cleanup.interval.mins")
     assert not history.is_ancient("advertised.host.name")
@@ -54,7 +54,7 @@ def test_an_entry_is_about_a_setting_that_there_was(scope: str, key: str) -> Non
     assert not (known == [key] and history.advice(key, scope).gone)
 
 
-def test_everything_that_kafka_gave_up_is_spoken_of() -> None:
+def test_every_removed_setting_has_a_history_entry() -> None:
     for key in settings.keys("broker"):
         if history.removed_in(key):
             assert history.advice(key).left_in, key

@@ -61,7 +61,7 @@ def test_topics_have_keys_of_their_own() -> None:
         ("confluentinc", ""),
     ],
 )
-def test_whose_a_key_is(key: str, whose: str) -> None:
+def test_finds_owner_of_a_foreign_key(key: str, whose: str) -> None:
     assert unknown_keys.owner(key).startswith(whose)
     assert bool(unknown_keys.owner(key)) == bool(whose)
 

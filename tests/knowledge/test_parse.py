@@ -64,7 +64,7 @@ def test_text_becomes_the_type_of_its_key(key: str, text: str, data: object) -> 
         ("auto.create.topics.enable", "1", "1 is not true or false"),
     ],
 )
-def test_text_of_another_type_is_unknown_and_says_why(key: str, text: str, reason: str) -> None:
+def test_type_mismatch_is_unknown_with_a_reason(key: str, text: str, reason: str) -> None:
     value = read(key, text)
     assert (value.is_unknown, value.reason, value.origins) == (True, reason, (HERE,))
 

@@ -29,7 +29,7 @@ def platform(name: str) -> platforms.Platform:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_each_has_a_date_and_its_sources(name: str) -> None:
+def test_every_platform_has_date_and_sources(name: str) -> None:
     found = platform(name)
     assert len(found.as_of) == len("2026-08")
     assert found.sources

@@ -68,6 +68,6 @@ def test_versions_from_one_on() -> None:
     assert versions.known_from(versions.OLDEST)[0] == "2.8"
 
 
-def test_the_version_before_one() -> None:
+def test_previous_version() -> None:
     assert versions.before("4.0") == "3.9"
     assert versions.before("0.10") == ""

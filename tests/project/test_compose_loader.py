@@ -11,7 +11,7 @@ pytestmark = pytest.mark.conformance
 
 
 @pytest.mark.parametrize(("name", "outcome"), [("CI", pytest.fail), ("NOT_CI", pytest.skip)])
-def test_without_go_it_is_not_run_and_says_why(
+def test_missing_go_skips_with_a_reason(
     name: str, outcome: type, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.delenv("CI", raising=False)

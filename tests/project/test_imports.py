@@ -99,11 +99,11 @@ def test_one_compose_file_needs_click_pyyaml_and_rich_alone(of_one_compose_file:
     assert packages(of_one_compose_file) <= NEEDED_ANYWAY
 
 
-def test_nothing_heavy_of_pythons_own_comes_in(of_one_compose_file: set[str]) -> None:
+def test_heavy_standard_modules_are_not_imported(of_one_compose_file: set[str]) -> None:
     assert of_one_compose_file & HEAVY == set()
 
 
-def test_only_the_report_that_is_asked_for_is_loaded(of_one_compose_file: set[str]) -> None:
+def test_only_requested_reporter_is_imported(of_one_compose_file: set[str]) -> None:
     assert reporters(of_one_compose_file) == {"text"}
 
 

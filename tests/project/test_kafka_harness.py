@@ -66,7 +66,7 @@ def with_java(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_without_maven_they_are_not_run_and_say_why(checkout: Path, with_java: Path) -> None:
+def test_missing_maven_skips_with_a_reason(checkout: Path, with_java: Path) -> None:
     status, told = run(checkout, with_java)
     assert status == 0
     assert "failed" not in told
@@ -74,7 +74,7 @@ def test_without_maven_they_are_not_run_and_say_why(checkout: Path, with_java: P
     assert "3.9.2: not run, because Maven (mvn) is not installed" in told
 
 
-def test_without_a_network_they_are_not_run_and_say_why(checkout: Path, with_java: Path) -> None:
+def test_missing_network_skips_with_a_reason(checkout: Path, with_java: Path) -> None:
     program(with_java / "bin" / "mvn", OFFLINE)
     status, told = run(checkout, with_java)
     assert status == 0

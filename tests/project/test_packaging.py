@@ -90,5 +90,5 @@ def test_wheel_produces_the_same_report(installed: Path, checkout: Path, tmp_pat
     assert there == here
 
 
-def test_its_console_script_runs(installed: Path, tmp_path: Path) -> None:
+def test_console_script_runs(installed: Path, tmp_path: Path) -> None:
     assert run(installed.parent / "kafkalint", "--version", cwd=tmp_path).startswith("kafkalint ")

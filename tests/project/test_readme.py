@@ -93,7 +93,7 @@ def test_files_it_links_to_exist(name: str, checkout: Path) -> None:
 
 
 @pytest.mark.parametrize("marker", ["try it", "test command"])
-def test_its_commands_are_each_one_line(checkout: Path, marker: str) -> None:
+def test_commands_are_single_lines(checkout: Path, marker: str) -> None:
     content = (checkout / "README.md").read_text(encoding="utf-8")
     found = re.search(rf"<!-- {marker} -->\n```sh\n(.*?)```", content, re.S)
     assert found

@@ -79,7 +79,7 @@ def machine(path: str, number: int, connect: str = ZOOKEEPER, **texts: str) -> C
 
 
 class TestComposeFilesForOneMachineEach:
-    def test_of_one_ensemble_are_one_cluster(self) -> None:
+    def test_files_sharing_an_ensemble_are_merged(self) -> None:
         clusters = [machine(f"stack/machine{number}.yml", number) for number in (3, 1, 2)]
 
         (cluster,) = assemble(clusters)
@@ -117,7 +117,7 @@ class TestComposeFilesForOneMachineEach:
 
         assert all(node.host.is_unknown for node in cluster.nodes)
 
-    def test_run_where_swarm_says_if_it_does(self) -> None:
+    def test_swarm_placement_determines_hosts(self) -> None:
         clusters = [
             replace(
                 machine(f"m{n}.yml", n, advertised_listeners=f"PLAINTEXT://host{n}:9092"),
@@ -130,13 +130,13 @@ class TestComposeFilesForOneMachineEach:
 
         assert all(node.host.is_absent for node in cluster.nodes)
 
-    def test_in_folders_beside_each_other_too(self) -> None:
+    def test_files_in_sibling_directories_are_merged(self) -> None:
         assert len(assemble([machine(f"stack/m{n}/compose.yml", n) for n in (1, 2)])) == 1
 
-    def test_further_apart_are_not(self) -> None:
+    def test_distant_files_are_not_merged(self) -> None:
         assert len(assemble([machine(f"site{n}/kafka/compose.yml", n) for n in (1, 2)])) == 2
 
-    def test_nodes_that_are_called_the_same_go_by_their_paths(self) -> None:
+    def test_duplicate_node_names_use_paths(self) -> None:
         clusters = [
             compose(f"m{n}/compose.yml", f"kafka={n}", zookeeper_connect=ZOOKEEPER) for n in (1, 2)
         ]
@@ -205,7 +205,7 @@ class TestComposeFilesForOneMachineEach:
 
         assert len(assemble(clusters)) == 5
 
-    def test_with_a_chroot_of_its_own_each_is_a_cluster_of_its_own(self) -> None:
+    def test_different_chroots_are_separate_clusters(self) -> None:
         clusters = [
             machine(f"{n}.yml", n, f"{ZOOKEEPER}{chroot}")
             for n, chroot in ((1, "/orders"), (2, "/billing"), (3, "/billing/"))
@@ -213,7 +213,7 @@ class TestComposeFilesForOneMachineEach:
 
         assert files_of(*clusters) == [("1.yml",), ("2.yml", "3.yml")]
 
-    def test_each_with_its_own_ensemble_are_apart(self) -> None:
+    def test_different_ensembles_are_separate_clusters(self) -> None:
         texts = {"zookeeper_connect": "zookeeper:2181"}
         clusters = [
             compose("a/compose.yml", "zookeeper", "kafka=1", **texts),
@@ -222,10 +222,10 @@ class TestComposeFilesForOneMachineEach:
 
         assert len(assemble(clusters)) == 2
 
-    def test_whose_brokers_look_for_it_on_their_own_machine_are_apart(self) -> None:
+    def test_localhost_ensembles_are_separate_clusters(self) -> None:
         assert len(assemble([machine(f"{n}.yml", n, "localhost:2181") for n in (1, 2)])) == 2
 
-    def test_are_not_mixed_with_machines_that_are_set_up_otherwise(self) -> None:
+    def test_different_platforms_are_not_merged(self) -> None:
         other = broker("b.properties", zookeeper_connect=ZOOKEEPER, broker_id="2")
 
         assert len(assemble([machine("a.yml", 1), other])) == 2
@@ -239,7 +239,7 @@ def test_property_files_are_left_as_their_source_joined_them() -> None:
     assert assemble(clusters) == tuple(clusters)
 
 
-def test_a_cluster_by_itself_is_left_as_it_is() -> None:
+def test_single_cluster_is_unchanged() -> None:
     cluster = machine("a.yml", 1)
 
     assert assemble([cluster]) == (cluster,)
@@ -345,7 +345,7 @@ def test_merge_keeps_non_node_data() -> None:
 
 
 class TestIds:
-    def test_are_unique_though_two_descriptions_have_the_same(self) -> None:
+    def test_ids_are_unique_despite_duplicate_descriptions(self) -> None:
         clusters = [broker("a.properties") for _ in range(3)]
 
         assert [cluster.id for cluster in assemble(clusters)] == [
@@ -354,7 +354,7 @@ class TestIds:
             "a.properties~3",
         ]
 
-    def test_come_in_order_whatever_order_the_files_were_read_in(self) -> None:
+    def test_id_order_is_independent_of_file_order(self) -> None:
         clusters = [broker(f"{name}.properties") for name in "cab"]
 
         told = [cluster.id for cluster in assemble(clusters)]
@@ -377,7 +377,7 @@ class TestKafkaVersion:
             assert one.version.origins == (origin,)
             assert one.cluster is told
 
-    def test_is_not_the_version_of_zookeeper(self) -> None:
+    def test_kafka_version_does_not_apply_to_zookeeper(self) -> None:
         (told,) = assemble([zookeeper("zoo.cfg")], kafka_version="3.9")
 
         assert told.nodes[0].version.is_absent

@@ -269,7 +269,7 @@ PROPERTY_NAMES = st.sampled_from(
     st.dictionaries(COMPOSE_NAMES, compose_files(), min_size=1, max_size=2),
     st.dictionaries(PROPERTY_NAMES, property_files(), max_size=2),
 )
-def test_whatever_people_write_is_read_the_same_either_way(
+def test_prefilter_does_not_change_results(
     tmp_path_factory: pytest.TempPathFactory,
     composed: dict[str, bytes],
     properties: dict[str, bytes],

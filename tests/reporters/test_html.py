@@ -67,7 +67,7 @@ def test_every_cluster_is_drawn_with_its_findings() -> None:
     assert "orders-2019" not in text
 
 
-def test_brokers_of_a_running_cluster_stand_in_their_zones() -> None:
+def test_live_brokers_are_drawn_in_their_zones() -> None:
     text = Page(running.report()).text
 
     assert "Zone a" in text

@@ -65,7 +65,7 @@ def test_crashed_section_is_omitted_and_reported(
     assert data["notices"][-1]["kind"] == "bug"
 
 
-def test_the_schema_lets_nothing_undocumented_through(validator: Draft202012Validator) -> None:
+def test_schema_rejects_undocumented_fields(validator: Draft202012Validator) -> None:
     for part in ("clusters", "findings", "undecided", "notices"):
         data = written(report())
         data[part][0]["surprise"] = 1
@@ -89,7 +89,7 @@ def test_a_finding_has_its_places_primary_first() -> None:
     assert finding["suppressed"] is None
 
 
-def test_a_suppressed_finding_says_why_and_does_not_count() -> None:
+def test_suppressed_finding_has_reason_and_is_not_counted() -> None:
     data = written(report())
     assert data["findings"][-1]["suppressed"] == "the test suite needs it until March"
     assert data["clusters"][0]["counts"] == {"pass": 1, "fail": 3, "undecided": 1}
@@ -106,7 +106,7 @@ def test_file_level_location_has_null_lines(validator: Draft202012Validator) -> 
     assert list(validator.iter_errors(data)) == []
 
 
-def test_each_place_stands_once() -> None:
+def test_locations_are_deduplicated() -> None:
     orders = cluster(node("kafka1", 2))
     undecided = Undecided(rule("a-rule"), orders, "s", "r", (place(3, 1, 2), place(3, 1, 2)))
     assert len(written(report(undecided=(undecided,)))["undecided"][0]["locations"]) == 1

@@ -241,9 +241,7 @@ def test_a_secret_under_another_key_is_in_no_report(number: int) -> None:
     [("\\n\\ \n", "\\n\\\n"), ("\n", "\\n\\\n"), ("\\n\n", "\\n\n"), ("\n", ""), ("\n", "\n")],
 )
 @pytest.mark.parametrize("kind", ["file", "ConfigMap", "Secret"])
-def test_no_slip_between_the_lines_of_a_private_key_shows_one(
-    first: str, later: str, kind: str
-) -> None:
+def test_malformed_private_key_is_fully_redacted(first: str, later: str, kind: str) -> None:
     body = b64encode(random.Random(1).randbytes(240)).decode()
     lines = [body[at : at + 64] for at in range(0, len(body), 64)]
     key = f"-----BEGIN PRIVATE KEY-----{first}{later.join(lines)}{later}-----END PRIVATE KEY-----"
@@ -305,7 +303,7 @@ def test_a_secret_of_a_service_is_in_no_report(number: int) -> None:
 
 
 @pytest.mark.parametrize("option", ["env_file", "build", "include"])
-def test_the_password_of_a_url_is_hidden_where_a_path_may_stand(option: str) -> None:
+def test_url_password_is_redacted_in_path_positions(option: str) -> None:
     secret = password(random.Random(option))
     url = f"https://oauth2:{secret}@git.example/kafka.git"
     line = f"include: [{url}]\n" if option == "include" else f"    {option}: {url}\n"
@@ -506,7 +504,7 @@ def test_a_long_value_is_soon_seen_to_be_no_secret() -> None:
     assert spent.seconds < 1
 
 
-def test_a_thousand_notices_for_one_file_cost_little() -> None:
+def test_many_notices_for_one_file_are_redacted_quickly() -> None:
     services = "".join(f"  s{n}:\n    extends: missing\n" for n in range(1000))
     with effort() as spent:
         report = audited(compose_yml=SERVICE + services)
@@ -646,7 +644,7 @@ def test_pull_request_report_hides_workflow_variables(function: str) -> None:
     assert "_".join(given) not in shown
 
 
-def test_pull_request_of_a_stack_shows_no_piece_either() -> None:
+def test_stack_pull_request_leaks_no_secret_fragment() -> None:
     name = '!Join ["_", !Split ["-", !Ref given]]'
     text = f"""\
 Parameters: {{given: {{Type: String}}}}
@@ -1009,7 +1007,7 @@ def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: 
     assert "Winter" not in shown.getvalue()
 
 
-def test_error_does_not_repeat_a_key_that_stands_for_its_path() -> None:
+def test_error_does_not_echo_key_given_as_path() -> None:
     key = b64encode(random.Random(1).randbytes(900)).decode()
     assert key[40:60] not in shown_error(UsageError(f"ssl.key.location: {key}: no such file"))
 

@@ -95,7 +95,7 @@ class TestResults:
         for result in run["results"]:
             assert run["tool"]["driver"]["rules"][result["ruleIndex"]]["id"] == result["ruleId"]
 
-    def test_the_fingerprint_has_a_key_of_its_own(self) -> None:
+    def test_fingerprint_uses_a_namespaced_key(self) -> None:
         whole = report()
         result = run_of(whole)["results"][0]
         assert result["partialFingerprints"] == {"kafkalint/v1": whole.findings[0].fingerprint}
@@ -105,7 +105,7 @@ class TestResults:
         assert related["physicalLocation"]["region"]["startLine"] == 2
         assert related["message"]["text"]
 
-    def test_the_place_has_its_logical_name_too(self) -> None:
+    def test_location_has_a_logical_name(self) -> None:
         (location,) = run_of(report())["results"][0]["locations"]
         (logical,) = location["logicalLocations"]
         assert logical["fullyQualifiedName"] == "services.kafka1"
@@ -259,7 +259,7 @@ class TestNotifications:
         assert told["level"] == "note"
         assert invocation["executionSuccessful"] is True
 
-    def test_many_undecided_checks_are_cut_too(self) -> None:
+    def test_undecided_checks_are_truncated(self) -> None:
         one = report().undecided[0]
         undecided = tuple(
             Undecided(one.rule, one.cluster, f"topic t{n}", one.reason, one.locations)

@@ -145,7 +145,7 @@ def test_prose_keeps_within_the_terminal(width: int) -> None:
         assert len(line) <= width
 
 
-def test_colours_are_only_there_when_they_are_asked_for() -> None:
+def test_colours_appear_only_on_request() -> None:
     assert "\x1b" not in written(report())
     assert "\x1b[1;31mcritical[client-listener-plaintext]\x1b[0m" in written(report(), color=True)
 
@@ -196,7 +196,7 @@ class TestExcerpts:
         assert quoted(text) == []
         assert "--> infra/compose.yml:1:1" in text
 
-    def test_carets_stand_below_wide_characters(self) -> None:
+    def test_carets_align_with_wide_characters(self) -> None:
         line = "이름: 주문, rf: 1"
         column = line.index("rf") + 1
         shown, carets = quoted(written(one_finding(line, Span(1, column, 1, column + 5))))

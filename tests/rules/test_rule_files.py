@@ -51,7 +51,7 @@ def test_keys_are_in_order(rule: Rule) -> None:
 
 
 @each_rule()
-def test_rule_of_ours_says_its_impact(rule: Rule) -> None:
+def test_built_in_rule_declares_impact(rule: Rule) -> None:
     assert "impact" in rule.prose
 
 
@@ -66,7 +66,7 @@ def test_rules_that_it_yields_to_exist(rule: Rule) -> None:
 
 
 @each_rule()
-def test_keys_to_judge_by_stand_before_the_prose(rule: Rule) -> None:
+def test_evaluation_keys_precede_prose(rule: Rule) -> None:
     whole = checked_yaml.whole(rule.path, source(rule))
     prose = ("why", "fix", "problems", "runbook", "ko", "examples")
 

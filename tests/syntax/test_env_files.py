@@ -60,7 +60,7 @@ def test_quote_style_is_kept_for_interpolation(line: str, quote: str) -> None:
     assert (entry.value, entry.quote) == ("$B", quote)
 
 
-def test_an_escaped_dollar_sign_is_doubled_to_stay_one() -> None:
+def test_escaped_dollar_sign_is_doubled() -> None:
     assert only('A="\\$B"').value == "$$B"
 
 

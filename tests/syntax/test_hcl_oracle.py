@@ -84,7 +84,7 @@ def differences(ours: Any, theirs: Any, at: str = "") -> list[str]:
     return [] if ours == theirs else [f"{at}: {ours!r} is {theirs!r}"]
 
 
-def test_there_are_files() -> None:
+def test_oracle_corpus_is_not_empty() -> None:
     assert len(FILES) >= 20
 
 

@@ -216,7 +216,7 @@ resource "aws_msk_configuration" "this" {
 """
 
 
-def test_every_line_of_a_heredoc_is_where_it_stands() -> None:
+def test_heredoc_lines_keep_their_locations() -> None:
     (block,) = body(HEREDOC).blocks
     found = block.body.expression("server_properties")
     assert isinstance(found, tree.Template)
@@ -265,7 +265,7 @@ def test_templatefile_is_parsed_as_one_template() -> None:
     assert cut(content, last.span) == "last"
 
 
-def test_an_expression_may_stand_alone() -> None:
+def test_parses_standalone_expression() -> None:
     found = hcl.read_expression(Text("", '["a", 1]'))
 
     assert isinstance(found, tree.List) and len(found.items) == 2

@@ -84,7 +84,7 @@ def test_the_last_of_duplicate_keys_wins_and_the_others_are_kept() -> None:
     assert [plain(entry.value) for entry in node.duplicates] == [1]
 
 
-def test_null_is_null_and_the_word_is_not() -> None:
+def test_null_differs_from_the_string_null() -> None:
     node = json.read(Text("a.json", '[null, "null"]'))
 
     assert isinstance(node, Sequence)

@@ -32,7 +32,7 @@ from kafkalint.syntax.placeholders import partition, placeholder, split_list
     ],
 )
 @pytest.mark.parametrize("around", ["{}", "PLAINTEXT://{}:9092", "a,{},b"])
-def test_a_placeholder_is_found_wherever_it_stands(found: str, around: str) -> None:
+def test_placeholder_is_found_at_any_position(found: str, around: str) -> None:
     assert placeholder(around.format(found)) == found
 
 
@@ -58,7 +58,7 @@ def test_a_placeholder_is_found_wherever_it_stands(found: str, around: str) -> N
         'org.apache.kafka.X required username="a" password="b#c%d@e";',
     ],
 )
-def test_text_that_is_meant_as_it_stands_is_literal(text: str) -> None:
+def test_plain_text_is_literal(text: str) -> None:
     assert placeholder(text) is None
 
 

@@ -76,7 +76,7 @@ def test_a_continued_value_is_one_entry_over_several_lines() -> None:
         ("key = a\\", "key", "a\\"),
     ],
 )
-def test_a_continuation_may_stand_anywhere(content: str, key: str, value: str) -> None:
+def test_continuation_is_allowed_at_any_position(content: str, key: str, value: str) -> None:
     entry = only(content)
 
     assert cut(content, entry.origin).startswith(key)

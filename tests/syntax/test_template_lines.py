@@ -63,7 +63,7 @@ def test_control_tags_are_removed_and_placeholders_kept() -> None:
     }
 
 
-def test_everything_stays_where_it_is() -> None:
+def test_locations_are_preserved() -> None:
     metadata = read(HELM).mapping("metadata")
     assert metadata is not None
 

@@ -68,7 +68,7 @@ def test_a_second_merge_key_wins_over_the_first() -> None:
     }
 
 
-def test_a_merged_entry_is_where_it_is_defined_and_says_by_which_way_it_came() -> None:
+def test_merged_entry_records_definition_and_merge_path() -> None:
     entry = mapping(COMPOSE, "two").entries["KAFKA_B"]
 
     assert cut(COMPOSE, entry.origin) == "KAFKA_B: common"

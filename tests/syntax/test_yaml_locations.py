@@ -95,7 +95,7 @@ def test_an_entry_with_a_collection_is_its_key() -> None:
     assert cut(COMPOSE, entry(COMPOSE, "services", "kafka").origin) == "kafka"
 
 
-def test_an_entry_with_an_alias_is_its_key_and_says_where_the_alias_is() -> None:
+def test_alias_entry_records_key_and_alias_locations() -> None:
     found = entry(COMPOSE, "services", "kafka", "environment")
 
     assert [cut(COMPOSE, place) for place in found.origins] == ["environment", "*env"]

@@ -30,7 +30,7 @@ def test_collections_and_scalars_are_read_in_order() -> None:
 
 
 @pytest.mark.parametrize("written", ["12:30:45", "012", "0x1F", "yes", "1_000", "3.90", "~"])
-def test_text_that_yaml_1_1_would_make_a_type_of_stays_as_it_is(written: str) -> None:
+def test_yaml_1_1_scalars_stay_text(written: str) -> None:
     scalar = mapping(f"version: {written}\n").scalar("version")
 
     assert scalar is not None
@@ -67,7 +67,7 @@ def test_quoted_text_is_never_null(written: str) -> None:
         (">-\n  a\n  b\n", ">", "a b"),
     ],
 )
-def test_a_scalar_says_how_it_is_quoted(written: str, style: str, text: str) -> None:
+def test_scalar_records_quote_style(written: str, style: str, text: str) -> None:
     scalar = mapping(f"value: {written}\n").scalar("value")
 
     assert scalar is not None
@@ -115,7 +115,7 @@ def test_every_document_of_a_stream_is_read() -> None:
 
 
 @pytest.mark.parametrize("content", ["", "\n\n", "# only a comment\n"])
-def test_a_file_without_a_document_has_none(content: str) -> None:
+def test_empty_file_has_no_documents(content: str) -> None:
     assert yaml.read(Text("empty.yml", content)) == []
 
 

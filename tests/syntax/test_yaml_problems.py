@@ -45,7 +45,7 @@ def test_error_has_message_and_location(content: str, message: str, line: int, c
 
 
 @pytest.mark.parametrize("content", ["a: 'x\n", "a:\n\tb\n", "a: b: c\n", "a: @x\n", "a: [\n"])
-def test_the_common_mistakes_come_with_a_remedy(content: str) -> None:
+def test_common_errors_include_a_hint(content: str) -> None:
     with pytest.raises(SyntaxProblem) as caught:
         yaml.read(Text("compose.yml", content))
 

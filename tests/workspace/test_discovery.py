@@ -50,7 +50,7 @@ class TestBelowAFolder:
 
         assert found() == ["a/zoo.cfg", "infra/compose.yml", "infra/prod/compose.yml", "z.yml"]
 
-    def test_each_comes_with_its_content_and_the_sources_that_claim_it(self, tree: Tree) -> None:
+    def test_discovered_file_has_content_and_claiming_readers(self, tree: Tree) -> None:
         tree({"zoo.cfg": "# for kafka\n"})
 
         (file,) = discover(["."], claims).files
@@ -94,7 +94,7 @@ class TestBelowAFolder:
         assert found() == ["compose.yml"]
 
 
-class TestWhatIsLeftOut:
+class TestSkippedFiles:
     @pytest.mark.parametrize(
         "folder", [".git", "node_modules", ".terraform", ".venv", "__pycache__", "a/.tox/b"]
     )
@@ -136,7 +136,7 @@ class TestWhatIsLeftOut:
             ("pyvenv.cfg", "home = /usr/bin\nversion = 3.12.3\n"),
         ],
     )
-    def test_folders_that_say_they_are_caches(self, tree: Tree, marker: str, content: str) -> None:
+    def test_skips_tagged_cache_directories(self, tree: Tree, marker: str, content: str) -> None:
         tree({f"py/{marker}": content, "py/lib/compose.yml": KAFKA})
 
         assert found() == []
@@ -154,7 +154,7 @@ class TestWhatIsLeftOut:
         "name",
         ["compose.yml.j2", "Dockerfile", ".env", "kafka", "server.properties.tmpl", "a.java.yml"],
     )
-    def test_files_that_may_be_one(self, tree: Tree, name: str) -> None:
+    def test_keeps_possible_configuration_files(self, tree: Tree, name: str) -> None:
         tree({name: KAFKA})
 
         assert found() == [name]
@@ -262,7 +262,7 @@ class TestLinks:
 
         assert found() == ["compose.prod.yml", "z/compose.yml"]
 
-    def test_links_to_the_same_file_are_one(self, tree: Tree) -> None:
+    def test_links_to_same_file_are_deduplicated(self, tree: Tree) -> None:
         here = tree({".git/HEAD": "", "shared/compose.yml": KAFKA, "prod/values.txt": ""})
         (here / "prod" / "compose.yml").symlink_to("../shared/compose.yml")
         (here / "prod" / "same.yml").symlink_to("../shared/compose.yml")
@@ -276,7 +276,7 @@ class TestLinks:
         assert found("prod") == ["prod/base/kafka/compose.yml"]
         assert found("prod", "base") == ["base/kafka/compose.yml"]
 
-    def test_a_link_out_of_it_is_not(self, tree: Tree) -> None:
+    def test_outward_link_is_not_followed(self, tree: Tree) -> None:
         here = tree({"../elsewhere/compose.yml": KAFKA})
         (here / "out").symlink_to("../elsewhere")
 
@@ -292,7 +292,7 @@ class TestLinks:
 
 
 class TestBesideANamedFile:
-    def test_files_of_its_folder_come_as_context(self, tree: Tree) -> None:
+    def test_sibling_files_are_context(self, tree: Tree) -> None:
         tree({"in/a.yml": KAFKA, "in/b.yml": KAFKA, "in/sub/c.yml": KAFKA, "d.yml": KAFKA})
 
         assert roles(discover(["in/a.yml"], claims)) == {"in/a.yml": "named", "in/b.yml": "beside"}
@@ -302,9 +302,7 @@ class TestBesideANamedFile:
 
         assert roles(discover(["zoo.cfg"], claims)) == {"zoo.cfg": "named"}
 
-    def test_of_any_source_where_none_claims_it_as_it_may_be_part_of_anything(
-        self, tree: Tree
-    ) -> None:
+    def test_unclaimed_file_gets_context_from_all_readers(self, tree: Tree) -> None:
         tree({"broker.env": "", "compose.yml": KAFKA, "zoo.cfg": ""})
 
         discovery = discover(["broker.env"], claims)
@@ -368,7 +366,7 @@ class TestGivenContent:
         assert (notice.kind, notice.path) == ("unreadable", "a.yml")
 
 
-class TestWhatCannotBeRead:
+class TestUnreadableFiles:
     def test_a_path_that_does_not_exist_is_wrong_use(self, tree: Tree) -> None:
         tree({"file.yml": ""})
 
@@ -466,7 +464,7 @@ class TestWhatCannotBeRead:
         assert notice.kind == "unreadable"
         assert "pipe its content to -" in notice.message
 
-    def test_a_file_that_goes_away_meanwhile_was_never_there(
+    def test_concurrently_deleted_file_is_ignored(
         self, tree: Tree, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         tree({"kafka.yml": KAFKA})

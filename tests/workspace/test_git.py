@@ -74,7 +74,7 @@ def test_no_transport_is_started_whatever_the_repository_allows(repository: Path
     assert not (repository / "started").exists()
 
 
-def test_repository_committed_as_plain_files_is_not_asked(
+def test_repository_committed_as_plain_files_is_not_queried(
     repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     forged, files = repository / "forged", repository / "forged/infra"
@@ -92,7 +92,7 @@ def test_repository_committed_as_plain_files_is_not_asked(
     assert git.tracked_files(".") is None
 
 
-def test_folder_is_tracked_where_a_file_below_it_is(repository: Path) -> None:
+def test_directory_with_tracked_file_is_tracked(repository: Path) -> None:
     (repository / "infra-old").mkdir()
     tracked = git.TrackedFiles()
 
@@ -112,7 +112,7 @@ def test_corrupt_repository_makes_tracked_files_unknown(tmp_path: Path) -> None:
     assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is None
 
 
-def test_attributes_are_asked_for_once(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_attributes_are_queried_once(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (repository / ".gitattributes").write_text("*.tf ident\n")
     commit(repository)
     run, calls = git._run, list[str]()

@@ -34,7 +34,7 @@ class TestReportPath:
             ("infra/", "infra"),
         ],
     )
-    def test_is_normalised(self, here: Path, given: str, shown: str) -> None:
+    def test_path_is_normalised(self, here: Path, given: str, shown: str) -> None:
         assert report_path(given) == shown
 
     def test_an_absolute_path_within_the_working_directory_becomes_relative(
@@ -43,7 +43,7 @@ class TestReportPath:
         assert report_path(str(here / "infra" / "compose.yml")) == "infra/compose.yml"
         assert report_path(str(here)) == "."
 
-    def test_an_absolute_path_outside_stays_as_it_is(self, here: Path) -> None:
+    def test_external_absolute_path_is_unchanged(self, here: Path) -> None:
         outside = here.parent / "project-two" / "compose.yml"
 
         assert report_path(str(outside)) == str(outside)
@@ -138,7 +138,7 @@ class TestRead:
         assert text is not None
         assert text.content == "A=가\n"
 
-    def test_given_content_stands_before_the_disk(self, here: Path) -> None:
+    def test_supplied_content_overrides_disk(self, here: Path) -> None:
         (here / "compose.yml").write_text("old")
 
         text = Files(contents={"./compose.yml": b"new"}).read("compose.yml")

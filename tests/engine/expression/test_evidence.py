@@ -83,7 +83,7 @@ def test_unknown_result_cites_only_unknown_values(text: str, expected: list[int]
         ("size(l.map(x, x + 1)) == 3", [11, 12, 13]),
     ],
 )
-def test_of_a_list_the_culprits_or_the_witnesses(text: str, expected: list[int]) -> None:
+def test_list_evidence_is_the_deciding_elements(text: str, expected: list[int]) -> None:
     assert decided(text) == expected
 
 
@@ -92,7 +92,7 @@ def test_defaults_bring_their_reason() -> None:
     assert Expression("three >= 2").evaluate(VALUES).reason == ""
 
 
-def test_derived_values_bring_theirs_as_it_is() -> None:
+def test_derived_values_keep_their_evidence() -> None:
     worked_out = Value(1, (line(1),), Provenance.DERIVED, "KAFKA_HEAP_OPTS says so")
     assert Expression("d > 1").evaluate({"d": worked_out}).reason == "KAFKA_HEAP_OPTS says so"
 
@@ -104,7 +104,7 @@ def cluster() -> Cluster:
     return Cluster("main", line(30), id="main", nodes=nodes, declared_topics=(orders,))
 
 
-def test_things_stand_for_themselves(cluster: Cluster) -> None:
+def test_entities_are_their_own_evidence(cluster: Cluster) -> None:
     def found(text: str) -> list[int]:
         return lines(Expression(text).evaluate({"cluster": cluster}).origins)
 

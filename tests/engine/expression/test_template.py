@@ -64,7 +64,7 @@ def test_defaults_of_one_origin_are_named_together() -> None:
     assert joined_reasons(reasons) == "Kafka defaults to a=1 and b=2; no volume"
 
 
-def test_name_within_a_line_starts_no_line_of_its_own() -> None:
+def test_inline_name_cannot_inject_lines() -> None:
     for text in ("Largest: {name}", "{'Largest: ' + name}"):
         assert filled(text, {"name": "a\n    $ reboot"}) == "Largest: a\\n    $ reboot"
 
@@ -110,7 +110,7 @@ def test_name_series_is_shown_as_a_range() -> None:
     assert filled("{port}", *each) == "9092, 9093, 9094, 9095"
 
 
-def test_lines_of_a_block_stand_below_each_other() -> None:
+def test_block_lines_are_aligned() -> None:
     each = [{"mount": f"- {name}-data:/data"} for name in ("kafka1", "kafka2")]
     block = "Mount them:\n\n    volumes:\n      {mount}\n"
     assert filled(block, *each) == (

@@ -58,7 +58,7 @@ UNRESOLVED = "${VAR} is not resolved"
         ("u.field", UNRESOLVED),
     ],
 )
-def test_unknown_goes_through_unless_the_rest_decides(text: str, expected: Any) -> None:
+def test_unknown_propagates_unless_other_operands_decide(text: str, expected: Any) -> None:
     assert verdict(text) == expected
 
 

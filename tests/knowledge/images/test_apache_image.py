@@ -88,7 +88,7 @@ def test_variables_are_appended_to_a_mounted_file(run: Run) -> None:
     assert not applied.ignores_environment
 
 
-def test_an_empty_mounted_file_is_as_good_as_none(run: Run) -> None:
+def test_empty_mounted_file_is_ignored(run: Run) -> None:
     applied = run("apache/kafka:4.1.1", mounted={MOUNTED: "\n\n"})
     assert applied.settings["process.roles"].data == "broker,controller"
 

@@ -45,7 +45,7 @@ def test_mode_dependent_settings_are_omitted_from_the_file(run: Run) -> None:
     assert not {"process.roles", "advertised.listeners", "listeners"} & set(four)
 
 
-def test_its_own_defaults_say_where_they_come_from(run: Run) -> None:
+def test_image_defaults_record_their_origin(run: Run) -> None:
     value = run("bitnami/kafka:3.7", **KRAFT).settings["offsets.topic.replication.factor"]
     assert value.provenance is Provenance.IMAGE
     assert value.reason == "the bitnami/kafka image sets offsets.topic.replication.factor=1"
@@ -126,7 +126,7 @@ class TestSasl:
         scram = applied.settings["listener.name.client.scram-sha-256.sasl.jaas.config"]
         assert scram.data.endswith("ScramLoginModule required;")
 
-    def test_written_users_stand_at_their_place(self, run: Run) -> None:
+    def test_explicit_users_keep_their_location(self, run: Run) -> None:
         applied = run(
             "bitnami/kafka:3.7",
             KAFKA_CFG_LISTENERS="CLIENT://:9092",
@@ -230,7 +230,7 @@ class TestTls:
         assert settings["ssl.client.auth"].data == "none"
         assert "ssl.keystore.location" not in settings
 
-    def test_a_listener_can_ask_for_less(self, run: Run) -> None:
+    def test_listener_can_relax_client_authentication(self, run: Run) -> None:
         settings = run(
             "bitnami/kafka:3.7",
             KAFKA_CFG_LISTENERS="EXTERNAL://:9093",
@@ -329,7 +329,7 @@ class TestFirstScripts:
         assert refusals(in_the_clear) == ["plaintext-not-allowed KAFKA_ZOOKEEPER_PROTOCOL"]
         assert not run("bitnami/kafka:2.8.1", **listeners, KAFKA_ZOOKEEPER_PROTOCOL="SASL").refusals
 
-    def test_early_3_5_is_kraft_by_itself(self, run: Run) -> None:
+    def test_early_3_5_defaults_to_kraft(self, run: Run) -> None:
         settings = run("bitnami/kafka:3.5.0", ALLOW_PLAINTEXT_LISTENER="yes").settings
         assert settings["process.roles"].data == "broker,controller"
         assert settings["listeners"].data == "PLAINTEXT://:9092,CONTROLLER://:9093"
@@ -344,7 +344,7 @@ class TestFirstScripts:
         assert refusals(run("bitnami/kafka:3.4.0", **variables)) == [reason]
         assert not refusals(run("bitnami/kafka:3.4.0", **variables, KAFKA_ENABLE_KRAFT="no"))
 
-    def test_unless_it_is_told_not_to_be(self, run: Run) -> None:
+    def test_kraft_can_be_disabled(self, run: Run) -> None:
         settings = run(
             "bitnami/kafka:3.4.0-debian-11-r22",
             KAFKA_ENABLE_KRAFT="no",
@@ -353,7 +353,7 @@ class TestFirstScripts:
         assert "process.roles" not in settings
         assert settings["zookeeper.connect"].data == "zk:2181"
 
-    def test_a_tag_that_stands_for_both_is_the_one_that_starts(self, run: Run) -> None:
+    def test_ambiguous_tag_uses_scripts_that_start(self, run: Run) -> None:
         without_mode = run("bitnami/kafka:3.5", ALLOW_PLAINTEXT_LISTENER="yes")
         assert without_mode.settings["process.roles"].data == "broker,controller"
         with_mode = run("bitnami/kafka:3.5", KAFKA_CFG_ZOOKEEPER_CONNECT="zk:2181")

@@ -68,7 +68,7 @@ def test_advertised_listeners_bind_all_interfaces(
     assert value.origins == (line(3),)
 
 
-def test_listeners_of_ones_own_are_left_alone(run: Run) -> None:
+def test_explicit_listeners_are_preserved(run: Run) -> None:
     applied = run(
         "confluentinc/cp-kafka:7.9.1",
         KAFKA_LISTENERS="PLAINTEXT://127.0.0.1:9092",
@@ -272,7 +272,7 @@ class TestJava:
         assert "-Dcom.sun.management.jmxremote.authenticate=false" in option.data
         assert option.origins == (line(2),)
 
-    def test_jmx_options_of_ones_own_decide(self, run: Run) -> None:
+    def test_explicit_jmx_options_take_precedence(self, run: Run) -> None:
         secured = "-Dcom.sun.management.jmxremote.authenticate=true"
         applied = run("confluentinc/cp-kafka:7.9.1", KAFKA_JMX_PORT="9999", KAFKA_JMX_OPTS=secured)
         assert [option.data for option in applied.jvm_options[-2:]] == [
@@ -287,7 +287,7 @@ class TestJava:
         assert (told.data, told.is_default) == ("-Xmx6g -Xms6g", False)
 
 
-def test_cp_server_balances_by_itself_from_6_0_on(run: Run) -> None:
+def test_cp_server_enables_self_balancing_since_6_0(run: Run) -> None:
     key = "confluent.balancer.enable"
     assert run("confluentinc/cp-server:7.9.1").settings[key].data == "true"
     assert key not in run("confluentinc/cp-server:5.5.0").settings

@@ -90,7 +90,7 @@ def test_default_data_directory(container: str, folder: str) -> None:
     assert effective(container, "log.dirs") == folder
 
 
-def test_apaches_data_goes_to_tmp_as_soon_as_anything_is_set() -> None:
+def test_apache_data_defaults_to_tmp_with_any_variable_set() -> None:
     assert effective("apache, anything", "log.dirs") is None
     assert "/tmp/kafka-logs" in str(effective("apache, anything", "log.dir"))
 
@@ -112,7 +112,7 @@ def test_defaults_unchanged_by_any_image(container: str, key: str, text: str) ->
 
 
 @pytest.mark.parametrize("container", CONTAINERS)
-def test_none_of_them_refuses_to_start_so(container: str, run: Run) -> None:
+def test_every_image_starts_with_minimal_settings(container: str, run: Run) -> None:
     image, variables = CONTAINERS[container]
     reasons = [str(refusal) for refusal in run(image, **variables).refusals]
     assert reasons == []

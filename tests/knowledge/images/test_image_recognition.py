@@ -105,7 +105,7 @@ def test_related_programs_are_not_brokers(repository: str, role: str) -> None:
         "Confluentinc/CP-Kafka",
     ],
 )
-def test_a_mirror_keeps_the_last_two_components_or_a_name_of_its_own(repository: str) -> None:
+def test_mirrored_images_are_recognised(repository: str) -> None:
     found = recognise(repository)
     assert found is not None
     assert found.name == "cp-kafka"
@@ -256,7 +256,7 @@ def test_variables_and_mounts_give_an_image_away(
     assert (found.name if found else "") == name
 
 
-def test_a_tag_with_folders_of_its_own() -> None:
+def test_tag_with_different_directories() -> None:
     latest, older = (recognise("wurstmeister/zookeeper", tag) for tag in ("latest", "3.4.6"))
     assert latest is not None
     assert older is not None

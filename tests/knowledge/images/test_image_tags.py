@@ -33,7 +33,7 @@ def version(repository: str, tag: str) -> str | None:
         ("", None),
     ],
 )
-def test_confluent_platform_has_numbers_of_its_own(tag: str, kafka: str | None) -> None:
+def test_confluent_platform_version_maps_to_kafka_version(tag: str, kafka: str | None) -> None:
     assert version("confluentinc/cp-kafka", tag) == kafka
     assert version("confluentinc/cp-server", tag) == kafka
     assert version("confluentinc/cp-zookeeper", tag) == kafka

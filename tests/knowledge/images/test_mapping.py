@@ -180,7 +180,7 @@ def prefixed(draw: st.DrawFn) -> str:
 
 @pytest.mark.parametrize("name", BROKERS)
 @given(key=prefixed())
-def test_prefixed_keys_go_there_and_back(name: str, key: str) -> None:
+def test_prefixed_keys_round_trip(name: str, key: str) -> None:
     """Images without escapes cannot write an underscore or a dash, the others can."""
     image = family(name)
     version = image.newest or versions.NEWEST

@@ -120,7 +120,7 @@ class TestWurstmeister:
 
 
 class TestDebezium:
-    def test_zookeeper_mode_with_names_of_its_own(self, run: Run) -> None:
+    def test_zookeeper_mode_uses_image_specific_variables(self, run: Run) -> None:
         applied = run(
             "debezium/kafka:2.4",
             ZOOKEEPER_CONNECT="zk:2181",
@@ -160,7 +160,7 @@ class TestDebezium:
     @pytest.mark.parametrize(
         ("role", "roles"), [("broker", "broker"), ("controller", "controller")]
     )
-    def test_one_role_has_a_file_of_its_own(self, run: Run, role: str, roles: str) -> None:
+    def test_single_role_uses_its_own_config_file(self, run: Run, role: str, roles: str) -> None:
         applied = run("debezium/kafka:2.4", CLUSTER_ID="x", NODE_ROLE=role)
         assert applied.settings["process.roles"].data == roles
 
@@ -185,7 +185,7 @@ class TestDebezium:
         assert settings["controller.quorum.voters"].data == "1@a:9093,2@b:9093"
         assert settings["controller.quorum.bootstrap.servers"].data == "a:9093,b:9093"
 
-    def test_addresses_of_ones_own(self, run: Run) -> None:
+    def test_explicit_addresses_are_used(self, run: Run) -> None:
         settings = run(
             "debezium/kafka:2.4", ADVERTISED_HOST_NAME="kafka", KAFKA_LISTENERS="PLAINTEXT://:9092"
         ).settings
@@ -245,7 +245,7 @@ class TestFastDataDev:
         assert settings["log.dirs"].data == "/data/kafka/logdir"
         assert settings["ssl.endpoint.identification.algorithm"].data == ""
 
-    def test_jmx_is_open_by_itself(self, run: Run) -> None:
+    def test_jmx_is_enabled_by_default(self, run: Run) -> None:
         applied = run("lensesio/fast-data-dev:3.6.1")
         assert "-Dcom.sun.management.jmxremote.port=9581" in applied.jvm_options[-1].data
         assert applied.variables == ()

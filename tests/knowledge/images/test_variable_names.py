@@ -158,9 +158,7 @@ def test_confluents_other_prefixes(repository: str, variable: str, expected: str
         ("KAFKA_LOG_RETENTION_CHECK_INTERVALS_MS", "log.retention.check.intervals.ms"),
     ],
 )
-def test_bitnami_takes_a_prefix_of_its_own_and_some_older_names(
-    variable: str, expected: str
-) -> None:
+def test_bitnami_accepts_its_prefix_and_legacy_names(variable: str, expected: str) -> None:
     assert key("bitnami/kafka", variable) == expected
     assert key("bitnamilegacy/kafka", variable) == expected
 

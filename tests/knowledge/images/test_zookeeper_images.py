@@ -15,7 +15,7 @@ def texts(applied: Any) -> dict[str, str]:
 
 
 class TestOfficial:
-    def test_one_server_by_itself(self, run: Run) -> None:
+    def test_defaults_to_standalone_server(self, run: Run) -> None:
         applied = run("zookeeper:3.9")
         assert texts(applied) == {
             "dataDir": "/data",
@@ -161,7 +161,7 @@ class TestBitnami:
     def test_switches_are_yes_or_no(self, run: Run) -> None:
         assert texts(run(self.image, ZOO_ENABLE_ADMIN_SERVER="yes"))["admin.enableServer"] == "true"
 
-    def test_nobody_may_come_in_unnamed_unless_allowed(self, run: Run) -> None:
+    def test_anonymous_access_must_be_enabled_explicitly(self, run: Run) -> None:
         assert run(self.image).refusals
         assert not run(self.image, ALLOW_ANONYMOUS_LOGIN="yes").refusals
         secured = run(self.image, ZOO_ENABLE_AUTH="yes")

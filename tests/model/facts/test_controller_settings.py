@@ -92,11 +92,11 @@ class TestTopicsThatAreMadeWithoutANumber:
         assert partition_count(declared).data == 5
         assert replication_factor(declared).data == 1
 
-    def test_brokers_make_them_when_clients_ask(self) -> None:
+    def test_brokers_auto_create_topics(self) -> None:
         default = self.made()[1]
         assert default.kind == "default"
         assert partition_count(default).data == 7
         assert replication_factor(default).data == 3
 
-    def test_their_own_number_wins(self) -> None:
+    def test_explicit_count_takes_precedence(self) -> None:
         assert replication_factor(self.made(2)[0]).data == 2

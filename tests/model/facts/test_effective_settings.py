@@ -12,13 +12,13 @@ class TestTheIdOfANode:
     """Kafka reads node.id and broker.id one for the other (KafkaConfig.populateSynonyms)."""
 
     @pytest.mark.parametrize(("written", "other"), [("node", "broker"), ("broker", "node")])
-    def test_one_stands_for_the_other(self, written: str, other: str) -> None:
+    def test_node_id_and_broker_id_are_synonyms(self, written: str, other: str) -> None:
         node = kafka(version="4.1", **{f"{written}__id": "7"})
         said = effective(node, f"{other}.id")
         assert said.data == 7
         assert said.origins == node.settings[f"{written}.id"].origins
 
-    def test_each_is_its_own_where_both_are_written(self) -> None:
+    def test_explicit_node_id_and_broker_id_stay_separate(self) -> None:
         node = kafka(version="4.1", node__id="7", broker__id="8")
         assert effective(node, "node.id").data == 7
         assert effective(node, "broker.id").data == 8

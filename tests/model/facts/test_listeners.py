@@ -66,7 +66,7 @@ def test_before_three_host_and_port_do_where_listeners_are_absent() -> None:
     assert only(kafka(version="3.0", **settings)).port.data == 9092
 
 
-def test_of_a_part_of_a_configuration_listeners_are_unknown() -> None:
+def test_listeners_of_partial_config_are_unknown() -> None:
     listener = only(kafka(partial="an overlay without its base"))
     assert listener.name == "?"
     assert listener.protocol.is_unknown
@@ -140,7 +140,7 @@ def test_kraft_maps_controllers_to_plaintext_where_nothing_is_secure() -> None:
     assert found["CONTROLLER"].protocol.is_default
 
 
-def test_kraft_maps_nothing_by_itself_where_a_name_is_secure() -> None:
+def test_kraft_adds_no_default_mapping_with_secure_listener() -> None:
     found = of(combined(listeners="SSL://:9092,CONTROLLER://:9093"))
     assert found["CONTROLLER"].protocol.is_unknown
 
@@ -307,7 +307,7 @@ def test_remote_brokers_need_published_ports() -> None:
     assert of(published(node, 9092, 9093))["IN"].is_client.data is False
 
 
-def test_of_listeners_of_unknown_use_those_that_are_published_are_for_clients() -> None:
+def test_published_listener_of_unknown_use_serves_clients() -> None:
     node = kafka(
         partial="its image is not known",
         zookeeper__connect="zk:2181",
@@ -357,6 +357,6 @@ def test_before_three_the_protocol_is_known_where_host_and_port_are_not(port: st
     assert listener.is_client.data is True
 
 
-def test_the_only_listener_of_a_broker_is_the_brokers_whatever_an_image_calls_it() -> None:
+def test_sole_listener_is_the_inter_broker_listener() -> None:
     listener = only(kafka(partial="its image is not known", listeners="OUT://:9092"))
     assert listener.is_inter_broker.data is True

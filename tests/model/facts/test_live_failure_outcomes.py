@@ -147,7 +147,7 @@ class TestLosses:
         assert loss.brokers == (1, 4)
         assert (loss.offline, loss.refusing) == (1, 2)
 
-    def test_a_machine_is_a_broker_where_each_has_one(self) -> None:
+    def test_host_loss_equals_broker_loss_on_dedicated_hosts(self) -> None:
         found = cluster(TOPICS)
 
         assert after(found, "host", "kafka-1").offline == after(found, "broker", "1").offline
@@ -171,7 +171,7 @@ class TestLosses:
         )
         assert [loss.name for loss in losses(found) if loss.kind == "broker"] == ["1"]
 
-    def test_a_quorum_goes_with_its_voters(self) -> None:
+    def test_losing_voters_loses_the_quorum(self) -> None:
         assert after(cluster(TOPICS, voters=3), "broker", "1").quorum.data is True
         assert after(cluster(TOPICS, voters=1), "broker", "1").quorum.data is False
         assert after(cluster(TOPICS, voters=3), "rack", "a").quorum.data is True
@@ -219,10 +219,10 @@ class TestRemedies:
         [remedy] = remedies(found)
         return remedy
 
-    def test_nothing_has_to_change_where_all_goes_on(self) -> None:
+    def test_tolerated_loss_needs_no_change(self) -> None:
         assert remedies(cluster({"safe": (2, [(1, 2, 3)])}, voters=3)) == ()
 
-    def test_one_replica_asks_for_three(self) -> None:
+    def test_single_replica_proposes_three(self) -> None:
         remedy = self.only(cluster({"one": (1, [(1,), (2,)])}))
 
         assert (remedy.kind, remedy.moves, remedy.survives) == (
@@ -255,14 +255,14 @@ class TestRemedies:
 
         assert (remedy.kind, remedy.moves) == ("raise-replication", 1)
 
-    def test_one_voter_asks_for_two_more(self) -> None:
+    def test_single_voter_proposes_two_more(self) -> None:
         found = remedies(cluster({"safe": (2, [(1, 2, 3)])}, voters=1))
 
         assert [each.text for each in found] == [
             "add 2 controllers: three voters survive the loss of one"
         ]
 
-    def test_too_few_brokers_ask_for_more(self) -> None:
+    def test_too_few_brokers_proposes_more(self) -> None:
         remedy = self.only(cluster({"one": (1, [(1,)])}, {1: "a", 2: "a"}))
 
         assert (remedy.kind, remedy.text) == ("add-brokers", "add one more broker for topic one")

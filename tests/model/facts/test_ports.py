@@ -86,7 +86,7 @@ def test_ports_of_brokers(number: int, is_one: bool) -> None:
     assert is_broker_port(only(broker(port(number)))).data is is_one
 
 
-def test_a_number_that_is_open_may_be_a_brokers() -> None:
+def test_unknown_port_may_belong_to_a_broker() -> None:
     assert is_broker_port(only(broker(port("$PORT")))).is_unknown
     no_listeners = node(
         settings={"process.roles": "broker"}, ports=(port(9092),), partial="an overlay"
@@ -161,7 +161,7 @@ def test_ports_of_related_services(repository: str, role: str, number: int, said
     assert admin_interface(only(related_service(repository, role, port(number)))).data == said
 
 
-def test_an_api_listens_where_its_settings_say() -> None:
+def test_api_port_follows_its_settings() -> None:
     connect = related_service("confluentinc/cp-kafka-connect", "connect", port(9083))
     connect.settings["listeners"] = written("http://0.0.0.0:9083,https://0.0.0.0:9443")
     assert admin_interface(only(connect)).data == "connect"
@@ -183,14 +183,14 @@ def test_an_api_listens_where_its_settings_say() -> None:
         ("AKHQ_CONFIGURATION", "akhq:\n  connections: {}\n", False),
     ],
 )
-def test_consoles_that_ask_who_is_there(name: str, text: str, asks: bool) -> None:
+def test_detects_consoles_with_authentication(name: str, text: str, asks: bool) -> None:
     console = related_service(
         "provectuslabs/kafka-ui", "ui", port(8080), variables=variables(**{name: text})
     )
     assert (admin_interface(only(console)).data == "") is asks
 
 
-def test_a_mounted_configuration_may_ask() -> None:
+def test_mounted_config_may_enable_authentication() -> None:
     place = mount("bind", "./application.yml", "/app/application.yml")
     console = related_service("tchiotludo/akhq", "ui", port(8080), mounts=(place,))
     assert admin_interface(only(console)).is_unknown

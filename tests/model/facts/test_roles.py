@@ -55,7 +55,7 @@ def test_placeholder_voters_do_not_determine_roles(voters: str) -> None:
     assert is_controller(node).is_unknown
 
 
-def test_all_the_kafka_there_is_is_a_broker_whatever_else_it_is() -> None:
+def test_only_kafka_node_is_a_broker() -> None:
     node = of_unknown_image(1)
     cluster(node)
     assert is_broker(node).data

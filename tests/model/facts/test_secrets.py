@@ -109,7 +109,7 @@ def test_default_image_password_is_reported_once() -> None:
     assert is_written(secret).data is False
 
 
-def test_a_jaas_file_is_searched_but_not_reproached_with_being_one() -> None:
+def test_jaas_file_is_scanned_but_not_itself_reported() -> None:
     text = f'KafkaServer {{ {PLAIN} username="admin" password="admin-secret"; }};'
     (secret,) = readable_secrets(cluster(Node("kafka", HERE, jaas=known(text, HERE))))
     assert is_well_known(secret).data is True

@@ -78,7 +78,7 @@ def test_resolves_container_storage(
     assert storage_kind(only(contained(broker(), *mounts, image_volumes=image))).data == kept
 
 
-def test_without_any_mount_an_unknown_directory_is_lost_all_the_same() -> None:
+def test_unknown_directory_without_mounts_is_ephemeral() -> None:
     assert storage_kind(only(contained(broker("${DIR}")))).data == "container"
     held = contained(broker("${DIR}"), mount("volume", "v", "/srv"))
     assert storage_kind(only(held)).is_unknown

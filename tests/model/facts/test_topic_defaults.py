@@ -30,7 +30,7 @@ def test_nothing_is_lower_than_one_replica(factor: str, decided: bool) -> None:
     assert value.is_known is decided
 
 
-def test_of_other_settings_one_that_is_unknown_leaves_all_open() -> None:
+def test_one_unknown_value_makes_other_defaults_unknown() -> None:
     unknown = broker(2, partial="an overlay without its base")
     one = kafka("kafka-1", "4.1", zookeeper__connect="zk:2181", num__partitions="1")
     assert agreed(cluster(one, unknown), "num.partitions").is_unknown

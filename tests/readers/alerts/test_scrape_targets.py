@@ -62,7 +62,7 @@ def test_only_an_exporter_answers_prometheus(target: str, problem: str) -> None:
     assert code == problem
 
 
-def test_jobs_may_be_where_the_configuration_says(tree: Callable[..., Path]) -> None:
+def test_jobs_are_read_from_configured_paths(tree: Callable[..., Path]) -> None:
     far = "ops/monitoring/prometheus/kafka/jobs/prometheus.yml"
     tree({"a/compose.yml": COMPOSE, far: JOB.format("kafka:7072")})
     assert "scrape-target-without-metrics" not in found()

@@ -72,7 +72,7 @@ spec: {forProvider: {name: AmazonMSK_login}}
     ("manifest", "secrets"),
     [(ACK, ["AmazonMSK_login"]), (CROSSPLANE, []), (UPBOUND, ["AmazonMSK_login"])],
 )
-def test_each_controllers_cluster_is_the_same(
+def test_all_controllers_produce_the_same_cluster(
     manifest: str, secrets: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     write(tmp_path, {"msk.yaml": manifest})

@@ -72,7 +72,7 @@ class TestAGoodCluster:
 
 
 class TestBrokers:
-    def test_each_is_a_node_in_the_zone_of_its_subnet(self) -> None:
+    def test_broker_zone_follows_its_subnet(self) -> None:
         cluster = msk(number_of_broker_nodes=6)
         assert [node.name for node in cluster.nodes] == [f"broker {n}" for n in range(1, 7)]
         zones = [rack(node).data for node in cluster.nodes]
@@ -82,7 +82,7 @@ class TestBrokers:
         hosts = {node.host.data for node in msk().nodes}
         assert len(hosts) == 3
 
-    def test_a_subnet_that_is_made_elsewhere_stands_for_a_zone(self) -> None:
+    def test_external_subnet_counts_as_a_zone(self) -> None:
         group = {"client_subnets": [var("first"), var("second"), var("third")]}
         cluster = msk(broker_node_group_info=[group])
         assert zone_count(cluster).data == 3
@@ -109,7 +109,7 @@ class TestBrokers:
         group = {"client_subnets": tuple(known(name) for _ in range(3))}
         assert zone_count(msk(broker_node_group_info=[group])).data == zones
 
-    def test_six_brokers_may_stand_in_two_zones_or_in_three(self) -> None:
+    def test_six_brokers_may_span_two_or_three_zones(self) -> None:
         group = {"client_subnets": var("subnets")}
         cluster = msk(broker_node_group_info=[group], number_of_broker_nodes=6)
         assert zone_count(cluster).reason == "var.subnets has no value"
@@ -137,7 +137,7 @@ class TestBrokers:
 
 
 class TestSettings:
-    def test_written_ones_stand_on_their_own_lines(self) -> None:
+    def test_explicit_settings_keep_their_lines(self) -> None:
         node = msk("# ours\nmin.insync.replicas = 2\nnum.partitions=3").nodes[0]
         first = node.settings["min.insync.replicas"].origins[0].line
         assert node.settings["num.partitions"].origins[0].line == first + 1
@@ -166,7 +166,7 @@ class TestSettings:
         assert cluster.managed is not None
         assert "min.insync.replicas" in cluster.managed.overridden_settings
 
-    def test_a_configuration_that_is_not_here_leaves_its_keys_open(self) -> None:
+    def test_external_configuration_makes_keys_unknown(self) -> None:
         cluster = msk(configuration_info=[{"arn": var("arn"), "revision": 1}])
         node = cluster.nodes[0]
         assert effective(node, "min.insync.replicas").is_unknown
@@ -226,11 +226,11 @@ class TestListeners:
         assert "tls-listener-without-client-auth" in rules(verdict(cluster))
         assert "client-listener-plaintext" not in rules(verdict(cluster))
 
-    def test_an_empty_block_says_nothing(self) -> None:
+    def test_empty_block_has_no_effect(self) -> None:
         cluster = msk(client_authentication=[{}])
         assert "tls-listener-without-client-auth" in rules(verdict(cluster))
 
-    def test_mutual_tls_asks_for_certificates(self) -> None:
+    def test_mutual_tls_requires_certificates(self) -> None:
         authorities = {"certificate_authority_arns": ["arn:aws:acm-pca:eu-central-1:1:ca/1"]}
         cluster = msk(client_authentication=[{"tls": [authorities]}])
         assert shown(cluster.nodes[0])["CLIENT_SECURE"] == "SSL"
@@ -250,7 +250,7 @@ class TestListeners:
         assert "inter-broker-plaintext" in found
         assert "client-listener-plaintext" not in found
 
-    def test_public_access_opens_listeners_of_its_own(self) -> None:
+    def test_public_access_adds_listeners(self) -> None:
         group = {"connectivity_info": [{"public_access": [{"type": "SERVICE_PROVIDED_EIPS"}]}]}
         cluster = msk(broker_node_group_info=[group])
         assert "CLIENT_IAM_PUBLIC" in shown(cluster.nodes[0])
@@ -263,7 +263,7 @@ class TestListeners:
         assert "client-listener-plaintext" in {said.rule.id for said in judgement.undecided}
 
 
-class TestWhatBelongsToIt:
+class TestRelatedResources:
     def test_topics(self) -> None:
         topic = (
             "aws_msk_topic",

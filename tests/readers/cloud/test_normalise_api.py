@@ -161,7 +161,7 @@ def test_a_provisioned_cluster() -> None:
     ("keys", "expected"),
     [({KEY: "CUSTOMER"}, "known"), ({KEY: "AWS"}, "absent"), ({}, "unknown"), (None, "unknown")],
 )
-def test_whose_key_it_is(keys: dict[str, str] | None, expected: str) -> None:
+def test_detects_key_owner(keys: dict[str, str] | None, expected: str) -> None:
     value = api.cluster(described(), ORIGIN, keys).value(
         "encryption_info", "encryption_at_rest_kms_key_arn"
     )
@@ -170,7 +170,7 @@ def test_whose_key_it_is(keys: dict[str, str] | None, expected: str) -> None:
     assert [name for name, holds in told.items() if holds] == [expected]
 
 
-def test_a_cluster_with_msks_own_configuration_has_none() -> None:
+def test_default_msk_configuration_produces_no_resource() -> None:
     made = api.cluster(described(CurrentBrokerSoftwareInfo={"KafkaVersion": "3.8.x"}), ORIGIN)
 
     assert made.value("configuration_info").is_absent

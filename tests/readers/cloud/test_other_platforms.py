@@ -37,10 +37,10 @@ def confluent(**changes: Any) -> tuple[str, str, dict[str, Any]]:
 
 
 class TestConfluentCloud:
-    def test_a_dedicated_cluster_in_a_network_of_its_own_is_fine(self) -> None:
+    def test_dedicated_cluster_on_private_network_passes(self) -> None:
         assert rules(only(stack(confluent()))) == set()
 
-    def test_its_topics_have_three_replicas_and_two_in_sync(self) -> None:
+    def test_topics_have_three_replicas_and_min_isr_two(self) -> None:
         topic = (
             "confluent_kafka_topic",
             "orders",
@@ -53,7 +53,7 @@ class TestConfluentCloud:
         (made,) = only(stack(confluent(), topic)).declared_topics
         assert (replication_factor(made).data, min_isr(made).data) == (3, 2)
 
-    def test_a_topic_whose_name_others_give_goes_by_its_address(self) -> None:
+    def test_topic_with_unknown_name_uses_its_resource_address(self) -> None:
         topic = (
             "confluent_kafka_topic",
             'each["a b"]',

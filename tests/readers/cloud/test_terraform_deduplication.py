@@ -33,7 +33,7 @@ def primary(report: Report) -> dict[str, tuple[str, int]]:
     }
 
 
-def test_a_plan_stands_for_its_configuration_and_points_into_it(folder: Path) -> None:
+def test_plan_supersedes_configuration_and_points_into_it(folder: Path) -> None:
     before = primary(audit_paths(["."], Options()))
     add(folder, "plan")
     report = audit_paths(["."], Options())
@@ -55,7 +55,7 @@ def test_configuration_supersedes_its_plan_and_state(folder: Path) -> None:
     assert "terraform.tfstate" not in cluster.files
 
 
-def test_a_plan_stands_for_the_state(folder: Path) -> None:
+def test_plan_supersedes_state(folder: Path) -> None:
     add(folder, "plan")
     add(folder, "state")
     report = audit_paths(["."], Options())

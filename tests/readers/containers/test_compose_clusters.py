@@ -87,7 +87,7 @@ class TestZooKeeperMode:
         assert [node.name for node in two.nodes] == ["b", "zk"]
         assert one.nodes[1].cluster is one and two.nodes[1].cluster is two
 
-    def test_parts_of_one_ensemble_are_one(self, clusters):
+    def test_ensemble_parts_are_merged(self, clusters):
         servers = (
             "environment: {ZOO_SERVERS: 'server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181'}"
         )
@@ -134,7 +134,7 @@ class TestZooKeeperMode:
         )
         assert found == [("k1", "k2", "zk1")]
 
-    def test_servers_that_name_the_same_ensemble_are_one_wherever_that_is(self, clusters):
+    def test_servers_listing_the_same_ensemble_are_merged(self, clusters):
         def server(number, ensemble):
             return f"""\
   zk{number}:
@@ -291,11 +291,11 @@ class TestCompanions:
         )
         assert found == {"a": ["app"], "b": ["app"]}
 
-    def test_to_the_only_cluster_where_they_name_none(self, read):
+    def test_service_without_address_joins_the_only_cluster(self, read):
         found = self.attached(read, kraft("a", 1, "1@a:9093"), self.APP.format("${SERVERS}"))
         assert found == {"a": ["app"]}
 
-    def test_to_none_of_several_where_they_name_none(self, read):
+    def test_service_without_address_joins_none_of_several_clusters(self, read):
         found = self.attached(
             read,
             kraft("a", 1, "1@a:9093"),
@@ -385,7 +385,7 @@ class TestSwarm:
     @pytest.mark.parametrize(
         "options", ["", "deploy: {resources: {limits: {memory: 1g}}}", "deploy: {replicas: 2}"]
     )
-    def test_deploy_alone_does_not(self, read_one, options):
+    def test_deploy_alone_does_not_imply_swarm(self, read_one, options):
         assert read_one(STACK.format(options)).platform == "compose"
 
     def test_options_of_other_services_do_not_imply_swarm(self, read_one):

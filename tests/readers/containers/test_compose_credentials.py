@@ -58,7 +58,7 @@ def test_no_file_is_named(broker):
     assert node.jaas.is_absent
 
 
-def test_bitnamis_image_looks_for_one_by_itself(broker):
+def test_bitnami_image_finds_jaas_file_by_default(broker):
     node = broker(
         """
         volumes: ["./jaas.conf:/opt/bitnami/kafka/config/kafka_jaas.conf"]

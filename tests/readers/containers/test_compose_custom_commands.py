@@ -86,7 +86,7 @@ class TestPropertyFiles:
         origin = node.settings["broker.rack"].origins[0]
         assert (origin.path, origin.line, origin.span.column) == ("compose.yml", 9, 7)
 
-    def test_a_file_that_the_image_reads_by_itself(self, broker):
+    def test_default_config_file_is_read(self, broker):
         node = broker(
             "volumes: ['./server.properties:/bitnami/kafka/config/server.properties']",
             others={"server.properties": FILE},
@@ -211,7 +211,7 @@ class TestBuilds:
         files = {"k/Dockerfile": dockerfile, "k/server.properties": FILE}
         assert data(read_one(text, files).nodes[0], "node.id") == "4"
 
-    def test_a_start_script_of_its_own_is_followed(self, read_one):
+    def test_custom_start_script_is_followed(self, read_one):
         text = "services: {kafka: {build: ./k, environment: {KAFKA_BROKER_ID: 1}}}"
         dockerfile = (
             'FROM confluentinc/cp-kafka:7.6.1\nCOPY start.sh /start.sh\nENTRYPOINT ["/start.sh"]\n'

@@ -142,7 +142,7 @@ class TestEnvFiles:
         assert node.partial == "its env file secret.env does not exist"
         assert settings(node)["broker.id"] == "1"
 
-    def test_unless_it_need_not_be_there(self, broker):
+    def test_optional_env_file_may_be_missing(self, broker):
         assert broker("env_file:\n- path: local.env\n  required: false").partial == ""
 
     def test_unreadable_env_file_is_reported(self, read):

@@ -65,7 +65,7 @@ def test_a_variable_without_a_value_stays_in_the_text_by_its_name_alone(written,
     assert interpolate(written, GIVEN).text == left
 
 
-def test_the_place_that_gives_a_variable_comes_with_it():
+def test_interpolated_value_records_variable_origin():
     line = Origin(".env")
     found = interpolate("${A}-${A}", {"A": VariableValue("x", (line,))})
     assert found == VariableValue("x-x", (line,))

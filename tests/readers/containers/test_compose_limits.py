@@ -55,7 +55,7 @@ def test_a_dockerfile_that_hides_the_image_behind_a_limit_is_reported(read):
     assert [path for path, _ in unreadable(read(files))] == ["Dockerfile"]
 
 
-def test_places_that_pile_up_from_variable_to_variable_count_too(read):
+def test_accumulated_origins_count_towards_limit(read):
     chain = "A0=x\n" + "".join(f"A{n}=${{A{n - 1}}}\n" for n in range(1, 2_000))
     assert unreadable(read({"compose.yml": BROKER, ".env": chain})) == [(".env", 892)]
 
@@ -84,7 +84,7 @@ def test_services_that_extend_each_other_end_at_the_budget(read):
         ("environment", "KAFKA_X_{n}: a"),
     ],
 )
-def test_of_thousands_of_lines_in_one_service_the_first_are_judged(read, option, item):
+def test_lines_per_service_are_limited(read, option, item):
     count = project.MAX_ITEMS + 500
     lines = "".join(f"      {item.format(n=n)}\n" for n in range(1, count))
     reading = read({"compose.yml": f"{BROKER}    {option}:\n{lines}"})
@@ -100,7 +100,7 @@ def test_ranges_of_ports_count_by_their_ports(read):
     assert len(node.container.ports) == project.MAX_ITEMS
 
 
-def test_of_thousands_of_brokers_the_first_are_judged(read):
+def test_broker_count_is_limited(read):
     services = "".join(f"  b{n}:\n    image: apache/kafka:4.1.0\n" for n in range(300))
     reading = read({"compose.yml": f"services:\n{services}"})
     assert len(nodes(reading)) == described_services.MAX_SERVERS

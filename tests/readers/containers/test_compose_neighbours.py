@@ -29,7 +29,7 @@ def test_other_folders_need_a_network_in_common(read):
     assert names(read(files)) == [["broker", "zk"]]
 
 
-def test_several_files_with_the_service_leave_it_open(read):
+def test_service_in_several_files_is_ambiguous(read):
     files = {"kafka.yml": BROKER, "one.yml": ENSEMBLE, "two.yml": ENSEMBLE}
     assert names(read(files)) == [["broker"], ["zk"], ["zk"]]
 

@@ -62,7 +62,7 @@ class TestOverride:
         reading = read(files, named={"kafka.yml"})
         assert only(reading).files == ("kafka.yml",)
 
-    def test_of_two_default_files_compose_takes_one(self, read):
+    def test_only_one_default_file_is_used(self, read):
         files = {
             "compose.yaml": BROKER,
             "docker-compose.yml": BROKER,
@@ -158,7 +158,7 @@ class TestOverlay:
         assert len({cluster.id for cluster in reading.clusters}) == 2
         assert all(kafka(cluster).partial == "" for cluster in reading.clusters)
 
-    def test_the_base_is_found_where_only_the_overlay_is_asked_for(self, read):
+    def test_base_is_found_from_requested_overlay(self, read):
         files = {"docker-compose.yml": BROKER, "docker-compose.prod.yml": self.PROD}
         cluster = only(read(files, named={"docker-compose.prod.yml"}))
         assert cluster.files == ("docker-compose.yml", "docker-compose.prod.yml")
@@ -179,7 +179,7 @@ class TestOverlay:
             == "this is an override file, and its base file was not read"
         )
 
-    def test_two_possible_bases_are_none(self, read):
+    def test_ambiguous_base_is_not_used(self, read):
         files = {"one.yml": BROKER, "two.yml": BROKER, "prod.yml": self.PROD}
         assert all(len(cluster.files) == 1 for cluster in read(files).clusters)
 
@@ -188,7 +188,7 @@ class TestOverlay:
         together = [c.files for c in read(files).clusters if len(c.files) > 1]
         assert together == [("kafka.yml", "kafka.prod.yml")]
 
-    def test_a_dependency_that_stands_elsewhere_makes_an_overlay_too(self, read):
+    def test_external_dependency_marks_an_overlay(self, read):
         files = {
             "docker-compose.yml": "services:\n  zookeeper:\n    image: zookeeper:3.9\n",
             "docker-compose.kafka.yml": """\
@@ -216,7 +216,7 @@ class TestOverlay:
         )
         assert kafka(cluster).partial == ""
 
-    def test_an_overlay_of_other_services_says_nothing_new_of_the_cluster(self, read):
+    def test_overlay_of_unrelated_services_is_ignored(self, read):
         files = {
             "docker-compose.yml": BROKER + "  app:\n    image: app:1\n",
             "docker-compose.dev.yml": "services:\n  app:\n    environment: [KAFKA=kafka:9092]\n",
@@ -263,7 +263,7 @@ class TestInclude:
         assert node.settings["broker.rack"].data == "outer"  # what includes it goes before
         assert node.container.mounts[0].source.data == "kafka/secrets"
 
-    def test_a_project_directory_and_env_file_of_its_own(self, read):
+    def test_include_supports_project_directory_and_env_file(self, read):
         files = {
             "compose.yml": """\
                 include:
@@ -284,7 +284,7 @@ class TestInclude:
         assert node.settings["node.id"].data == "9"
         assert node.container.mounts[0].source.data == "deploy/secrets"
 
-    def test_several_files_as_one(self, read):
+    def test_include_merges_several_files(self, read):
         files = {
             "compose.yml": "include:\n- path: [a.yml, b.yml]\n",
             "a.yml": BROKER,

@@ -41,7 +41,7 @@ class TestPorts:
         assert port.published.is_unknown
         assert port.published.reason == "${PORT} has no value in these files"
 
-    def test_an_address_alone_may_be_open(self, broker):
+    def test_host_address_alone_may_be_unknown(self, broker):
         (port,) = broker("ports: ['${IP}:9092:9092']").container.ports
         assert port.host_ip.is_unknown
         assert port.published.data == 9092
@@ -117,7 +117,7 @@ class TestVolumes:
         node = broker("volumes: ['data:/d']", f"volumes: {{data: {declaration}}}")
         return node.container.mounts[0]
 
-    def test_a_name_of_its_own_and_external_volumes(self, broker):
+    def test_custom_named_and_external_volumes(self, broker):
         assert self.declared(broker, "{name: kafka-data}").source.data == "kafka-data"
         for written in ("{external: true}", "{external: {name: data}}"):
             mount = self.declared(broker, written)

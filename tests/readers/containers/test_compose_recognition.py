@@ -67,7 +67,7 @@ class TestShapes:
             "x.yaml.tmpl",
         ],
     )
-    def test_any_name_will_do(self, path):
+    def test_any_file_name_is_accepted(self, path):
         assert compose.claims(path, f"services: {{{SERVICE}}}".encode())
 
     @pytest.mark.parametrize("path", ["README.md", "compose.py", "values.json"])
@@ -120,7 +120,7 @@ services:
 
 
 class TestTemplates:
-    def test_its_literal_parts_are_read_where_they_stand(self, read):
+    def test_literal_parts_keep_their_locations(self, read):
         text = TEMPLATE.replace("{% if with_kafka %}\n", "").replace("{% endif %}\n", "")
         (cluster,) = read({"compose.yml.j2": text}).clusters
         (node,) = cluster.nodes
@@ -206,7 +206,7 @@ class TestClaims:
         ),
         env=st.sampled_from(["", ", environment: [KAFKA_PROCESS_ROLES=broker]", ", env_file: a"]),
     )
-    def test_whatever_its_shape(self, tmp_path, monkeypatch, name, image, style, env):
+    def test_every_compose_shape_is_claimed(self, tmp_path, monkeypatch, name, image, style, env):
         text = style.format(f"{name}: {{image: '{image}'{env}}}")
         path = tmp_path / "compose.yml"
         path.write_text(text)
@@ -332,6 +332,6 @@ kafka:
 
 
 @pytest.mark.parametrize("image", ["lensesio/fast-data-dev:3.6.1", "confluentinc/confluent-local"])
-def test_images_that_need_no_variable_and_never_say_kafka(read, image):
+def test_images_without_kafka_in_their_name_are_claimed(read, image):
     (cluster,) = read({"compose.yml": f"services:\n  dev:\n    image: {image}\n"}).clusters
     assert [node.name for node in cluster.nodes] == ["dev"]

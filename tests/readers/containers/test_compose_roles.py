@@ -65,7 +65,7 @@ class TestImages:
     def test_unknown_image_with_client_variables_is_not_a_broker(self, role, variable):
         assert role(f"image: shop:1\nenvironment: {{{variable}}}") == "client"
 
-    def test_connect_in_an_image_of_ones_own(self, role):
+    def test_connect_is_recognised_in_custom_image(self, role):
         assert role("image: shop:1\nenvironment: {CONNECT_BOOTSTRAP_SERVERS: 'k:1'}") == "connect"
 
 
@@ -277,7 +277,7 @@ class TestRedpanda:
         assert (notice.kind, notice.path, notice.line) == ("skipped", "compose.yml", 2)
         assert "Redpanda" in notice.message
 
-    def test_its_topic_job_is_nothing(self, read):
+    def test_redpanda_topic_job_is_ignored(self, read):
         text = """\
             services:
               topics:
@@ -348,7 +348,7 @@ class TestTopics:
         assert payments.name == "payments"
         assert payments.partitions.is_unknown and payments.replicas.is_absent
 
-    def test_a_job_between_two_clusters_creates_them_where_it_says(self, read):
+    def test_job_creates_topics_on_the_addressed_cluster(self, read):
         other = (
             KAFKA.replace("services:\n", "")
             .replace("kafka", "second")

@@ -50,7 +50,7 @@ def test_without_any_broker_it_is_its_users(judged, user):
 
 
 @pytest.mark.parametrize("beside", ["", EXPORTER, REGISTRY, REGISTRY + APP])
-def test_its_brokers_may_be_elsewhere(judged, beside):
+def test_zookeeper_may_have_external_brokers(judged, beside):
     assert judged(ZOOKEEPER, beside) == ([("zk",)], [])
 
 

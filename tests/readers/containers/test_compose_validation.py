@@ -24,14 +24,14 @@ def reasons(node: Node) -> list[str]:
     return [str(error) for error in node.refusals]
 
 
-def test_a_reason_comes_with_the_line_that_is_to_blame(broker: Callable[..., Node]) -> None:
+def test_startup_error_points_at_its_cause(broker: Callable[..., Node]) -> None:
     node = broker(ADVERTISED_ON_A_CONTROLLER)
     (reason,) = node.refusals
     assert reason.kind == "controller-advertises"
     assert reason.origins[0].line == 11
 
 
-def test_a_service_that_starts_has_none(broker: Callable[..., Node]) -> None:
+def test_valid_service_has_no_startup_errors(broker: Callable[..., Node]) -> None:
     node = broker(
         """
         environment:

@@ -64,7 +64,7 @@ def test_brokers_of_another_data_center_are_unknown(check: Check) -> None:
     assert [each.cluster.name for each in report.undecided] == ["shop"]
 
 
-def test_listeners_without_tls_and_authentication_are_open(check: Check) -> None:
+def test_listeners_without_tls_and_authentication_are_unsecured(check: Check) -> None:
     assert {
         *("client-listener-plaintext", "no-client-authentication"),
         *("inter-broker-plaintext", "authorizer-missing"),

@@ -61,7 +61,7 @@ def test_each_broker_is_a_node_with_the_shared_settings(tmp_path: Path) -> None:
         ("pods-not-spread", {"alone": "false"}),
     ],
 )
-def test_a_flaw_is_found_and_the_good_form_is_not(
+def test_only_the_misconfigured_variant_is_reported(
     tmp_path: Path, rule: str, fields: dict[str, str]
 ) -> None:
     assert check(tmp_path, rule).findings == ()

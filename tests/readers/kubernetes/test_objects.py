@@ -55,7 +55,7 @@ def test_broken_document_hides_no_other() -> None:
         ("{a: 1, <<: {a: 1, b: 2}}", 0),
     ],
 )
-def test_merge_that_only_kubectl_lets_win_is_a_problem(spec: str, line: int) -> None:
+def test_kubectl_specific_merge_precedence_is_reported(spec: str, line: int) -> None:
     manifest = read(Text("kafka.yaml", CLUSTER.replace("{}", spec)))
     assert len(manifest.objects) == 1
     notices = [(each.kind, each.line) for each in manifest.problems("kafka.yaml", bool)]

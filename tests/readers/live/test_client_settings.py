@@ -60,7 +60,7 @@ class TestAddresses:
         with pytest.raises(UsageError, match="not a broker address"):
             read("", bootstrap=(wrong,))
 
-    def test_there_must_be_one(self) -> None:
+    def test_bootstrap_address_is_required(self) -> None:
         with pytest.raises(UsageError, match="no cluster") as refused:
             read("", bootstrap=())
         assert "--bootstrap" in refused.value.remedy
@@ -175,7 +175,7 @@ class TestTokens:
             "sasl.mechanism=OAUTHBEARER\nsasl.oauthbearer.token.endpoint.url=ftp://x/t\n",
         ],
     )
-    def test_without_a_place_or_credentials_there_are_none(self, text: str) -> None:
+    def test_token_requires_endpoint_and_credentials(self, text: str) -> None:
         refusal(f"security.protocol=SASL_SSL\n{text}")
 
 
@@ -184,7 +184,7 @@ class TestAmazon:
     MODULE = "software.amazon.msk.auth.iam.IAMLoginModule required"
     HANDLER = "software.amazon.msk.auth.iam.IAMClientCallbackHandler"
 
-    def test_its_own_mechanism_is_a_signed_token(self) -> None:
+    def test_iam_mechanism_uses_signed_token(self) -> None:
         found = sasl(
             f"sasl.mechanism=AWS_MSK_IAM\nsasl.jaas.config={self.MODULE};\n"
             f"sasl.client.callback.handler.class={self.HANDLER}\n",
@@ -217,7 +217,7 @@ class TestAmazon:
             "s",
         )
 
-    def test_another_name_for_a_broker_leaves_the_region_open(
+    def test_custom_broker_hostname_leaves_region_unknown(
         self, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         text = (
@@ -273,7 +273,7 @@ class TestTls:
         assert tls.key
         assert "PRIVATE KEY" in tls.key
 
-    def test_pem_may_stand_in_the_file_itself_even_on_one_line(self) -> None:
+    def test_inline_pem_is_accepted_on_one_line(self) -> None:
         pem = (STORES / "client.pem").read_text()
         one_line = pem.replace("\n", " ").strip()
         first = read(f"security.protocol=SSL\nssl.truststore.certificates={one_line}\n").tls
@@ -387,7 +387,7 @@ class TestReferences:
         )
         assert found.password == PLANTED
 
-    def test_or_be_a_file_of_its_own(self) -> None:
+    def test_reference_can_resolve_to_a_separate_file(self) -> None:
         Path("secrets").mkdir()
         Path("secrets/password").write_text(f"{PLANTED}\n")
         found = sasl(

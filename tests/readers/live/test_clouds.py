@@ -65,7 +65,7 @@ def test_data_hidden_by_cloud_produces_no_finding(host: str) -> None:
     assert [finding.rule.id for finding in report.active if finding.severity.word != "low"] == []
 
 
-def test_topics_are_judged_all_the_same() -> None:
+def test_cloud_topics_are_still_audited() -> None:
     hosts = [f"b{number}-{CONFLUENT}" for number in range(6)]
     weak = topic("orders", 3, min_insync_replicas="1")
     report = seen(hosts, topics=[weak])

@@ -287,7 +287,7 @@ class TestGroups:
         )
 
     @pytest.mark.parametrize(("newest", "asked"), [(8, 1), (7, 2)])
-    def test_offsets_are_asked_together_where_that_is_known(
+    def test_offset_requests_are_batched_when_supported(
         self, cluster: Make, newest: int, asked: int
     ) -> None:
         versions = {**self.VERSIONS, "OffsetFetch": (0, newest)}
@@ -399,7 +399,7 @@ class TestSecurity:
             ("99", "LITERAL", "99", "ALLOW"),
         ]
 
-    def test_without_an_authorizer_there_are_none(self, cluster: Make) -> None:
+    def test_no_acls_without_authorizer(self, cluster: Make) -> None:
         disabled = kafka_errors.SecurityDisabledError.errno
         answer = response("DescribeAcls")(error_code=disabled, error_message="no", resources=[])
 

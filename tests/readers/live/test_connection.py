@@ -90,7 +90,7 @@ def test_web_server_is_not_a_broker(serve: Serve) -> None:
 
 
 @pytest.mark.parametrize("protocol", ["PLAINTEXT", "SSL"])
-def test_someone_who_says_nothing(serve: Serve, protocol: str) -> None:
+def test_silent_server_is_reported(serve: Serve, protocol: str) -> None:
     def listen(connection: socket.socket) -> None:
         while connection.recv(1000):  # until the client gives up
             pass

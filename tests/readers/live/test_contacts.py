@@ -272,7 +272,7 @@ class TestAdvice:
 
     @pytest.mark.parametrize("offered", [["PLAIN"], ["SCRAM-SHA-256", "PLAIN"], []])  # []: no SASL
     @pytest.mark.parametrize("mechanism", ["SCRAM-SHA-512", "OAUTHBEARER", "PLAIN"])
-    def test_mechanism_on_offer_is_never_a_reason_for_a_weaker_one(
+    def test_advice_never_proposes_a_weaker_mechanism(
         self, cluster: Make, mechanism: str, offered: list[str]
     ) -> None:
         answer = response("SaslHandshake")(error_code=33, mechanisms=offered)

@@ -77,7 +77,7 @@ def topic(partitions: int = 6, **configs: dict[str, Any]) -> dict[str, Any]:
     return {"name": "orders", "partitions": parts, "configs": own}
 
 
-def test_report_names_the_files_and_says_that_nothing_differs() -> None:
+def test_report_without_drift_lists_the_files() -> None:
     report = compare({"server.properties": PLAIN.format(1)}, brokers=[broker(1)])
 
     assert messages(report) == []

@@ -102,7 +102,7 @@ def test_healthy_broker_returns_all_data(cluster: Make) -> None:
 
 @pytest.mark.parametrize("how", [GARBAGE, CLOSE])
 @pytest.mark.parametrize("request_name", FACT)
-def test_one_bad_answer_costs_one_fact(cluster: Make, request_name: str, how: str) -> None:
+def test_bad_response_loses_only_one_fact(cluster: Make, request_name: str, how: str) -> None:
     snapshot = look(cluster(handlers={request_name: how}))
 
     assert {call for _, call in calls(snapshot)} == {request_name}
@@ -112,7 +112,7 @@ def test_one_bad_answer_costs_one_fact(cluster: Make, request_name: str, how: st
 
 
 @pytest.mark.parametrize("request_name", ["DescribeAcls", "DescribeQuorum", "ListGroups"])
-def test_a_question_that_is_never_answered_costs_one_fact(cluster: Make, request_name: str) -> None:
+def test_unanswered_request_loses_only_one_fact(cluster: Make, request_name: str) -> None:
     begun = time.monotonic()
 
     snapshot = look(cluster(handlers={request_name: HANG}))
@@ -154,9 +154,7 @@ def test_broker_crash_keeps_data_from_other_brokers(cluster: Make) -> None:
 
 
 @pytest.mark.parametrize("how", [HANG, GARBAGE, CLOSE])
-def test_without_a_description_of_the_cluster_its_brokers_are_still_asked(
-    cluster: Make, how: str
-) -> None:
+def test_brokers_are_queried_without_cluster_description(cluster: Make, how: str) -> None:
     snapshot = look(cluster(size=2, handlers={"DescribeCluster": how}))
 
     assert calls(snapshot) == {("cluster", "DescribeCluster")}
@@ -175,7 +173,7 @@ def test_total_failure_gives_an_error_instead_of_a_report(cluster: Make, how: st
     assert time.monotonic() - begun < SECONDS
 
 
-def test_reason_is_short_whatever_a_broker_says(cluster: Make) -> None:
+def test_broker_error_text_is_truncated(cluster: Make) -> None:
     offered = [f"M{number}" for number in range(10_000)]
     answer = response("SaslHandshake")(error_code=33, mechanisms=offered)
 
@@ -277,7 +275,7 @@ def test_topic_description_falls_back_for_old_brokers(cluster: Make) -> None:
     assert snapshot.refusals == ()
 
 
-def test_all_of_it_takes_no_longer_than_it_may(cluster: Make) -> None:
+def test_collection_respects_its_deadline(cluster: Make) -> None:
     silent = {name: HANG for name in REQUESTS if name not in ("ApiVersions", "Metadata")}
     begun = time.monotonic()
 
@@ -348,7 +346,7 @@ def test_cluster_that_describes_too_much_is_cut_off(
     assert any("describes more than" in refusal.error for refusal in snapshot.refusals)
 
 
-def test_group_without_a_name_costs_the_groups_of_its_broker(cluster: Make) -> None:
+def test_unnamed_group_loses_only_groups_of_its_broker(cluster: Make) -> None:
     kind = response("ListGroups")
 
     def publish(_: Any) -> Any:
@@ -360,7 +358,7 @@ def test_group_without_a_name_costs_the_groups_of_its_broker(cluster: Make) -> N
     assert calls(snapshot) == {("broker 2", "ListGroups")}
 
 
-def test_topic_without_a_name_costs_the_topics(cluster: Make) -> None:
+def test_unnamed_topic_loses_only_topics(cluster: Make) -> None:
     nameless = page(topic("orders", partition(0)), topic(None, partition(0)))
 
     snapshot = look(cluster(handlers={"DescribeTopicPartitions": lambda _: nameless}))
@@ -369,7 +367,7 @@ def test_topic_without_a_name_costs_the_topics(cluster: Make) -> None:
     assert snapshot.groups == ()
 
 
-def test_broker_of_another_cluster_is_not_asked(cluster: Make) -> None:
+def test_broker_of_another_cluster_is_not_queried(cluster: Make) -> None:
     """A hostile one may name brokers that only this machine reaches, to learn their topics."""
     other, kind = cluster(), response("Metadata")
     other.handlers["Metadata"] = lambda _: kind(cluster_id="other", controller_id=1)
@@ -411,7 +409,7 @@ def test_password_that_a_broker_repeats_as_a_name_is_hidden(cluster: Make, name:
     assert [each.name for each in snapshot.topics or ()] == ["of-‹hidden›"]
 
 
-def test_hiding_takes_no_longer_where_a_broker_asks_for_many_logins(
+def test_redaction_stays_fast_after_many_authentications(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     settings = Settings(("kafka:9092",))
@@ -433,7 +431,7 @@ def test_no_part_of_a_password_is_left_in_an_error(cluster: Make, password: str)
     assert "9fLq2Zr" not in str(refused.value)
 
 
-def test_length_that_an_answer_does_not_have_costs_one_fact(cluster: Make) -> None:
+def test_wrong_response_length_loses_only_one_fact(cluster: Make) -> None:
     """Two million topics in 8 bytes: no tagged fields, the throttle time, the compact length."""
     answer = bytes(5) + b"\x81\x89\x7a"
 
@@ -455,7 +453,7 @@ def test_pages_that_do_not_advance_end(cluster: Make) -> None:
     assert len([name for _, name in fake.asked if name == "DescribeTopicPartitions"]) < 5
 
 
-def test_nothing_but_questions_is_asked(cluster: Make) -> None:
+def test_only_read_requests_are_sent(cluster: Make) -> None:
     fake = cluster(size=2)
 
     look(fake)

@@ -154,7 +154,7 @@ class TestABrokerThatDoesNotShowItsSettings:
     def node(self) -> Node:
         return first(broker(configs=None), refusals=(self.REFUSED,), security_protocol="SASL_SSL")
 
-    def test_its_settings_are_unknown_and_the_permission_is_named(self, node: Node) -> None:
+    def test_hidden_settings_are_unknown_and_report_the_permission(self, node: Node) -> None:
         value = settings.effective(node, "log.retention.ms")
 
         assert value.is_unknown
@@ -170,7 +170,7 @@ class TestABrokerThatDoesNotShowItsSettings:
 
         assert "timed out" in settings.effective(node, "log.retention.ms").reason
 
-    def test_the_listener_that_was_spoken_to_is_known_and_others_may_be(self, node: Node) -> None:
+    def test_only_connected_listener_is_known(self, node: Node) -> None:
         spoken, rest = listeners(node)
 
         assert spoken.protocol.data == "SASL_SSL"
@@ -326,7 +326,7 @@ class TestMachines:
 
 
 class TestTopics:
-    def test_its_own_settings_are_written_and_others_come_from_the_brokers(self) -> None:
+    def test_topic_overrides_are_explicit_and_others_inherited(self) -> None:
         own = {
             "min.insync.replicas": Config("2", "DYNAMIC_TOPIC_CONFIG"),
             "unclean.leader.election.enable": Config("false", STATIC),
@@ -352,7 +352,7 @@ class TestTopics:
 
         assert min_isr(found).data == 2
 
-    def test_its_replicas_are_those_of_its_poorest_partition(self) -> None:
+    def test_replication_factor_is_minimum_over_partitions(self) -> None:
         parts = (Partition(0, 1, (1, 2, 3), (1, 2, 3)), Partition(1, 1, (1, 2), (1, 2)))
         [found] = of(broker(), topics=(Topic("orders", partitions=parts),)).declared_topics
 
@@ -367,7 +367,7 @@ class TestTopics:
 
         assert replication_factor(found).data == 2
 
-    def test_an_internal_topic_that_is_there_is_as_it_is(self) -> None:
+    def test_existing_internal_topic_uses_actual_values(self) -> None:
         parts = (Partition(0, 1, (1,), (1,)),)
         there = Topic("__consumer_offsets", internal=True, partitions=parts)
         own = static(node__id="1", offsets__topic__replication__factor="3")

@@ -212,7 +212,7 @@ def test_unreachable_brokers_are_reported_without_failing() -> None:
         ),
     ],
 )
-def test_each_fault_is_found(changes: dict[str, Any], rule: str) -> None:
+def test_every_misconfiguration_is_found(changes: dict[str, Any], rule: str) -> None:
     assert rule in serious(report(account(provisioned(**changes))))
 
 
@@ -287,7 +287,7 @@ def test_a_name_that_no_cluster_has_is_wrong_use() -> None:
         report(account(provisioned()), "payments")
 
 
-def test_all_regions_of_the_account_are_looked_at() -> None:
+def test_all_account_regions_are_searched() -> None:
     of = account(provisioned())
     found = report(of, "all")
     assert {region for region, _, operation in of.asked if operation == "ListClustersV2"} == {

@@ -99,5 +99,5 @@ def test_truncated_collection_is_reported() -> None:
     )
 
 
-def test_a_whole_one_needs_none() -> None:
+def test_complete_snapshot_has_no_notices() -> None:
     assert notices.of(Snapshot(complete=True)) == ()

@@ -164,5 +164,5 @@ def test_partial_snapshot_is_audited_and_reported(snapshot: Snapshot) -> None:
         assert stream.getvalue()
 
 
-def test_there_are_many_of_them() -> None:
+def test_many_partial_snapshots_are_generated() -> None:
     assert len(CASES) > 60

@@ -133,7 +133,7 @@ class TestEndpoint:
             token(Tokens("endpoint", endpoint(status, body), "me", PLANTED))
         assert PLANTED not in str(problem.value)
 
-    def test_another_host_is_not_asked(
+    def test_other_hosts_are_not_contacted(
         self, endpoint: Endpoint, asked: list[tuple[str, str]]
     ) -> None:
         other = endpoint(200, "{}")

@@ -122,7 +122,7 @@ def test_secret_with_the_words_of_a_notice_takes_little_time() -> None:
     assert spent.seconds < 4
 
 
-def test_fix_that_always_asks_for_another_change_ends(tree: Tree) -> None:
+def test_non_converging_fix_terminates(tree: Tree) -> None:
     rule = {
         "id": "never-content",
         "title": "Never content",

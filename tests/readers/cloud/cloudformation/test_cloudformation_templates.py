@@ -41,7 +41,7 @@ def test_templates_about_kafka_are_claimed(path: str, content: str) -> None:
         ("package.json", '{"name": "kafka", "Resources": 1}'),
     ],
 )
-def test_other_files_are_not(path: str, content: str) -> None:
+def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
     assert not cloudformation.claims(path, content.encode())
 
 
@@ -61,7 +61,7 @@ def test_template_lookalikes_are_skipped(read: Read, content: str) -> None:
     assert (stack.stacks, stack.notices) == ([], [])
 
 
-def test_yaml_and_json_say_the_same(read: Read) -> None:
+def test_yaml_and_json_are_equivalent(read: Read) -> None:
     in_yaml = read(named("!Ref Name", "Parameters: {Name: {Type: String, Default: orders}}"))
     in_json = read(
         {
@@ -221,7 +221,7 @@ def test_a_stack_whose_template_is_elsewhere_leaves_the_estate_partial(read: Rea
     assert "is not in these files" in subnets.data[0].reason
 
 
-def test_cdk_says_in_metadata_where_the_template_within_is(read: Read) -> None:
+def test_cdk_metadata_locates_nested_template(read: Read) -> None:
     root = (
         '{"Resources": {"Kafka": {"Type": "AWS::CloudFormation::Stack",'
         '"Properties": {"TemplateURL": {"Fn::Join": ["", ["https://s3.", {"Ref": '

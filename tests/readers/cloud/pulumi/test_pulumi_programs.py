@@ -46,7 +46,7 @@ def test_pulumis_files_are_claimed(path: str, content: str) -> None:
         ("package.json", '{"name": "kafka"}'),
     ],
 )
-def test_other_files_are_not(path: str, content: str) -> None:
+def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
     assert not pulumi.claims(path, content.encode())
 
 

@@ -58,7 +58,7 @@ def rules(report: Report) -> set[str]:
     return {finding.rule.id for finding in report.findings}
 
 
-def test_a_folder_is_read_with_all_that_its_modules_say(audit: Audit) -> None:
+def test_directory_is_read_with_its_modules(audit: Audit) -> None:
     report = audit(FILES)
     (cluster,) = report.clusters
 

@@ -263,7 +263,7 @@ locals {
 """
 
 
-def test_lines_of_a_heredoc_stand_where_they_are_written(read: Read) -> None:
+def test_heredoc_lines_keep_their_locations(read: Read) -> None:
     value = read({"main.tf": HEREDOC}).value("aws_msk_configuration.x", "server_properties")
 
     assert value.is_unknown and value.reason == "var.unknown is set when Terraform runs"
@@ -371,7 +371,7 @@ def test_files_beside_are_read(read: Read) -> None:
     assert "server.tftpl" in found.stack.files
 
 
-def test_a_policy_refers_to_the_document_that_its_blocks_say(read: Read) -> None:
+def test_policy_resolves_document_blocks(read: Read) -> None:
     found = read(
         {
             "main.tf": """\

@@ -76,7 +76,7 @@ FILES = {
 }
 
 
-def test_a_module_is_judged_for_each_of_its_calls_and_not_again_by_itself(read: Read) -> None:
+def test_module_is_audited_once_per_call(read: Read) -> None:
     found = read(FILES)
 
     assert found.stack.name == "."
@@ -92,7 +92,7 @@ def test_a_module_is_judged_for_each_of_its_calls_and_not_again_by_itself(read: 
     assert found.stack.files == ("main.tf", "modules/msk/main.tf", "modules/msk/variables.tf")
 
 
-def test_a_value_stands_where_it_is_used_and_then_where_it_comes_from(read: Read) -> None:
+def test_value_origins_list_use_before_definition(read: Read) -> None:
     found = read(FILES)
     given = found.value("module.orders.aws_msk_cluster.this", "number_of_broker_nodes")
     default = found.value("module.payments.aws_msk_cluster.this", "number_of_broker_nodes")
@@ -118,7 +118,7 @@ def test_computed_attribute_is_a_reference(read: Read) -> None:
     ].data == Reference("module.orders.aws_msk_cluster.this", "arn")
 
 
-def test_lines_of_properties_made_of_a_map_stand_at_its_entries(read: Read) -> None:
+def test_properties_generated_from_map_point_at_its_entries(read: Read) -> None:
     found = read(FILES)
     text = found.value("module.orders.aws_msk_configuration.this", "server_properties").data
 
@@ -494,7 +494,7 @@ def test_files_for_production_count(
     assert [value.data if value.is_known else None for value in values] == [a, b]
 
 
-def test_opentofu_reads_its_own_file_in_place_of_the_other_one(read: Read) -> None:
+def test_tofu_file_replaces_tf_file(read: Read) -> None:
     found = read(
         {
             "main.tf": 'resource "aws_msk_cluster" "terraform" {}',
@@ -522,7 +522,7 @@ def test_malformed_file_is_reported_and_others_are_audited(read: Read) -> None:
     )
 
 
-def test_a_module_that_a_broken_file_calls_is_read_by_itself(read: Read) -> None:
+def test_module_called_by_malformed_file_is_read_as_root(read: Read) -> None:
     found = read({**FILES, "main.tf": CALLS + "oops = = 1\n"})
 
     assert [stack.name for stack in found.stacks] == [".", "modules/msk"]
@@ -630,7 +630,7 @@ def test_user_variables_take_precedence(read: Read) -> None:
     assert found.data("aws_msk_cluster.x", "b") == ["x", "y"]
 
 
-def test_a_file_of_variables_that_a_user_gives_comes_before_those_in_the_folder(
+def test_user_variable_file_overrides_directory_files(
     read: Read,
 ) -> None:
     files = {

@@ -88,7 +88,7 @@ def test_nothing_points_into_our_own_text(read: Read) -> None:
     assert paths == {"main.tf"}
 
 
-def test_its_properties_stand_at_the_entries_of_the_map(read: Read) -> None:
+def test_properties_point_at_map_entries(read: Read) -> None:
     text = read({"main.tf": MSK}).value(
         "module.kafka.aws_msk_configuration.this[0]", "server_properties"
     )
@@ -221,7 +221,7 @@ resource "aws_msk_cluster" "x" {
 CLOUDWATCH = "terraform-aws-modules/cloudwatch/aws//modules/metric-alarm"
 
 
-def test_alarms_may_come_of_modules(read: Read) -> None:
+def test_modules_can_define_alarms(read: Read) -> None:
     one = ALARM.replace("SOURCE", CLOUDWATCH).replace("DIMENSIONS", '{ "Cluster Name" = "orders" }')
     several = ALARM.replace("SOURCE", f"{CLOUDWATCH}s-by-multiple-dimensions").replace(
         "DIMENSIONS", '{ a = { "Cluster Name" = "orders" }, b = {} }'

@@ -153,7 +153,7 @@ def test_each_unit_is_a_cluster_with_its_own_inputs_and_environment(check: Check
 
 
 @pytest.mark.parametrize("folder", ["prod/msk", "modules/msk"])
-def test_file_of_variables_comes_before_the_inputs(check: Check, folder: str) -> None:
+def test_variable_file_overrides_inputs(check: Check, folder: str) -> None:
     report = check(
         {
             "modules/msk/main.tf": MODULE,
@@ -301,7 +301,7 @@ def test_hidden_file_is_excluded_from_module(check: Check) -> None:
     assert open_clusters(report) == {"prod": "production"}
 
 
-def test_root_that_a_unit_calls_is_judged_by_itself_too(check: Check) -> None:
+def test_root_called_by_unit_is_also_audited_alone(check: Check) -> None:
     calling = unit('encryption = "TLS"').replace("modules//msk", "prod/kafka")
     report = check({"prod/kafka/main.tf": MODULE, "qa/kafka/terragrunt.hcl": calling})
 

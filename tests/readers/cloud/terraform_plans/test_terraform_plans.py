@@ -38,7 +38,7 @@ def test_terraforms_json_is_claimed_whatever_its_name(content: str) -> None:
         ("x.yaml", "format_version: kafka\n"),
     ],
 )
-def test_other_files_are_not(path: str, content: str) -> None:
+def test_unrelated_files_are_not_claimed(path: str, content: str) -> None:
     assert not plans.claims(path, content.encode())
 
 

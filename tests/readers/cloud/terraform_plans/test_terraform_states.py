@@ -35,7 +35,7 @@ def test_text_that_is_empty_is_not_set(read: Read) -> None:
     assert answer.value("description", of="aws_kms_key.kafka").is_absent
 
 
-def test_an_alarm_that_fires_above_zero_does_so(read: Read) -> None:
+def test_zero_alarm_threshold_is_preserved(read: Read) -> None:
     document = state(
         in_state(
             "aws_cloudwatch_metric_alarm",

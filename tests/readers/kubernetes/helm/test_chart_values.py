@@ -112,7 +112,7 @@ def test_ports_of_machines_lead_to_listeners(
     assert bool(check(files, "broker-port-exposed").findings) is is_exposed
 
 
-def test_values_of_an_environment_stand_over_those_of_the_chart(check: Check) -> None:
+def test_environment_values_override_chart_values(check: Check) -> None:
     report = check(
         {
             "Chart.yaml": chart("32.4.3"),

@@ -120,18 +120,18 @@ def test_last_config_map_of_a_name_and_namespace_counts(read_one: Callable[..., 
     assert settings(read_one(manifest, others), "num.partitions") == ["6"] * 3
 
 
-def test_service_need_not_speak_of_kafka() -> None:
+def test_service_need_not_mention_kafka() -> None:
     content = b"apiVersion: v1\nkind: Service\nspec: {selector: {a: b}, ports: [{port: 9092}]}\n"
     assert workloads.claims("public.yaml", content)
 
 
-def test_config_map_need_not_speak_of_kafka() -> None:
+def test_config_map_need_not_mention_kafka() -> None:
     content = OWN_PROPERTIES.replace("kafka-config", "settings").replace("KAFKA_", "")
     assert workloads.claims("settings.yaml", content.encode())
 
 
 @pytest.mark.parametrize("kind", ["configMapRef", "secretRef"])
-def test_variables_from_elsewhere_leave_the_rest_open(
+def test_external_variables_make_other_settings_unknown(
     read_one: Callable[..., Cluster], kind: str
 ) -> None:
     cluster = read_one(stateful_set(container=f"envFrom: [{{{kind}: {{name: elsewhere}}}}]"))
@@ -159,7 +159,7 @@ def test_mounted_server_properties_are_read_at_their_lines(
     assert cluster.nodes[0].partial == ""
 
 
-def test_configuration_that_an_init_container_writes_is_open(
+def test_config_written_by_init_container_is_unknown(
     read_one: Callable[..., Cluster],
 ) -> None:
     manifest = stateful_set(

@@ -99,7 +99,7 @@ def test_a_port_is_published_whatever_ports_are_beside_it(
     assert reach == ["public" if new or pod else "network"]
 
 
-def test_a_service_of_one_pod_publishes_that_one(check: Callable[..., Report]) -> None:
+def test_single_pod_service_publishes_only_that_pod(check: Callable[..., Report]) -> None:
     service = SERVICE.format(name="outside", type="NodePort")
     one = service.replace("app: kafka", "statefulset.kubernetes.io/pod-name: kafka-1")
 
@@ -245,7 +245,7 @@ def test_the_zookeeper_of_another_program_is_not_judged(
     assert len(reading.notices) == 1 - clusters
 
 
-def test_brokers_are_counted_where_zookeeper_has_a_folder_of_its_own(
+def test_brokers_are_counted_with_zookeeper_in_another_directory(
     check: Callable[..., Report],
 ) -> None:
     variables = "- {name: KAFKA_ZOOKEEPER_CONNECT, value: 'zookeeper:2181'}\n"

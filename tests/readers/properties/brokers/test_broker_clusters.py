@@ -56,7 +56,7 @@ class TestOneCluster:
         files = {"a/x.properties": combined(1, THREE), "b/y.properties": combined(2, turned)}
         assert len(read(files).clusters) == 1
 
-    def test_its_name_is_its_files_seen_from_their_common_folder(self, read):
+    def test_cluster_name_is_relative_to_common_directory(self, read):
         (cluster,) = read(
             {
                 "kafka/node1/server.properties": combined(1, THREE),
@@ -209,7 +209,7 @@ class TestHosts:
         files = {f"{n}.properties": combined(n, voters) for n in (1, 2)}
         assert self.hosts(read(files)) == ["localhost", "localhost"]
 
-    def test_one_voter_on_localhost_says_nothing_of_the_machine(self, read):
+    def test_single_localhost_voter_does_not_identify_host(self, read):
         assert self.hosts(read({"a.properties": combined(1, LOCAL)})) == ["ABSENT"]
 
     def test_a_broker_is_where_brokers_reach_it(self, read):
@@ -282,7 +282,7 @@ class TestLocalZooKeeper:
         assert reading.consumed == set()
 
 
-def test_of_hundreds_of_nodes_of_one_cluster_the_first_are_judged(read, monkeypatch):
+def test_node_count_is_limited(read, monkeypatch):
     monkeypatch.setattr(reading, "MAX_NODES", 3)
     files = {
         f"server-{n}.properties": f"broker.id={n}\nlog.dirs=/d\nzookeeper.connect=zk:2181\n"

@@ -23,7 +23,7 @@ def test_settings_are_texts_with_the_place_of_the_whole_entry(read):
     assert node.settings["port"].data == "1"
 
 
-def test_of_keys_that_are_there_twice_the_last_decides(read):
+def test_last_duplicate_key_wins(read):
     node = only_node(read({"s.properties": "broker.id=1\nlog.dirs=/a\nbroker.id=2\n"}))
     assert node.settings["broker.id"].data == "2"
     assert node.settings["broker.id"].origins[0].line == 3
@@ -109,7 +109,7 @@ def test_one_file_for_every_node_is_an_unknown_number_of_nodes(read):
     assert node.replicas.is_unknown
 
 
-def test_windows_line_ends_and_a_missing_last_one(read):
+def test_crlf_and_missing_final_newline(read):
     node = only_node(read({"s.properties": "broker.id=1\r\nlog.dirs=/a\r\nnum.partitions=3"}))
     assert node.settings["num.partitions"].data == "3"
     assert node.settings["num.partitions"].origins[0].line == 3

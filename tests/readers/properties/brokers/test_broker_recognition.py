@@ -136,7 +136,7 @@ OTHERS = {
 
 
 @pytest.mark.parametrize(("name", "content"), OTHERS.values(), ids=OTHERS)
-def test_is_no_broker(read, name, content):
+def test_non_broker_files_are_not_recognised(read, name, content):
     reading = read({name: content})
     assert reading.clusters == []
     assert reading.notices == []
@@ -218,7 +218,7 @@ def test_comments_hide_nothing_however_long(read):
     assert names(read({"server.properties": content})) == ["server.properties"]
 
 
-def test_a_brokers_unreadable_file_is_reported_whatever_stands_beside_its_settings(read):
+def test_unreadable_broker_file_is_always_reported(read):
     broken = "key.converter=x\nlog\\.dirs=/data\nbroker\\u002eid=1\nsuper.users=User:\\users\n"
     (notice,) = read({"server.properties": broken}).notices
     assert (notice.kind, notice.line) == ("unreadable", 4)
@@ -230,7 +230,7 @@ def test_broker_detection_uses_valid_kafka_keys():
 
 
 @pytest.mark.parametrize("key", sorted(files.OWN | files.SHARED))
-def test_no_file_that_would_be_read_goes_unclaimed(key):
+def test_prefilter_has_no_false_negatives(key):
     assert brokers.claims("server.properties", f"x=1\n{key} = 1\n".encode())
 
 

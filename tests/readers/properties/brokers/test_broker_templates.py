@@ -69,7 +69,7 @@ def test_branches_that_agree_are_known(read):
     assert found["num.partitions"].data == "3"
 
 
-def test_a_loop_in_one_branch_leaves_the_other_one_open(read):
+def test_loop_in_one_branch_keeps_other_branch_unknown(read):
     found = settings(
         read,
         "{% if all is defined %}\nlisteners={% for l in all %}{{ l }},{% endfor %}\n\n"
@@ -78,7 +78,7 @@ def test_a_loop_in_one_branch_leaves_the_other_one_open(read):
     assert found["listeners"].is_unknown
 
 
-def test_of_alternatives_none_is_certain(read):
+def test_alternative_values_are_unknown(read):
     found = settings(
         read,
         "{% if dynamic %}\ncontroller.quorum.bootstrap.servers=a:9093\n{% else %}\n"
@@ -171,7 +171,7 @@ def test_lines_that_may_set_anything_make_a_template_partial(read, line):
     assert set(node.settings) == {"broker.id", "log.dirs"}
 
 
-def test_the_line_that_says_who_manages_the_file_sets_nothing(read):
+def test_ansible_managed_line_sets_nothing(read):
     node = only_node(read({ROLE: "{{ ansible_managed | comment }}\n" + CERTAIN}))
     assert node.partial == ""
 
@@ -311,7 +311,7 @@ class TestVariables:
         )
         assert value.data == text
 
-    def test_the_user_may_say_it(self, read):
+    def test_user_can_supply_variables(self, read):
         found = settings(read, self.LINE, {DEFAULTS: "partitions: 12\n"}, {"partitions": "8"})
         assert found["num.partitions"].data == "8"
 
@@ -381,7 +381,7 @@ class TestVariables:
         value = self.value(read, "x={{ v0 }}\n", roles__kafka__defaults__main=levels + "v7: long\n")
         assert value.data == "{{ v0 }}"
 
-    def test_broken_variable_files_say_nothing(self, read):
+    def test_malformed_variable_files_are_ignored(self, read):
         value = self.value(read, roles__kafka__defaults__main="partitions: [1\n  : :")
         assert value.data == "{{ partitions }}"
 

@@ -27,7 +27,7 @@ class TestRecognition:
         "name",
         ["zoo.cfg", "config/zookeeper.properties", "zoo.cfg.j2", "ensemble.conf", "etc/zoo_server"],
     )
-    def test_by_its_keys_whatever_the_name(self, read, name):
+    def test_file_is_recognised_by_keys_not_name(self, read, name):
         node = only_node(read({name: ALONE}))
         assert node.software == "zookeeper"
         assert node.settings["clientPort"].data == "2181"
@@ -47,11 +47,11 @@ class TestRecognition:
             ("zoo.cfg.dynamic.next", SERVERS),
         ],
     )
-    def test_of_other_files_it_makes_nothing(self, read, name, content):
+    def test_unrelated_files_are_ignored(self, read, name, content):
         assert read({name: content}).clusters == []
 
     @pytest.mark.parametrize("key", sorted(OWN))
-    def test_no_file_that_would_be_read_goes_unclaimed(self, key):
+    def test_prefilter_has_no_false_negatives(self, key):
         assert zookeeper.claims("zoo.cfg", f"x=1\n{key} = 1\n".encode())
 
     def test_a_file_that_java_refuses_is_reported(self, read):
@@ -60,12 +60,12 @@ class TestRecognition:
 
 
 class TestServer:
-    def test_without_server_lines_it_is_all_there_is(self, read):
+    def test_server_without_server_lines_is_standalone(self, read):
         (cluster,) = read({"zoo.cfg": ALONE}).clusters
         assert cluster.unknown_nodes_reason == ""
         assert (cluster.id, cluster.platform) == ("zoo.cfg", "vm")
 
-    def test_of_an_ensemble_the_others_are_undisclosed(self, read):
+    def test_other_ensemble_members_are_undisclosed(self, read):
         (cluster,) = read({"zoo.cfg": TIMED + SERVERS}).clusters
         assert (
             cluster.unknown_nodes_reason
@@ -74,7 +74,7 @@ class TestServer:
         assert cluster.nodes[0].settings["server.2"].data == "zk2:2888:3888"
 
     @pytest.mark.parametrize("place", ["myid", "data/myid", "zookeeper/myid"])
-    def test_its_id_stands_in_myid(self, read, place):
+    def test_server_id_is_read_from_myid(self, read, place):
         node = only_node(read({"zoo.cfg": TIMED + SERVERS, place: "2\n"}))
         assert node.settings["myid"].data == "2"
         assert node.settings["myid"].origins[0].path == place
@@ -103,7 +103,7 @@ class TestServer:
         )
         assert "/etc/zoo.dynamic is not in these files" in node.partial
 
-    def test_server_lines_that_a_template_writes_are_not_none(self, read):
+    def test_templated_server_lines_are_not_absent(self, read):
         template = (
             TIMED + "{% for h in groups.zk %}\nserver.{{ loop.index }}={{ h }}:2888:3888\n"
             "{% endfor %}\n"
@@ -122,7 +122,7 @@ class TestEnsembles:
         assert [node.host.data for node in cluster.nodes] == ["zk1", "zk2", "zk3"]
         assert cluster.unknown_nodes_reason == ""
 
-    def test_each_calls_itself_by_the_address_it_listens_on(self, read):
+    def test_server_is_identified_by_its_listen_address(self, read):
         hosts = {n: f"server.{n}=zk{n}:2888:3888\n" for n in (1, 2, 3)}
         files = {
             f"conf/zk{n}/zoo.cfg": TIMED
@@ -147,7 +147,7 @@ class TestEnsembles:
         assert clusters(read(files)) == [[path] for path in sorted(files)]
 
 
-class TestKeysThatAreFilledIn:
+class TestTemplatedKeys:
     LOOP = "{% for s in servers %}\nserver.{{ s.id }}={{ s.host }}:2888:3888\n{% endfor %}\n"
 
     def test_literal_prefix_limits_templated_key(self, read):
