@@ -1,11 +1,9 @@
-"""From findings to edits and commands that cure them.
+"""Generation of the file edits and cluster commands that fix findings.
 
-    rule's `fix:` ─▶ changes   which key of which node, topic or service gets which value
-                  ─▶ edits     ways to write that in the place and the language of its file
-                  ─▶ proof     the edited files, read again, say just what was asked for
-                  ─▶ solver    proven edits for all findings of a cluster, with few readings
-                  ─▶ rounds    many findings fixed together, until nothing is left to do
-                     commands  the same for a running cluster
+`changes` derives the required key changes from a rule's `fix:` section. `edits` proposes
+text edits for them, and `proof` verifies an edit by comparing the model before and after.
+`solver` searches for verified edits with few reloads, and `rounds` repeats until nothing is
+left to fix. `cluster_commands` generates commands for a running cluster.
 
-A finding calls the solver only when it is shown: `finding.solution`.
+The solver runs lazily, when `finding.solution` is accessed.
 """

@@ -1,4 +1,4 @@
-"""New alerting rules of Prometheus, beside those that are there."""
+"""Edits that add Prometheus alerting rules to existing rule files."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from kafkalint.syntax.text import Text
 
 
 def possible_edits(change: Change, cluster: Cluster, source: Source) -> Iterator[Way]:
-    """Ways to add an alert: after the last rule on Kafka first."""
+    """Yield edits that insert an alert after an existing Kafka alert, the last one first."""
     on_kafka = [
         alert.anchor
         for alert in reversed(cluster.alerts)
@@ -27,14 +27,14 @@ def possible_edits(change: Change, cluster: Cluster, source: Source) -> Iterator
         while number and not lines[number].lstrip().startswith("- "):
             number -= 1
         indent = indent_of(lines[number])
-        end = _end(lines, number)
+        end = _end_of_list_item(lines, number)
         new = [indent + line for line in rule(change.key, change.new or "")]
         is_apart = not lines[number - 1].strip()
         yield (text.paragraph(end, new) if is_apart else text.inserted(end, new),)
 
 
 def rule(signal: str, expression: str) -> list[str]:
-    """The lines of an alerting rule."""
+    """Return the YAML lines of a Prometheus alerting rule for a signal."""
     known = signals.load()[signal]
     return [
         f"- alert: {known.alert}",
@@ -47,8 +47,8 @@ def rule(signal: str, expression: str) -> list[str]:
     ]
 
 
-def _end(lines: Sequence[str], first: int) -> int:
-    """The number of the line after the list element that begins on line `first`."""
+def _end_of_list_item(lines: Sequence[str], first: int) -> int:
+    """Return the number of the line after the list element that begins on line `first`."""
     end = first + 1
     for number in range(first + 1, len(lines)):
         if lines[number].strip():

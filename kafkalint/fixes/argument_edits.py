@@ -13,89 +13,94 @@ from kafkalint.fixes.written_entry import LITERAL, Place, Source, WrittenEntry, 
 from kafkalint.model import Cluster, Node
 from kafkalint.readers.cloud.aws_shapes import shapes
 
-_GUARD = "lifecycle.prevent_destroy"
-"""How a rule's `argument:` names what keeps a resource from being deleted, after Terraform."""
-_GUARDS = {
+_PROTECTION_KEY = "lifecycle.prevent_destroy"
+"""The key for deletion protection in a rule's `argument:`, named as in Terraform."""
+_PROTECTION_LINES = {
     "Properties:": ["DeletionPolicy: Retain", "UpdateReplacePolicy: Retain"],
     "properties:": ["options:", "  protect: true"],
 }
-"""What CloudFormation and Pulumi have for it above the resource's properties."""
-_OF_RESOURCE = ("number_of_broker_nodes", "kafka_version", "cluster_name")
-"""Arguments of the resource itself, not of a block in it: beside them stands a new one."""
+"""The CloudFormation and Pulumi equivalents, by the heading that they are inserted above."""
+_TOP_LEVEL_ARGUMENTS = ("number_of_broker_nodes", "kafka_version", "cluster_name")
+"""Top-level resource arguments, next to which a new argument is inserted."""
 _MEMBERS = {
     how["name"]: (how["member"],)
     for shape in shapes().values()
     for how in shape.get("properties", {}).values()
     if "member" in how
 }
-"""Arguments that CloudFormation has in an object of their own, to the member that holds them."""
+"""Arguments that CloudFormation wraps in an object, mapped to the member with the value."""
 
 
 def possible_edits(change: Change, entity: Cluster | Node, source: Source) -> Iterator[Way]:
-    """Ways to set an argument, the best first.
+    """Yield candidate edits that set a resource argument, best first.
 
-    Its key is a path as Terraform has it, "encryption_info.encryption_in_transit.client_broker".
-    The blocks on the way that are there are used, and the others are written. With `change.old`
-    the block of that name gets the name `change.new`: `basic {}` becomes `standard {}`.
+    The key is a Terraform path such as "encryption_info.encryption_in_transit.client_broker".
+    Missing blocks are created. If `change.old` is set, that block is renamed to `change.new`:
+    `basic {}` becomes `standard {}`.
     """
     if change.new is None:
         return
     added: list[Iterator[Way]] = []
-    for value in _written(entity):
+    for value in _explicit_values(entity):
         locations = list(places(value.origins, source))
         if change.old:
             heads = (place for place in locations if place.content.startswith(change.old))
             yield from ((place.replacement(change.new, 0, len(change.old)),) for place in heads)
             continue
-        if change.key != _GUARD:
-            yield from _changed(change.key, change.new, str(value.data), locations)
-        if not _is_for_others(value):
-            added.append(_added(change.key, change.new, locations))
+        if change.key != _PROTECTION_KEY:
+            yield from _replace_value(change.key, change.new, str(value.data), locations)
+        if not _is_in_reusable_module(value):
+            added.append(_add_argument(change.key, change.new, locations))
     yield from chain.from_iterable(added)
 
 
-def _is_for_others(value: Value[object]) -> bool:
-    """Whether it is in a module that its own examples call: what is fixed there binds all users."""
-    folders = [posixpath.dirname(each.path) for each in value.origins if each.path.endswith(".tf")]
-    own = f"{folders[0]}/".lstrip("/") if folders else ""
-    return any(folder != folders[0] and folder.startswith(own) for folder in folders)
+def _is_in_reusable_module(value: Value[object]) -> bool:
+    """Return whether the value is in a module that its own examples call.
+
+    An edit there would affect all users of the module.
+    """
+    folders = [
+        posixpath.dirname(origin.path) for origin in value.origins if origin.path.endswith(".tf")
+    ]
+    module_prefix = f"{folders[0]}/".lstrip("/") if folders else ""
+    return any(folder != folders[0] and folder.startswith(module_prefix) for folder in folders)
 
 
-def _changed(key: str, new: str, present: str, locations: Sequence[Place]) -> Iterator[Way]:
-    """The argument with another value, or the variable that its value comes from."""
-    is_its_own = False
+def _replace_value(key: str, new: str, present: str, locations: Sequence[Place]) -> Iterator[Way]:
+    """Yield edits that replace the argument's value, or that of the variable behind it."""
+    found_argument = False
     for place in locations:
         entry = place.entry
         if entry is None:
             continue
         is_argument = entry.name == _path_like(entry.name, key.split("."))[-1]
-        is_its_own = is_its_own or is_argument
-        if is_its_own and (is_argument or entry.value == present) and _is_literal(entry):
+        found_argument = found_argument or is_argument
+        if found_argument and (is_argument or entry.value == present) and _is_literal(entry):
             yield from place.with_value(entry.value, new)
 
 
-def _added(key: str, new: str, locations: Sequence[Place]) -> Iterator[Way]:
-    """The argument where the resource does not have it yet."""
+def _add_argument(key: str, new: str, locations: Sequence[Place]) -> Iterator[Way]:
     for place in locations:
         entry = place.entry
-        if key == _GUARD:
-            yield from _guarded(place)
-        elif entry is not None and entry.name in {_named_like(entry.name, n) for n in _OF_RESOURCE}:
+        if key == _PROTECTION_KEY:
+            yield from _add_deletion_protection(place)
+        elif entry is not None and entry.name in {
+            _named_like(entry.name, n) for n in _TOP_LEVEL_ARGUMENTS
+        }:
             names = _path_like(entry.name, key.split("."))
             if len(names) > 1:
-                yield from _nested(place, "=" in entry.separator, names, new)
+                yield from _add_nested_argument(place, "=" in entry.separator, names, new)
             else:
                 yield from place.with_entry(names[0], new)
 
 
-def _guarded(place: Place) -> Iterator[Way]:
-    """The protection of the resource that is around this place, as its tool has it."""
+def _add_deletion_protection(place: Place) -> Iterator[Way]:
     text, lines = place.text, place.text.lines()
     for above in range(place.line, -1, -1):
         heading = lines[above].strip()
-        if heading in _GUARDS:
+        if heading in _PROTECTION_LINES:
             indent = indent_of(lines[above])
-            yield (text.inserted(above, [indent + line for line in _GUARDS[heading]]),)
+            yield (text.inserted(above, [indent + line for line in _PROTECTION_LINES[heading]]),)
             return
         if heading.startswith("resource "):
             last = next((n for n in range(above, len(lines)) if lines[n].startswith("}")), above)
@@ -108,23 +113,27 @@ def _guarded(place: Place) -> Iterator[Way]:
             return
 
 
-def _written(entity: Cluster | Node) -> Iterator[Value[object]]:
-    """What is written about how the cloud runs the cluster, or Strimzi the node."""
+def _explicit_values(entity: Cluster | Node) -> Iterator[Value[object]]:
+    """Return the explicitly configured values of a managed cluster or Strimzi node."""
     if isinstance(entity, Node):  # its volumes have an argument of their own
-        own = [each.is_deleted_with_cluster for each in entity.explicit_directories or ()]
-        return (value for value in own if not value.is_default and not value.is_absent)
+        deletion_flags = [
+            log_dir.is_deleted_with_cluster for log_dir in entity.explicit_directories or ()
+        ]
+        return (value for value in deletion_flags if not value.is_default and not value.is_absent)
     cluster = entity
     managed = vars(cluster.managed) if cluster.managed else {}
     values = [value for value in managed.values() if isinstance(value, Value)]
     if cluster.managed is not None:
         values += cluster.managed.authentication.values()
     for node in cluster.nodes[:1]:
-        values += [node.version, *(each.protocol for each in node.explicit_listeners or ())]
+        values += [node.version, *(listener.protocol for listener in node.explicit_listeners or ())]
     return (value for value in values if not value.is_default and not value.is_absent)
 
 
-def _nested(place: Place, is_hcl: bool, names: Sequence[str], value: str) -> Iterator[Way]:
-    """The argument in its blocks, below the innermost that is there already."""
+def _add_nested_argument(
+    place: Place, is_hcl: bool, names: Sequence[str], value: str
+) -> Iterator[Way]:
+    """Yield edits that insert the argument below its innermost existing block."""
     text, number, indent = place.text, place.line, place.before
     if indent.strip() or (is_hcl and f'dynamic "{names[0]}"' in text.content):
         return  # there may be that block already
@@ -132,7 +141,7 @@ def _nested(place: Place, is_hcl: bool, names: Sequence[str], value: str) -> Ite
         opening, inner = _innermost(text, number, indent, names[:depth])
         if opening is not None:
             lines = [inner + line for line in _lines(names[depth:], value, is_hcl)]
-            if is_hcl and depth == 0:  # blocks stand below the arguments
+            if is_hcl and depth == 0:  # By convention, blocks follow the arguments.
                 ends = (n for n, line in enumerate(text.lines()) if n > opening and line[:1] == "}")
                 yield (text.paragraph(next(ends, opening + 1), lines),)
             else:
@@ -142,7 +151,7 @@ def _nested(place: Place, is_hcl: bool, names: Sequence[str], value: str) -> Ite
 def _innermost(
     text: SourceText, number: int, indent: str, names: Sequence[str]
 ) -> tuple[int | None, str]:
-    """The line that opens the last of some nested blocks, and how what is in it is indented."""
+    """Return the opening line of the innermost named block and the indent of its body."""
     lines = text.lines()
     place, inner = number, indent
     for name in names:
@@ -162,7 +171,7 @@ def _innermost(
 
 
 def _lines(names: Sequence[str], value: str, is_hcl: bool) -> list[str]:
-    """The argument and the blocks around it, each a step further in."""
+    """Render the argument and its enclosing blocks as indented HCL or YAML."""
     *blocks, last = names
     literal = value if LITERAL.fullmatch(value) else f'"{value}"'
     if not is_hcl:
@@ -174,20 +183,20 @@ def _lines(names: Sequence[str], value: str, is_hcl: bool) -> list[str]:
 
 
 def _is_literal(entry: WrittenEntry) -> bool:
-    """Whether the value stands here itself, and not a variable or an expression that gives it."""
+    """Return whether the entry's value is a literal rather than a variable or expression."""
     if entry.quote or "=" not in entry.separator:
         return "${" not in entry.value and not entry.value.startswith("!")
     return LITERAL.fullmatch(entry.value) is not None
 
 
 def _path_like(sibling: str, path: Sequence[str]) -> list[str]:
-    """The path as a sibling's language has it: `iam` is `Iam.Enabled` in CloudFormation."""
+    """Convert a path to the sibling's style: `iam` is `Iam.Enabled` in CloudFormation."""
     names = [_named_like(sibling, name) for name in path]
     return [*names, *_MEMBERS.get(path[-1], ())] if sibling[:1].isupper() else names
 
 
 def _named_like(sibling: str, name: str) -> str:
-    """`enhanced_monitoring` as EnhancedMonitoring or enhancedMonitoring where a sibling is."""
+    """Convert a snake_case name to PascalCase or camelCase if the sibling uses that style."""
     if "_" in sibling:
         return name
     words = name.split("_")

@@ -1,4 +1,4 @@
-"""What a finding asks to change: keys of nodes, topics and services, each with its new value."""
+"""The key changes on nodes, topics and services that a finding's fix requires."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from kafkalint.model.facts.topics import topic_list
 from kafkalint.syntax.numbers import whole_number
 
 Process = Node | RelatedService
-"""What has settings, and maybe a container."""
+"""An entity with settings and an optional container."""
 
 REPLICAS = "replication.factor"
 PARTITIONS = "partitions"
-"""What a declared topic has beside its settings, by the name that rules give it."""
+"""The keys by which rules refer to a topic's replica and partition counts."""
 
 
 LISTS = ("volumes", "ports")
@@ -31,12 +31,12 @@ LISTS = ("volumes", "ports")
 
 
 class Change(NamedTuple):
-    """One key of one thing. `new` is None where the key goes; `old` is an element of a list.
+    """A change to one key of one entity.
 
-    `target`: "set" (a setting of a process), "topic", "service" (of the process' container) or
-    "argument" (of the resource that describes the cluster or node) or "alert" (on the signal
-    `key`, with the expression `new`). `anchor` is its own, by
-    which it is found again when its files are read anew.
+    `target` is "set" (a process setting), "topic", "service" (a container attribute),
+    "argument" (of the cluster's or node's resource) or "alert" (on the signal `key`, with the
+    expression `new`). `new` is None to remove the key; `old` selects a list element. `anchor`
+    identifies the entity after its files are reloaded.
     """
 
     target: str
@@ -61,9 +61,9 @@ class Change(NamedTuple):
 
 
 def changes(finding: Finding) -> tuple[Change, ...]:
-    """Every change that the rule's fix makes for the subjects of a finding, each once.
+    """Return the distinct changes that fix a finding.
 
-    None where it takes several stages: those are for people.
+    A fix with several stages is manual and has no changes.
     """
     rule = finding.rule
     if finding.fix_template.is_staged(finding.subjects):
@@ -72,14 +72,14 @@ def changes(finding: Finding) -> tuple[Change, ...]:
         change
         for environment in finding.subjects
         for entry in finding.fix_template.changes(environment)
-        for change in _of(entry, environment[rule.variable], finding.cluster)
+        for change in _entry_changes(entry, environment[rule.variable], finding.cluster)
     ]
-    each = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in result)
-    return tuple(_joined(each))
+    unique = dict.fromkeys(change._replace(cluster=finding.cluster.id) for change in result)
+    return tuple(_merge_list_additions(unique))
 
 
-def _joined(separate: Iterable[Change]) -> Iterator[Change]:
-    """The changes, with all new elements of one list in one of them, a line each."""
+def _merge_list_additions(separate: Iterable[Change]) -> Iterator[Change]:
+    """Merge additions to the same list into one change with one element per line."""
     lists: dict[Change, list[str]] = {}
     for change in separate:
         if change.target == "service" and change.key in LISTS and not change.old:
@@ -90,7 +90,7 @@ def _joined(separate: Iterable[Change]) -> Iterator[Change]:
         yield change._replace(new="\n".join(elements))
 
 
-def _of(entry: Entry, subject: Entity, cluster: Cluster) -> Iterator[Change]:
+def _entry_changes(entry: Entry, subject: Entity, cluster: Cluster) -> Iterator[Change]:
     process, target = _process(subject, cluster), entry.target
     if isinstance(subject, Listener) and f"{subject.prefix}{entry.key}" in subject.node.settings:
         entry = entry._replace(key=f"{subject.prefix}{entry.key}")
@@ -108,19 +108,19 @@ def _of(entry: Entry, subject: Entity, cluster: Cluster) -> Iterator[Change]:
                 yield Change(target, owner.anchor, owner.name, entry.key, entry.new, entry.old)
         return
     if isinstance(subject, Topic):
-        present = _own_value(subject, entry.key)
+        present = _explicit_topic_value(subject, entry.key)
         if present is not None or target == "override":
             if present is None or present.or_else("") != entry.new:
                 yield Change("topic", subject.anchor, subject.name, entry.key, entry.new)
             return
         entry = _inherited(subject, entry)
-    members = [process] if process is not None else _concerned(cluster, entry.key)
+    members = [process] if process is not None else _nodes_using(cluster, entry.key)
     for member in members:
-        yield from _set(member, entry, cluster)
+        yield from _setting_change(member, entry, cluster)
 
 
 def _process(subject: Entity, cluster: Cluster) -> Process | None:
-    """The process that a subject is or is a part of; None for a cluster and its topics."""
+    """Return the process that a subject belongs to, or None for a cluster or topic."""
     node = getattr(subject, "node", None) or getattr(subject, "related_service", None)
     owner = node or getattr(subject, "owner", subject)
     if isinstance(owner, str):
@@ -129,8 +129,8 @@ def _process(subject: Entity, cluster: Cluster) -> Process | None:
     return owner if isinstance(owner, (Node, RelatedService)) else None
 
 
-def _own_value(topic: Topic, key: str) -> Value[str] | None:
-    """What the topic itself says of a key; None where brokers or controllers decide."""
+def _explicit_topic_value(topic: Topic, key: str) -> Value[str] | None:
+    """Return the topic's explicit value for a key, or None if it is inherited."""
     if topic.kind != "declared":
         return None
     if key in topic.settings:
@@ -140,7 +140,7 @@ def _own_value(topic: Topic, key: str) -> Value[str] | None:
 
 
 def _inherited(topic: Topic, entry: Entry) -> Entry:
-    """The broker's setting that a topic takes the key from, in the unit that it is written in."""
+    """Convert a topic entry to the broker setting that the topic inherits, in its unit."""
     if entry.key == REPLICAS:
         return entry._replace(key=topic_list.replication_key(topic))
     if entry.key == PARTITIONS:
@@ -157,29 +157,29 @@ def _inherited(topic: Topic, entry: Entry) -> Entry:
     number = whole_number(entry.new)
     if number is not None and number % factor == 0:
         return entry._replace(key=key, new=str(number // factor))
-    return entry._replace(key=synonyms[0])  # which wins over the one with the greater unit
+    return entry._replace(key=synonyms[0])  # It overrides keys with larger units.
 
 
-def _concerned(cluster: Cluster, key: str) -> tuple[Node, ...]:
-    """The nodes that read `key`: brokers, and controllers of their own for what these decide."""
+def _nodes_using(cluster: Cluster, key: str) -> tuple[Node, ...]:
+    """Return the brokers, plus the dedicated controllers if controllers use `key`."""
     if key not in CONTROLLER_KEYS:
         return brokers(cluster)
-    alone = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
-    return (*brokers(cluster), *alone)
+    dedicated = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
+    return (*brokers(cluster), *dedicated)
 
 
-def _set(process: Process, entry: Entry, cluster: Cluster) -> Iterator[Change]:
-    """The change of one process, unless it has that value or its platform refuses the key."""
+def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterator[Change]:
+    """Yield the setting change, unless the value is already set or the platform forbids it."""
     key, new = entry.key, entry.new
     if isinstance(process, RelatedService):
-        is_due = process.settings.get(key, absent()).or_else(None) != new
+        is_needed = process.settings.get(key, absent()).or_else(None) != new
     elif new is None:
-        is_due = is_set(process, key)
+        is_needed = is_set(process, key)
     else:
-        taken = platforms.described(cluster.managed.service).keys if cluster.managed else ()
+        allowed = platforms.described(cluster.managed.service).keys if cluster.managed else ()
         wanted, present = kafka_settings.parse(key, Value(new)), effective(process, key)
-        is_own = is_set(process, key) or present.is_default  # not that of an older name
+        is_own = is_set(process, key) or present.is_default  # not set by a legacy alias
         is_same = present.is_known and wanted.is_known and present.data == wanted.data
-        is_due = (not taken or key in taken) and not (is_own and is_same)
-    if is_due:
+        is_needed = (not allowed or key in allowed) and not (is_own and is_same)
+    if is_needed:
         yield Change("set", process.anchor, process.name, key, new)

@@ -1,4 +1,4 @@
-"""Commands that cure findings of a running cluster, ready to run."""
+"""Kafka CLI commands that fix findings on a running cluster."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "
 """Tools that took --command-config only in Kafka 4.2, and their older name for it."""
 
 MOST_SUBJECTS = 500
-"""Topics or partitions of one finding for which commands are written."""
+"""The maximum number of topics or partitions per finding that get commands."""
 
 
 def solution(finding: Finding) -> Solution:
-    """The commands for a finding, and by hand what no command changes while brokers run."""
+    """Return the commands for a finding, and manual steps for changes that have none."""
     running = finding.cluster.running
     if running is None:
         return Solution()
@@ -30,17 +30,17 @@ def solution(finding: Finding) -> Solution:
         first = solution(finding._replace(subjects=finding.subjects[:MOST_SUBJECTS]))
         return first._replace(manual=(*first.manual, f"the same for {len(left):,} others"))
     wanted = changes(finding)
-    commands = dict.fromkeys(_connected(text, running) for text in _written(finding))
+    commands = dict.fromkeys(_with_connection(text, running) for text in _rule_commands(finding))
     if any(change.key.endswith(REPLICAS) for change in wanted):
-        # No command adds replicas; what else is meant for more of them would stop writes.
+        # No command adds replicas, and settings that assume more replicas would stop writes.
         return Solution(
             commands=tuple(commands),
-            manual=tuple(f"{each.assignment} on {each.name}" for each in wanted),
+            manual=tuple(f"{change.assignment} on {change.name}" for change in wanted),
         )
     manual = []
     for change in wanted:
         command_lines = [
-            _connected(text, running) for text in _command(change, finding.cluster, wanted)
+            _with_connection(text, running) for text in _command(change, finding.cluster, wanted)
         ]
         commands.update(dict.fromkeys(command_lines))
         if not command_lines:
@@ -48,23 +48,22 @@ def solution(finding: Finding) -> Solution:
     return Solution(commands=tuple(commands), manual=tuple(dict.fromkeys(manual)))
 
 
-def _written(finding: Finding) -> Iterator[str]:
-    """Those that the rule itself gives."""
+def _rule_commands(finding: Finding) -> Iterator[str]:
     for environment in finding.subjects:
         yield from finding.fix_template.commands_for(environment)
 
 
-def _connected(command: str, running: Running) -> str:
-    """A command with how to reach the cluster, as this audit did."""
+def _with_connection(command: str, running: Running) -> str:
+    """Add the audit's connection options to a Kafka CLI command."""
     program, _, rest = command.partition(" ")
     if program == "kafka-cluster.sh":  # its options belong to the subcommand
         subcommand, _, rest = rest.partition(" ")
         program = f"{program} {subcommand}"
-    reach = ["--bootstrap-server", ",".join(running.bootstrap) or "HOST:9092"]
+    options = ["--bootstrap-server", ",".join(running.bootstrap) or "HOST:9092"]
     if running.command_config:
         option = _CONFIG_OPTIONS.get(program.partition(" ")[0], "--command-config")
-        reach += [option, running.command_config]
-    return f"{program} {shell_words.join(reach)} {rest}"
+        options += [option, running.command_config]
+    return f"{program} {shell_words.join(options)} {rest}"
 
 
 def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iterator[str]:
@@ -80,31 +79,31 @@ def _command(change: Change, cluster: Cluster, wanted: Sequence[Change]) -> Iter
             name = shell_words.quote(change.name)
             yield f"kafka-configs.sh --entity-type topics --entity-name {name} {alter}"
     elif change.target == "set" and cluster.managed is None:
-        yield from _of_broker(change, alter, cluster, wanted)
+        yield from _broker_commands(change, alter, cluster, wanted)
 
 
-def _of_broker(
+def _broker_commands(
     change: Change, alter: str, cluster: Cluster, wanted: Sequence[Change]
 ) -> Iterator[str]:
-    """For all brokers where the key allows it, and for one whose own value would win."""
+    """Yield kafka-configs.sh commands for the cluster default or a per-broker override."""
     node = next(node for node in cluster.nodes if node.anchor == change.anchor)
     definition = kafka_settings.definition(change.key, node.version.or_else("") or "4.0")
     mode = definition.update if definition else ""
     controllers_decide = change.key == "min.insync.replicas" and uses_eligible_replicas(cluster)
     if change.new is None and controllers_decide:
         return  # Kafka refuses to delete it
-    everybody = {each.name for each in wanted if each.key == change.key} >= {
+    affects_all_brokers = {other.name for other in wanted if other.key == change.key} >= {
         node.name for node in cluster.nodes if node.name.startswith("broker ")
     }
     present = node.settings.get(change.key)
     place = present.origins[0].logical if present and present.origins else ""
-    is_own = change.key in node.changed and place.startswith(f"{node.name} ")
-    if mode == "cluster-wide" and (everybody or controllers_decide):
+    has_override = change.key in node.changed and place.startswith(f"{node.name} ")
+    if mode == "cluster-wide" and (affects_all_brokers or controllers_decide):
         yield f"kafka-configs.sh --entity-type brokers --entity-default {alter}"
-        if not is_own or controllers_decide:
+        if not has_override or controllers_decide:
             return
     if is_set(node, change.key) and change.key not in node.changed:
-        return  # one broker's file has it: that is where it differs from the others
+        return  # The difference must be fixed in this broker's properties file.
     if mode in ("cluster-wide", "per-broker") and node.name.startswith("broker "):
         number = node.name.removeprefix("broker ")
         yield f"kafka-configs.sh --entity-type brokers --entity-name {number} {alter}"

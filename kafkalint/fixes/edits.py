@@ -1,7 +1,6 @@
-"""Changes as edits of text, in the place and the style of what is written there already.
+"""Candidate text edits for changes, in the style of the surrounding file.
 
-Writers only guess: `proof` reads every edited text again, and takes none that changes anything
-else. So they may be simple, and yield several ways, the best first.
+Candidates are heuristic and ordered best first. `proof` rejects any that has side effects.
 """
 
 from __future__ import annotations
@@ -22,8 +21,8 @@ from kafkalint.knowledge.definitions import history
 from kafkalint.model import Cluster, Entity, Node, Topic
 from kafkalint.model.facts.settings.effective_settings import variable_of
 
-_SIBLINGS = 4
-"""Beside how many written entries a new one is tried."""
+_MAX_SIBLINGS = 4
+"""The number of existing entries that are tried as insertion points."""
 _JINJA_BLOCK = regex(r"\{%[-+]?\s{0,20}((?:end)?(?:if|for))\b")
 
 
@@ -33,7 +32,7 @@ class _Sibling(NamedTuple):
 
 
 def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[Way]:
-    """Ways to write a change of `entity`, the best first."""
+    """Yield candidate edits that apply a change to `entity`, best first."""
     if change.target == "service" and isinstance(entity, Process):
         yield from service_edits.possible_edits(change, entity, source)
     elif change.target == "alert" and isinstance(entity, Cluster):
@@ -49,21 +48,20 @@ def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[W
         if written is not None and _is_written(written):
             for place in places(written.origins, source):
                 if change.new is None:
-                    yield (_without_lines(place),)
+                    yield (_delete_lines(place),)
                 else:
                     yield from place.with_value(written.data, change.new)
-            if len(written.origins) > 1:  # others may share it: say it again for this one
-                yield from _added(change, entity, settings, source)
+            if len(written.origins) > 1:  # The value may be shared, so try a local override.
+                yield from _add_setting(change, entity, settings, source)
         elif change.new is not None:
-            yield from _added(change, entity, settings, source)
+            yield from _add_setting(change, entity, settings, source)
 
 
 def _is_written(value: Value[str]) -> bool:
     return value.provenance is Provenance.EXPLICIT and any(o.span for o in value.origins)
 
 
-def _without_lines(place: Place) -> Replacement:
-    """All lines of a place taken out."""
+def _delete_lines(place: Place) -> Replacement:
     text, first, last = place.text, place.line, place.text.line_of(max(place.start, place.end - 1))
     is_named = text.line(first).lstrip().startswith("value:") and first > 0
     if is_named and text.line(first - 1).lstrip().startswith("- name:"):  # as Kubernetes has it
@@ -71,21 +69,21 @@ def _without_lines(place: Place) -> Replacement:
     return Replacement(text.path, text.start_of(first), text.start_of(last + 1), "")
 
 
-def _added(
+def _add_setting(
     change: Change, entity: Process | Topic, settings: dict[str, Value[str]], source: Source
 ) -> Iterator[Way]:
-    """Beside the entries that are most like it; without any, as the service's first variable."""
+    """Yield edits that add a setting next to similar ones, or as the first variable."""
     siblings = [_Sibling(key, value) for key, value in settings.items() if _is_written(value)]
     siblings.sort(key=lambda sibling: _closeness(sibling, change.key), reverse=True)
     fewest = min((len(sibling.value.origins) for sibling in siblings), default=0)
-    own = [sibling for sibling in siblings if len(sibling.value.origins) == fewest]
+    local = [sibling for sibling in siblings if len(sibling.value.origins) == fewest]
     shared = [sibling for sibling in siblings if len(sibling.value.origins) > fewest]
-    siblings = [each for pair in zip_longest(own, shared) for each in pair if each]
+    siblings = [sibling for pair in zip_longest(local, shared) for sibling in pair if sibling]
     variable, new = "", change.new or ""
     if isinstance(entity, Node):
         variable = variable_of(entity, change.key)
-        yield from _first(change, entity, source)
-    for key, value in siblings[:_SIBLINGS] if change.new is not None else ():
+        yield from _add_settings_block(change, entity, source)
+    for key, value in siblings[:_MAX_SIBLINGS] if change.new is not None else ():
         for place in places(value.origins[:1], source):
             is_conditional = _is_conditional(place.text.content[: place.start])
             written = place.entry.name if place.entry and not is_conditional else ""
@@ -95,46 +93,46 @@ def _added(
         yield from service_edits.variable(variable, entity, new, source)
 
 
-def _first(change: Change, node: Node, source: Source) -> Iterator[Way]:
-    """The first setting of Strimzi's Kafka resource, or of a chart, in a new block for them."""
+def _add_settings_block(change: Change, node: Node, source: Source) -> Iterator[Way]:
+    """Yield edits that create the settings block of a Strimzi resource or Helm chart."""
     for place in places([node.settings_anchor] if node.settings_anchor else (), source):
         text, number = place.text, place.line + 1
         above, below = indent_of(text.line(number - 1)), indent_of(text.line(number))
         platform, is_heading = node.cluster.platform, text.line(number - 1).strip() == "kafka:"
         if platform == "strimzi" and is_heading and below:
             yield _block(text, number, below, "config:", f"{change.key}: {change.new}")
-        if platform == "helm" and not any(name in text.content for name in _OF_CHARTS):
+        if platform == "helm" and not any(name in text.content for name in _CHART_HEADINGS):
             for at, indent in ((number - 1, above), (number, below)):
-                for heading, separator in _OF_CHARTS.items():
+                for heading, separator in _CHART_HEADINGS.items():
                     yield _block(text, at, indent, heading, f"{change.key}{separator}{change.new}")
 
 
-_OF_CHARTS = {"overrideConfiguration:": ": ", "extraConfig: |": "="}
-"""What bitnami/kafka has for settings since chart 32 and before, and how these are written."""
+_CHART_HEADINGS = {"overrideConfiguration:": ": ", "extraConfig: |": "="}
+"""Settings headings of bitnami/kafka (since chart 32, and before) and their separators."""
 
 
 def _block(text: SourceText, number: int, indent: str, heading: str, entry: str) -> Way:
-    """A new block with its first entry; others share its heading."""
+    """Insert a heading and an entry as separate replacements, so edits can share the heading."""
     lines = f"{indent}{heading}", f"{indent}  {entry}"
     return tuple(text.inserted(number, [line]) for line in lines)
 
 
 def _closeness(sibling: _Sibling, key: str) -> tuple[bool, int, int, int]:
-    """How well a new entry for `key` stands after this one: replaced by it, related, far down."""
+    """Rank an insertion point: replaced by `key`, not shared, similar name, late in the file."""
     is_replaced = key in history.advice(sibling.key).instead.split(" and ")
     words = sibling.key.split("."), key.split(".")
-    shared = len(commonprefix(words)) + len(commonprefix([each[::-1] for each in words]))
+    shared = len(commonprefix(words)) + len(commonprefix([parts[::-1] for parts in words]))
     return (is_replaced, -len(sibling.value.origins), shared, sibling.value.origins[0].line)
 
 
 def _is_conditional(above: str) -> bool:
-    """Whether a Jinja block is open after this text, so that a new line may not always be there."""
+    """Return whether the text ends inside a Jinja `if` or `for` block."""
     opened = Counter(tag[1] for tag in _JINJA_BLOCK.finditer(above))
     return any(opened[name] > opened[f"end{name}"] for name in ("if", "for"))
 
 
 def _named_like(written: str, key: str, other: str, variable: str) -> str:
-    """How `other` is written where `key` is written so: as its variable, if the image has one."""
+    """Return `other` spelled the way `written` spells `key`, or as the image's variable."""
     if written == key or variable:
         return other if written == key else variable
     ending, wanted = (name.replace(".", "_").upper() for name in (key, other))

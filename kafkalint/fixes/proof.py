@@ -1,4 +1,4 @@
-"""The proof of an edit: read again, the model has changed as requested, and in nothing else."""
+"""Verification that an edit changes the model as requested and has no side effects."""
 
 from __future__ import annotations
 
@@ -16,34 +16,33 @@ from kafkalint.model.facts.settings.broker_differences import SHARED
 Path = tuple[str, ...]
 Facts = dict[Path, str]
 
-_NOT_WRITTEN = frozenset({"memo", "anchor", "origin", "cluster", "node", "supplied", "mirrors"})
-"""Fields that no file says anything in: places, defaults, and what an entity is a part of."""
+_IGNORED_FIELDS = frozenset({"memo", "anchor", "origin", "cluster", "node", "supplied", "mirrors"})
+"""Fields excluded from the comparison: locations, defaults and references to parents."""
 
-_PLAIN = frozenset({str, int, bool, type(None)})
-"""What most of the model is."""
+_SCALAR_TYPES = frozenset({str, int, bool, type(None)})
 _BY_IMAGE = ("version", "image defaults", "container/image", "container/volumes_from_image")
-"""What comes with an image, as paths below the node."""
+"""Paths below a node that may change with its image."""
 
 
 def facts(clusters: Sequence[Cluster]) -> Facts:
-    """All that the model says, without where it is written."""
+    """Flatten the clusters into a map from field path to text, without source locations."""
     result: Facts = {}
     pending: list[tuple[Path, Any]] = [(("clusters",), tuple(clusters))]
     while pending:
         path, part = pending.pop()
         if isinstance(part, Value):
             part = part.provenance.value if not part.is_known else part.data
-        if type(part) in _PLAIN:
+        if type(part) in _SCALAR_TYPES:
             result[path] = str(part).rstrip("\n")
         elif isinstance(part, DeclaredResource):
             result[path] = part.name  # Its content is source text, which every edit changes.
         elif isinstance(part, Process):
-            pending += _of_process(path, part)
+            pending += _process_fields(path, part)
         elif isinstance(part, Record):
             pending += [
                 ((*path, name), value)
                 for name, value in vars(part).items()
-                if name not in _NOT_WRITTEN
+                if name not in _IGNORED_FIELDS
             ]
         elif isinstance(part, dict):
             pending += [((*path, str(key)), value) for key, value in part.items()]
@@ -54,10 +53,13 @@ def facts(clusters: Sequence[Cluster]) -> Facts:
     return result
 
 
-def _of_process(path: Path, process: Process) -> Iterator[tuple[Path, Any]]:
-    """Written settings apart from those of the image, and variables only where they are none."""
+def _process_fields(path: Path, process: Process) -> Iterator[tuple[Path, Any]]:
+    """Yield a process's fields, with image defaults separate from explicit settings.
+
+    Environment variables that define a setting are omitted.
+    """
     for name, value in vars(process).items():
-        if name not in (*_NOT_WRITTEN, "settings", "container"):
+        if name not in (*_IGNORED_FIELDS, "settings", "container"):
             yield (*path, name), value
     for key, setting in process.settings.items():
         kind = "image defaults" if setting.is_default else "settings"
@@ -65,17 +67,17 @@ def _of_process(path: Path, process: Process) -> Iterator[tuple[Path, Any]]:
     places = {origin for setting in process.settings.values() for origin in setting.origins[:1]}
     for name, value in vars(process.container).items() if process.container else ():
         if name == "variables":
-            others = [each for each in value if not (each.key or places & {*each.value.origins})]
-            value = {each.name: each.value for each in others}
+            others = [var for var in value if not (var.key or places & {*var.value.origins})]
+            value = {var.name: var.value for var in others}
         yield (*path, "container", name), value
 
 
 _BY_PLATFORM = ("version", "image defaults", "explicit_listeners", "explicit_directories")
-"""What a platform decides of a node, by the arguments of the resource."""
+"""Node fields that a platform derives from resource arguments."""
 
 
 class Place(NamedTuple):
-    """A thing of the model, its path in `facts`, and the id of its cluster."""
+    """An entity with its path in `facts` and the id of its cluster."""
 
     path: Path
     entity: Entity
@@ -83,7 +85,7 @@ class Place(NamedTuple):
 
 
 class Places:
-    """Where in the model the things stand that changes are about, by their anchors."""
+    """An index of the entities that changes can target, by anchor."""
 
     def __init__(self, clusters: Sequence[Cluster]) -> None:
         self._by_anchor: dict[tuple[str, Origin], list[Place]] = {}
@@ -104,10 +106,10 @@ class Places:
         self._by_anchor.setdefault((kind, entity.anchor), []).append(place)
 
     def of(self, change: Change) -> list[Place]:
-        """The things that a change is about.
+        """Return the entities that a change affects, those of its own cluster first.
 
-        What is written once may be part of several clusters (a Compose file with one override or
-        another): those of the change's own cluster come first.
+        One definition can belong to several clusters, such as a Compose file with alternative
+        overrides.
         """
         kind = change.target if change.target in ("topic", "argument", "alert") else "process"
         places = self._by_anchor.get((kind, change.anchor), [])
@@ -115,16 +117,16 @@ class Places:
 
 
 class Verdict(NamedTuple):
-    """Whether edits are proven, and else the changes that did not come, or came with others."""
+    """The verification result; `suspects` are changes that failed or had side effects."""
 
     is_proven: bool
     suspects: frozenset[Change]
 
 
 def verdict(changes: Collection[Change], places: Places, before: Facts, after: Facts) -> Verdict:
-    """Whether `after` has all `changes`, and else only what follows from them.
+    """Verify that `after` differs from `before` only by `changes` and their consequences.
 
-    An image may also stop refusing to start.
+    Startup errors of images may disappear, but no new ones may appear.
     """
     differing = {path for path, _ in before.items() ^ after.items()}
     allowed: set[Path] = set()
@@ -134,7 +136,7 @@ def verdict(changes: Collection[Change], places: Places, before: Facts, after: F
         for length in range(len(path) + 1):
             new_values.setdefault(path[:length], set()).add(after.get(path, ""))
     for change in changes:
-        if change.target == "alert":  # which all clusters around the file get
+        if change.target == "alert":  # Every cluster near the rule file gets the alert.
             if not _has_alert(after, change.new):
                 missing.add(change)
             allowed.update(path[:3] for path in differing if path[2] == "alerts")
@@ -145,13 +147,15 @@ def verdict(changes: Collection[Change], places: Places, before: Facts, after: F
             allowed.update(following if exact is None else [exact, *following])
             if cluster != affected[0].cluster:
                 continue
-            has_come = after.get(exact) == change.new if exact else _has_come(new_values, following)
-            if not has_come or (
+            is_applied = (
+                after.get(exact) == change.new if exact else _took_effect(new_values, following)
+            )
+            if not is_applied or (
                 change.key == "volumes" and not _are_mounted(change, path, before, after)
             ):
                 missing.add(change)
     stray = {path for path in differing if not _is_below(path, allowed) and "refusals" not in path}
-    stray.update(path for path, _ in _refusals(after) - _refusals(before))
+    stray.update(path for path, _ in _startup_errors(after) - _startup_errors(before))
     around = {path[:length] for path in stray for length in range(len(path) + 1)}
     suspects = missing or {x for x in changes if any(at.path in around for at in places.of(x))}
     return Verdict(not missing and not stray, frozenset(suspects))
@@ -164,8 +168,8 @@ def _has_alert(known_facts: Facts, expression: str | None) -> bool:
     )
 
 
-def _refusals(known_facts: Facts) -> set[tuple[Path, str]]:
-    """Why images do not start, each with its node."""
+def _startup_errors(known_facts: Facts) -> set[tuple[Path, str]]:
+    """Return the startup errors of images, each with the path of its node."""
     return {
         (path[: path.index("refusals")], text)
         for path, text in known_facts.items()
@@ -173,14 +177,14 @@ def _refusals(known_facts: Facts) -> set[tuple[Path, str]]:
     }
 
 
-def _has_come(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool:
-    """Something has changed where it should, and is known."""
+def _took_effect(new_values: Mapping[Path, set[str]], paths: list[Path]) -> bool:
+    """Return whether a value changed below `paths` and none became unknown."""
     values = {value for path in paths for value in new_values.get(path, ())}
     return bool(values) and Provenance.UNKNOWN.value not in values
 
 
 def _are_mounted(change: Change, path: Path, before: Facts, after: Facts) -> bool:
-    """Whether a node has its new volumes, and everything else that was mounted."""
+    """Return whether a node has its new volumes and kept its other mounts."""
     old, new = _mounts(before, path), _mounts(after, path)
     old.pop(change.old, "")
     elements = [element.rpartition(":") for element in (change.new or "").splitlines()]
@@ -191,7 +195,7 @@ def _are_mounted(change: Change, path: Path, before: Facts, after: Facts) -> boo
 
 
 def _mounts(known_facts: Facts, path: Path) -> dict[str, str]:
-    """What is mounted in a container, by where."""
+    """Return a container's mount sources by target path."""
     mounts = (*path, "container", "mounts")
     return {
         target: known_facts.get((*at[:-1], "source"), "")
@@ -201,12 +205,12 @@ def _mounts(known_facts: Facts, path: Path) -> dict[str, str]:
 
 
 def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, list[Path]]:
-    """Where the new value must stand, if that is one place, and what may change with it."""
+    """Return the path that must hold the new value, if any, and the paths that may change."""
 
     def at(*fields: str) -> list[Path]:
         return [(*path, *field.split("/")) for field in fields]
 
-    key, of_cluster = change.key, [(*path[:2], "metadata")]
+    key, metadata_paths = change.key, [(*path[:2], "metadata")]
     if change.target == "topic":
         fields = {REPLICAS: "replicas", PARTITIONS: "partitions"}
         return at(fields.get(key, f"settings/{key}"))[0], []
@@ -219,7 +223,7 @@ def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, l
             if is_broker(node).or_else(True) is False:  # it may have it from the same place
                 supplied.append((*path[:2], "nodes", str(number), "settings", key))
         if key == "process.roles":  # images give an ID to clusters with KRaft
-            supplied += of_cluster
+            supplied += metadata_paths
         return at(f"settings/{key}")[0], supplied
     if change.target == "argument":
         members = entity.nodes if isinstance(entity, Cluster) else ()
@@ -229,13 +233,16 @@ def _effects(change: Change, path: Path, entity: Entity) -> tuple[Path | None, l
         return None, at("managed", *along, *filter(None, [field]))
     if key == "image":
         return at("container/image/reference")[0], at(*_BY_IMAGE)
-    if key == "variables":  # whatever Kafka makes of the one with the new name
-        return None, [path, *of_cluster]
+    if key == "variables":  # A renamed variable can affect any setting.
+        return None, [path, *metadata_paths]
     if key == "environment":
         # some variables of ZooKeeper or a related service are settings of its program
         is_kafka = isinstance(entity, Node) and entity.software == "kafka"
         more = [] if is_kafka else ["settings"]
-        return None, [*at(f"container/variables/{change.old}", "jvm_options", *more), *of_cluster]
+        return None, [
+            *at(f"container/variables/{change.old}", "jvm_options", *more),
+            *metadata_paths,
+        ]
     return None, at(f"container/{field_of(key)}")
 
 

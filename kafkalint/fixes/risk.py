@@ -62,7 +62,7 @@ class Consent:
         return self.unsafe or level is Risk.HARMLESS
 
     def names(self, finding: Finding) -> bool:
-        """Return whether the user selected its rule or problem. Its group is not enough."""
+        """Return whether the user selected the finding's rule or problem, not just its group."""
         return any(name in self.selected for name in finding.rule.selectors(finding.code)[:2])
 
 
@@ -80,7 +80,7 @@ def restart_loses_data(finding: Finding) -> bool:
     cluster = finding.cluster
     if cluster.platform == "vm" or all(change.target == "alert" for change in changes(finding)):
         return False
-    return not all(is_persistent(each).or_else(False) for each in all_directories(cluster))
+    return not all(is_persistent(log_dir).or_else(False) for log_dir in all_directories(cluster))
 
 
 def _can_delete_data(change: Change) -> bool:

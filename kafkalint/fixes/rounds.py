@@ -1,4 +1,4 @@
-"""Many findings fixed together: check, edit, and check again, until nothing more can be done."""
+"""The fix loop: check, edit and check again until no edit remains."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from kafkalint.fixes.risk import Consent
 from kafkalint.fixes.solver import Solver, edited, parts
 
 Check = Callable[[Mapping[str, bytes]], Report]
-"""The report on the files as some contents for them would make it."""
+"""A function that audits the project with the given file contents substituted."""
 
 MOST_ROUNDS = 20
-"""A project's own rule can ask for another change after each one."""
+"""The iteration limit; a custom rule could request changes forever."""
 
-_Place = tuple[str, ...]
+_ChangeKey = tuple[str, ...]
 
 
 class Outcome(NamedTuple):
@@ -38,12 +38,12 @@ class Outcome(NamedTuple):
 def fix(check: Check, consent: Consent) -> Outcome:
     """Make all edits that can be verified and that `consent` allows.
 
-    Where findings of two rules change the same key, those of the more severe one are made first.
-    Whether the others still stand shows in the next round, which undoes nothing for them.
+    If two rules change the same key, the more severe finding is fixed first. The other is
+    checked again in the next round, which does not undo the first edit.
     """
     contents: dict[str, bytes] = {}
     first = left = check(contents)
-    written: dict[_Place, Severity] = {}
+    written: dict[_ChangeKey, Severity] = {}
     edited_findings: list[Finding] = []
     for _ in range(MOST_ROUNDS):
         changed, findings = _round(left, consent, written)
@@ -56,7 +56,7 @@ def fix(check: Check, consent: Consent) -> Outcome:
 
 
 def _round(
-    report: Report, consent: Consent, written: dict[_Place, Severity]
+    report: Report, consent: Consent, written: dict[_ChangeKey, Severity]
 ) -> tuple[dict[str, bytes], list[Finding]]:
     """Return the files as one round of edits leaves them, and the findings that were edited.
 
@@ -69,41 +69,51 @@ def _round(
         for finding in report.active
         if changes(finding)
         and consent.allows(finding)
-        and all(written.get(_place(each), 0) < finding.severity for each in changes(finding))
+        and all(
+            written.get(_change_key(change), 0) < finding.severity for change in changes(finding)
+        )
     ]
     solver = findings[0].solver if findings else None
     if not isinstance(solver, Solver):
         return changed, edited_findings
     for prover, group in solver.provers(findings):
         proven = {change for finding in group for change in prover.ways_for(finding)}
-        chosen = _chosen(group)
+        chosen = _select_changes(group)
         wanted = [change for change in chosen if change in proven]
-        # What else a cluster needs shows when its variables have the right names.
+        # Renaming variables can alter a cluster's other findings, so it comes first.
         renamed = {change.cluster for change in wanted if change.key == "variables"}
-        wanted = [each for each in wanted if each.key == "variables" or each.cluster not in renamed]
+        wanted = [
+            change
+            for change in wanted
+            if change.key == "variables" or change.cluster not in renamed
+        ]
         wanted = [*prover.together(wanted)]
         changed |= edited(parts(prover.ways[change] for change in wanted), solver.source) or {}
-        if not renamed:  # what cannot be written now needs no second try
-            written |= {_place(each): Severity.CRITICAL for each in chosen if each not in proven}
+        if not renamed:  # Do not retry changes that failed verification.
+            written |= {
+                _change_key(change): Severity.CRITICAL for change in chosen if change not in proven
+            }
         # Only a serious finding may overwrite an earlier edit.
-        written |= {_place(change): max(chosen[change], Severity.MEDIUM) for change in wanted}
-        edited_findings += [each for each in group if not {*wanted}.isdisjoint(changes(each))]
+        written |= {_change_key(change): max(chosen[change], Severity.MEDIUM) for change in wanted}
+        edited_findings += [
+            finding for finding in group if not {*wanted}.isdisjoint(changes(finding))
+        ]
     return changed, edited_findings
 
 
-def _place(change: Change) -> _Place:
-    """What is changed, identified by names: its lines move from round to round."""
+def _change_key(change: Change) -> _ChangeKey:
+    """Identify a change by names, since line numbers move between rounds."""
     element = change.new or "" if change.key in LISTS else ""
     return change.target, change.cluster, change.name, change.key, change.old, element
 
 
-def _chosen(findings: list[Finding]) -> dict[Change, Severity]:
-    """For each key of a cluster the changes of the rule with the most severe finding."""
+def _select_changes(findings: list[Finding]) -> dict[Change, Severity]:
+    """Select, for each key of a cluster, the changes of the most severe finding's rule."""
     rules: dict[tuple[str, str, str], str] = {}
-    taken: dict[_Place, tuple[Change, Severity]] = {}
+    taken: dict[_ChangeKey, tuple[Change, Severity]] = {}
     for finding in sorted(findings, key=lambda finding: -finding.severity):
         for change in changes(finding):
             what = (change.cluster, change.target, change.key)
             if rules.setdefault(what, finding.rule.id) == finding.rule.id:
-                taken.setdefault(_place(change), (change, finding.severity))
+                taken.setdefault(_change_key(change), (change, finding.severity))
     return dict(taken.values())

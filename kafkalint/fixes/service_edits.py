@@ -1,4 +1,4 @@
-"""Edits of what a Compose service says beside its variables: image, restart, volumes, ports."""
+"""Edits of Compose service attributes: image, restart, environment, volumes and ports."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _NEARBY = 4
 
 
 def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Way]:
-    """Ways to change an attribute of the node's service, the best first."""
+    """Yield candidate edits for an attribute of the node's Compose service, best first."""
     container, new = node.container, change.new
     if container is None or new is None:
         return
@@ -41,23 +41,23 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Wa
         for port in container.ports:
             if str(port.published.or_else("")) == change.old:
                 for place in places([port.origin], source):
-                    yield from _published(port, place, new)
+                    yield from _edit_port(port, place, new)
     elif change.key in LISTS:
-        yield from _elements(change, node, container, new, source)
+        yield from _edit_list(change, node, container, new, source)
     elif change.key == "variables":
-        yield from _renamed(change.old, container, new, source)
+        yield from _rename_variable(change.old, container, new, source)
     elif change.key == "environment":
         yield from variable(change.old, node, new, source)
     else:
-        value = _written(container, change.key)
+        value = _current_value(container, change.key)
         if value.is_absent or value.is_default:
             yield from added(node, change.key, quoted(new), source)
         else:
-            yield from _rewritten(value, new, source)
+            yield from _replace_value(value, new, source)
 
 
-def _published(port: Port, place: Place, new: str) -> Iterator[Way]:
-    """A port published on the address `new` alone, or leading to this other one inside."""
+def _edit_port(port: Port, place: Place, new: str) -> Iterator[Way]:
+    """Yield edits that set a port's host address (if `new` is one) or its container port."""
     text, target = place.text, str(port.target.or_else("?"))
     match = None if port.long_syntax else _SHORT_PORT.match(place.content)
     if match and "." in new:
@@ -75,30 +75,32 @@ def _published(port: Port, place: Place, new: str) -> Iterator[Way]:
 
 
 def field_of(key: str) -> str:
-    """The field of a container that holds what a service says under this key."""
+    """Return the `Container` field that corresponds to a Compose service key."""
     return _FIELDS.get(key, key)
 
 
-def _written(container: Container, key: str) -> Value[object]:
+def _current_value(container: Container, key: str) -> Value[object]:
     if key == "image" and container.image is not None:
         return container.image.reference
     value = getattr(container, field_of(key), None)
     return value if isinstance(value, Value) else absent()
 
 
-def _rewritten(value: Value[object], new: str, source: Source) -> Iterator[Way]:
+def _replace_value(value: Value[object], new: str, source: Source) -> Iterator[Way]:
     for place in places(value.origins, source):
         if isinstance(value.data, str):
             yield from place.with_value(value.data, new)
-        own = place.entry.value if place.entry is not None else "$"
-        is_piece = own in str(value.data) and own != value.data  # a variable that it only uses
-        if "$" not in own and not (is_piece and len(value.origins) > 1):
-            yield from place.with_value(own, new)
+        literal = place.entry.value if place.entry is not None else "$"
+        is_piece = (
+            literal in str(value.data) and literal != value.data
+        )  # a variable that it only uses
+        if "$" not in literal and not (is_piece and len(value.origins) > 1):
+            yield from place.with_value(literal, new)
 
 
-def _renamed(old: str, container: Container, new: str, source: Source) -> Iterator[Way]:
-    """Another name for a variable, which Kubernetes has on the line above its value."""
-    for value in (each.value for each in container.variables if each.name == old):
+def _rename_variable(old: str, container: Container, new: str, source: Source) -> Iterator[Way]:
+    """Yield edits that rename a variable; in Kubernetes the name is above the value."""
+    for value in (var.value for var in container.variables if var.name == old):
         for place in places(value.origins, source):
             above = place.text.start_of(max(0, place.line - 1))
             at = place.text.content.find(old, place.start, place.end)
@@ -108,23 +110,23 @@ def _renamed(old: str, container: Container, new: str, source: Source) -> Iterat
 
 
 def variable(name: str, node: Process, new: str, source: Source) -> Iterator[Way]:
-    """A variable of the node's container: changed, or beside the last one."""
+    """Yield edits that change or append an environment variable of the node's container."""
     variables = node.container.variables if node.container else ()
-    written = [each for each in variables if each.value.origins]
-    own = [each.value for each in written if each.name == name]
-    for value in own:
-        yield from _rewritten(value, new, source)
-    for last in reversed([] if own else written):
+    written = [var for var in variables if var.value.origins]
+    existing = [var.value for var in written if var.name == name]
+    for value in existing:
+        yield from _replace_value(value, new, source)
+    for last in reversed([] if existing else written):
         for place in places(last.value.origins[:1], source):
             yield from place.with_entry(name, new)
     if not written:
         yield from added(node, "environment", [f"  {name}: {quoted(new)}"], source)
 
 
-def _elements(
+def _edit_list(
     change: Change, node: Process, container: Container, new: str, source: Source
 ) -> Iterator[Way]:
-    """An element of a list replaced, or more of them."""
+    """Yield edits that replace or append elements of `volumes` or `ports`."""
     members: Sequence[Mount | Port] = (
         container.mounts if change.key == "volumes" else container.ports
     )
@@ -137,24 +139,24 @@ def _elements(
                     yield from place.with_value(change.old, new)
             elif _is_mounted_at(member, new):
                 if _SHORT_MOUNT.fullmatch(place.content):
-                    yield (place.replacement(quoted(new)), *_declared(new, text))
+                    yield (place.replacement(quoted(new)), *_declare_volumes(new, text))
             elif place.before.strip() == "-":
                 indent = indent_of(place.before)
                 lines = text.inserted(place.line + 1, [indent + element for element in elements])
-                yield (lines, *_declared(new, text))
+                yield (lines, *_declare_volumes(new, text))
     if not change.old and not members:
         for way in added(node, change.key, [f"  {element}" for element in elements], source):
             declaring = source(way[0].path)
-            yield (*way, *(_declared(new, declaring) if declaring else ()))
+            yield (*way, *(_declare_volumes(new, declaring) if declaring else ()))
 
 
 def _is_mounted_at(member: Mount | Port, new: str) -> bool:
-    """Whether a new mount has to take the place of this one."""
+    """Return whether `member` is a mount with the same target as the mount `new`."""
     return isinstance(member, Mount) and member.target.or_else("") == new.rpartition(":")[2]
 
 
-def _declared(mounts: str, text: SourceText) -> Way:
-    """The declarations of named volumes, which Compose asks for, where there are none."""
+def _declare_volumes(mounts: str, text: SourceText) -> Way:
+    """Return the edits that add missing top-level declarations of named volumes."""
     named = (_NAMED_VOLUME.match(mount) for mount in mounts.splitlines())
     names = [match[1] for match in named if match is not None]
     lines = text.lines()
@@ -178,9 +180,9 @@ def _declared(mounts: str, text: SourceText) -> Way:
 
 
 def added(node: Process, key: str, value: str | Sequence[str], source: Source) -> Iterator[Way]:
-    """A new key of the node's service; `value` are further lines of a block.
+    """Yield edits that add a key to a Compose service, with a scalar or the lines of a block.
 
-    It stands after the image, which several services may take from one place, else on top.
+    The key goes after `image`, which several services may share, or else at the top.
     """
     lines = [f"{key}: {value}"] if isinstance(value, str) else [f"{key}:", *value]
     image = node.container.image if node.container else None
@@ -199,5 +201,5 @@ def added(node: Process, key: str, value: str | Sequence[str], source: Source) -
 
 
 def quoted(value: str) -> str:
-    """A value as YAML takes it for text."""
+    """Quote a value if YAML would not parse it as a string."""
     return f'"{value}"' if needs_quotes(value) else value

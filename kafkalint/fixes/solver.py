@@ -1,4 +1,4 @@
-"""Finds the edits and commands that cure findings, and proves each edit by reading it again."""
+"""The search for edits and commands that fix findings; edits are verified by reloading."""
 
 from __future__ import annotations
 
@@ -19,30 +19,30 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts import once
 
 Read = Callable[[Sequence[str], Mapping[str, bytes]], Sequence[Cluster]]
-"""The clusters that the files at some paths describe, with other contents for some of them."""
+"""A function that loads clusters from paths, with some file contents substituted."""
 
 Plan = Mapping[Change, Way]
-"""How each of some changes is written."""
+"""The edit chosen for each change."""
 
 MOST_READS = 150
-"""How often the same files are read again before the rest is left to people."""
+"""The maximum number of reloads per file group; remaining changes become manual steps."""
 MOST_BYTES = 2_000_000
-"""How much one report reads again in all. Larger ones say the rest in words; `fix` has no limit."""
+"""The reload budget of one report, after which fixes are shown as text; `fix` has no limit."""
 MOST_IN_VAIN = 200_000
-"""How much of that may prove nothing for the same files."""
-_LEAST_BYTES = 5_000
-"""What reading anything counts for, where many small files describe a cluster each."""
-_MOST_WAYS = 8
+"""The bytes that one file group may spend on failed verifications."""
+_MIN_RELOAD_BYTES = 5_000
+"""The minimum cost of a reload, which bounds the work for many small files."""
+_MAX_CANDIDATES = 8
 _FEW_CLUSTERS = 5
-_BYTES_A_CLUSTER = 10_000
-"""What reading a cluster counts for, where small files describe many."""
+_BYTES_PER_CLUSTER = 10_000
+"""The additional cost per cluster, for small files that define many clusters."""
 
 
 class Solver:
-    """Solves the findings of one report, all those of a cluster when the first one is asked for.
+    """A lazy source of solutions for the findings of one report.
 
-    Clusters that share files are solved together. These files are read again for each proof: at
-    most MOST_BYTES in all, unless it `is_unlimited`.
+    Clusters that share files are solved together on first use. Each verification reloads those
+    files, up to a total byte budget unless `is_unlimited` is set.
     """
 
     def __init__(
@@ -64,21 +64,21 @@ class Solver:
         self._changes: dict[str, Sequence[Change]] = {}
 
     def take(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
-        """The findings, which from now on can say how they are cured."""
+        """Register the findings and return copies that are linked to this solver."""
         self._findings = tuple([finding._replace(solver=self) for finding in findings])
         return self._findings
 
     def solve(self, finding: Finding) -> Solution:
-        """How to cure a finding, as people may see it; each format of a report asks again."""
+        """Return the cached solution for a finding, with secrets redacted."""
         if finding.identity not in self._solutions:
             self._solutions[finding.identity] = self._solution([finding])
         return self._solutions[finding.identity]
 
     def solve_together(self, findings: Sequence[Finding]) -> Sequence[Solution]:
-        """How to cure findings of one rule: with one set of edits, or else one after another.
+        """Return solutions for findings of one rule, combined into one where possible.
 
-        Edits are proven together, as two may add the same key or change the same line. Where that
-        fails, only those of the first finding are given.
+        Edits are verified together because two may add the same key or change the same line. If
+        that fails, only the first finding's solution is returned.
         """
         first = findings[0]
         if len(findings) == 1 or first.fix_template.is_text or first.cluster.running:
@@ -89,7 +89,7 @@ class Solver:
         return [self._solution(findings) if is_proven else self.solve(first)]
 
     def changes(self, finding: Finding) -> Sequence[Change]:
-        """What the fix of a finding asks for, worked out once."""
+        """Return the cached changes that a finding's fix requires."""
         if finding.identity not in self._changes:
             self._changes[finding.identity] = changes(finding)
         return self._changes[finding.identity]
@@ -102,29 +102,31 @@ class Solver:
             by_command = cluster_commands.solution(finding)
             # Taking a secret out of a command can take a quotation mark with it.
             whole = [line for line in by_command.commands if self._hide("", line) == line]
-            return Solution(commands=tuple(whole), manual=self._hidden("", by_command.manual))
+            return Solution(commands=tuple(whole), manual=self._redact("", by_command.manual))
         ways = self._prover_of(finding).ways_for(*findings)
         shown = [
-            edit._replace(old=self._hidden(path, edit.old), new=self._hidden(path, edit.new))
+            edit._replace(old=self._redact(path, edit.old), new=self._redact(path, edit.new))
             for path, group in sorted(_by_path(parts(ways.values())).items())
             if (source := self.source(path)) is not None
             for edit in edits_of(source, group)
         ]
-        left = [one for each in findings for one in self.changes(each) if one not in ways]
+        left = [
+            change for member in findings for change in self.changes(member) if change not in ways
+        ]
         if left and self.is_spent:
             path = shell_words.quote(left[0].anchor.path)
             return Solution(manual=(f"`kafkalint fix {path}` shows the lines to change",))
         names: dict[str, dict[str, None]] = {}
         for change in left:
             names.setdefault(change.assignment, {})[change.name] = None
-        by_hand = [f"{what} on {', '.join(where)}" for what, where in names.items()]
+        manual_steps = [f"{what} on {', '.join(where)}" for what, where in names.items()]
         if finding.fix_template.shows_configuration:
-            by_hand = []  # which says it in the platform's own words
-        return Solution(tuple(shown), manual=self._hidden("", by_hand))
+            manual_steps = []  # The advice already shows the platform's configuration.
+        return Solution(tuple(shown), manual=self._redact("", manual_steps))
 
     def _prover_of(self, finding: Finding) -> EditProver:
-        """What proves the edits for the finding, and for all about the same files."""
-        paths = self._files_around(finding)
+        """Return the prover for the finding's file group, running it on first use."""
+        paths = self._file_group(finding)
         if paths not in self._provers:
             self._provers[paths] = EditProver(self, paths)
             self._provers[paths].prove(self._groups[paths])
@@ -137,18 +139,18 @@ class Solver:
     def _by_files(self, findings: Iterable[Finding]) -> dict[Sequence[str], list[Finding]]:
         groups: dict[Sequence[str], list[Finding]] = {}
         for finding in findings:
-            groups.setdefault(self._files_around(finding), []).append(finding)
+            groups.setdefault(self._file_group(finding), []).append(finding)
         return groups
 
     def provers(self, findings: Iterable[Finding]) -> Iterator[tuple[EditProver, list[Finding]]]:
-        """What proves the edits for just these findings, for each group of files."""
+        """Group findings by files and yield each group with a prover that has verified it."""
         for paths, group in self._by_files(findings).items():
             prover = EditProver(self, paths)
             prover.prove(group)
             yield prover, group
 
     def source(self, path: str) -> SourceText | None:
-        """The text of a file that may be edited, None for any other."""
+        """Return the text of a file, or None if it is unreadable or generated."""
         if path not in self._sources:
             self._sources[path] = None
             with suppress(InputError, OSError):
@@ -157,40 +159,40 @@ class Solver:
         return self._sources[path]
 
     def read(self, paths: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:
-        """The clusters as edited files describe them; none where these cannot be read."""
+        """Load the clusters with edited file contents; return none if loading fails."""
         texts = [source.content for path in paths if (source := self.source(path))]
-        self.bytes_read += max(_LEAST_BYTES, sum(map(len, texts)))
+        self.bytes_read += max(_MIN_RELOAD_BYTES, sum(map(len, texts)))
         clusters: Sequence[Cluster] = ()
         with suppress(KafkalintError):  # such as a name that can be shown but not opened
             clusters = self._read(paths, contents)
-        self.bytes_read += _BYTES_A_CLUSTER * max(0, len(clusters) - _FEW_CLUSTERS)
+        self.bytes_read += _BYTES_PER_CLUSTER * max(0, len(clusters) - _FEW_CLUSTERS)
         return clusters
 
     @property
     def is_spent(self) -> bool:
-        """Whether no more files are read again."""
+        """Whether the reload budget is exhausted."""
         return self.bytes_read > MOST_BYTES and not self.is_unlimited
 
-    def _files_around(self, finding: Finding) -> Sequence[str]:
-        """The files of its cluster, of those that share one with it, and so on.
+    def _file_group(self, finding: Finding) -> Sequence[str]:
+        """Return the files of the finding's cluster and of all clusters connected by shared files.
 
-        Alerts that watch several clusters are read with each, and connect none.
+        Shared alert files are included but do not connect clusters.
         """
-        own, shared = _own_files(finding.cluster)
+        own, shared = _split_files(finding.cluster)
         connected = next((self._connected[path] for path in own), ())
         return (*connected, *sorted(shared))
 
     @cached_property
     def _connected(self) -> Mapping[str, Sequence[str]]:
-        """Each file to all that clusters connect it with."""
+        """The connected component of each file, where files of one cluster are connected."""
         connected: dict[str, frozenset[str]] = {}
-        for files in {_own_files(finding.cluster)[0]: None for finding in self._findings}:
+        for files in {_split_files(finding.cluster)[0]: None for finding in self._findings}:
             joined = frozenset(files).union(*(connected.get(path, ()) for path in files))
             connected |= dict.fromkeys(joined, joined)
         groups = {group: tuple(sorted(group)) for group in {*connected.values()}}
         return {path: groups[group] for path, group in connected.items()}
 
-    def _hidden(self, path: str, lines: Iterable[str]) -> tuple[str, ...]:
+    def _redact(self, path: str, lines: Iterable[str]) -> tuple[str, ...]:
         return tuple(self._hide(path, line) for line in lines)
 
 
@@ -206,19 +208,19 @@ def _best_plan(tasks: Sequence[_Task]) -> Plan:
 
 
 class EditProver:
-    """Proves edits for the changes in some files, as many as possible with each reading."""
+    """A verifier of edits to one file group that batches them to minimize reloads."""
 
     def __init__(self, solver: Solver, paths: Sequence[str]) -> None:
         self.ways: dict[Change, Way] = {}
         self._solver = solver
         self._paths = paths
         self._reads = 0
-        self._in_vain = 0
+        self._wasted_bytes = 0
         self._proven: list[Plan] = [{}]
         self._suspects: frozenset[Change] = frozenset()  # at the last reading
 
     def prove(self, findings: Sequence[Finding]) -> None:
-        """Find the `ways` for all changes that the fixes of `findings` ask for."""
+        """Find verified edits for the findings' changes and store them in `ways`."""
         wanted = dict.fromkeys(
             change
             for finding in findings
@@ -238,24 +240,28 @@ class EditProver:
         self._try([self._task(group) for group in groups.values()])
 
     def ways_for(self, *findings: Finding) -> Mapping[Change, Way]:
-        """The proven edits by the change that they make: for each finding, all of them or none.
+        """Return the verified edits by change, omitting findings that are only partly covered.
 
-        A setting that goes without the one that replaces it, data that moves without its volume,
-        or a value that only some brokers get does harm.
+        A partial fix is harmful: it could remove a setting without its replacement, move data
+        without its volume, or change only some brokers.
         """
-        of_each = map(self._solver.changes, findings)
-        whole = (wanted for wanted in of_each if {*wanted} <= self.ways.keys())
+        per_finding = map(self._solver.changes, findings)
+        whole = (wanted for wanted in per_finding if {*wanted} <= self.ways.keys())
         return {change: self.ways[change] for wanted in whole for change in wanted}
 
     def _task(self, wanted: Sequence[Change]) -> _Task:
-        """First what writes all of the changes at one place, then each at its own."""
-        each = [self._ways_of(change) for change in wanted]
-        if not all(each):
+        """Build the candidate plans: one shared edit first, then one edit per change."""
+        candidates = [self._ways_of(change) for change in wanted]
+        if not all(candidates):
             return _Task(wanted, ())
-        shared = [[way] * len(each) for way in each[0] if all(way in ways for ways in each)]
+        shared = [
+            [way] * len(candidates)
+            for way in candidates[0]
+            if all(way in ways for ways in candidates)
+        ]
         apart = [
-            [ways[min(number, len(ways) - 1)] for ways in each]
-            for number in range(max(map(len, each)))
+            [ways[min(number, len(ways) - 1)] for ways in candidates]
+            for number in range(max(map(len, candidates)))
         ]
         plans = [dict(zip(wanted, ways, strict=True)) for ways in (*shared, *apart)]
         return _Task(wanted, [plan for n, plan in enumerate(plans) if plan not in plans[:n]])
@@ -263,13 +269,12 @@ class EditProver:
     def _ways_of(self, change: Change) -> list[Way]:
         entity = self._places.of(change)[0].entity
         ways = edits.possible_edits(change, entity, self._solver.source)
-        return list(dict.fromkeys(islice(ways, _MOST_WAYS)))
+        return list(dict.fromkeys(islice(ways, _MAX_CANDIDATES)))
 
     def _try(self, tasks: Sequence[_Task]) -> None:
-        """Prove all tasks at once; where that fails, a part of them, down to single plans.
+        """Verify all tasks at once, splitting them recursively on failure.
 
-        Arguments of a resource are proven one by one: which of them had an effect, and which had
-        none, does not show otherwise.
+        Resource arguments are verified one by one because their effects cannot be told apart.
         """
         arguments = [task for task in tasks if task.wanted[0].target == "argument"]
         plan = _best_plan(tasks)
@@ -287,28 +292,30 @@ class EditProver:
                 self._try([self._task([change])])
 
     def _first_part(self, tasks: Sequence[_Task]) -> Sequence[_Task]:
-        """Of tasks that fail together: those that did as planned, that fit, or else half."""
+        """Select a subset to retry: unsuspected tasks, non-conflicting ones, or half."""
         part: Sequence[_Task] = [task for task in tasks if self._suspects.isdisjoint(task.wanted)]
         if not 0 < len(part) < len(tasks):
-            part = self._fitting(tasks)
+            part = self._non_conflicting(tasks)
         return part if 0 < len(part) < len(tasks) else tasks[: len(tasks) // 2]
 
-    def _fitting(self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()) -> Sequence[_Task]:
-        """The tasks whose edits are in the way of no earlier ones, which takes no reading."""
+    def _non_conflicting(
+        self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()
+    ) -> Sequence[_Task]:
+        """Return the tasks whose edits do not conflict with earlier ones, without reloading."""
         if edited(parts(_best_plan([*beside, *tasks]).values()), self._solver.source) is not None:
             return tasks
         middle = len(tasks) // 2
-        first = self._fitting(tasks[:middle], beside) if middle else ()
-        return [*first, *self._fitting(tasks[middle:], [*beside, *first])] if middle else ()
+        first = self._non_conflicting(tasks[:middle], beside) if middle else ()
+        return [*first, *self._non_conflicting(tasks[middle:], [*beside, *first])] if middle else ()
 
     def proves(self, plan: Plan) -> bool:
-        """Whether the edits, made at the same time, have their effects and no others."""
+        """Return whether the combined edits have exactly their intended effects."""
         values = {(*change[:2], change.key, change.old): change.new for change in plan}
         if any(values[*change[:2], change.key, change.old] != change.new for change in plan):
             return False  # two values for one key
         if plan in self._proven:
             return True
-        is_futile = self._in_vain > MOST_IN_VAIN and not self._solver.is_unlimited
+        is_futile = self._wasted_bytes > MOST_IN_VAIN and not self._solver.is_unlimited
         if self._reads >= MOST_READS or self._solver.is_spent or is_futile:
             return False
         contents = edited(parts(plan.values()), self._solver.source)
@@ -319,15 +326,15 @@ class EditProver:
         after = proof.facts(self._solver.read(self._paths, contents)) if contents else self._before
         is_proven, self._suspects = proof.verdict(plan, self._places, self._before, after)
         self._proven += [plan] if is_proven else []
-        self._in_vain += 0 if is_proven else self._solver.bytes_read - begun
+        self._wasted_bytes += 0 if is_proven else self._solver.bytes_read - begun
         return is_proven
 
     def were_proven_at_once(self, plan: Plan) -> bool:
-        """Whether one reading had all of these edits: none is in another's way then."""
-        return any(plan.items() <= each.items() for each in self._proven)
+        """Return whether a single earlier verification covered all edits of the plan."""
+        return any(plan.items() <= verified.items() for verified in self._proven)
 
     def together(self, wanted: Sequence[Change]) -> Sequence[Change]:
-        """Those of some changes, each proven, that can be made at the same time."""
+        """Return a subset of individually verified changes that can be applied together."""
         if len(wanted) < 2 or self.proves({change: self.ways[change] for change in wanted}):
             return wanted
         middle = len(wanted) // 2
@@ -337,17 +344,17 @@ class EditProver:
 
 
 @once
-def _own_files(cluster: Cluster) -> tuple[tuple[str, ...], frozenset[str]]:
-    """Its files without those of alerts that watch other clusters too, and these."""
+def _split_files(cluster: Cluster) -> tuple[tuple[str, ...], frozenset[str]]:
+    """Split a cluster's files into its own files and shared alert files."""
     shared = frozenset(alert.anchor.path for alert in cluster.alerts if alert.is_shared)
     return tuple(path for path in cluster.files if path not in shared), shared
 
 
 def parts(ways: Iterable[Way]) -> list[Replacement]:
-    """All replacements of some ways, each once.
+    """Flatten edits into distinct replacements.
 
-    Those that ways begin with come first: below a new mount at the end of a file stands what
-    declares its volume.
+    The first replacement of every edit comes first, so that a new mount at the end of a file
+    precedes the declaration of its volume.
     """
     ways = list(ways)
     first = [part for way in ways for part in way[:1]]
@@ -357,7 +364,7 @@ def parts(ways: Iterable[Way]) -> list[Replacement]:
 def edited(
     replacements: Iterable[Replacement], source: Callable[[str], SourceText | None]
 ) -> dict[str, bytes] | None:
-    """The content of each file with its replacements made; None where two of them overlap."""
+    """Apply replacements and return the contents by path, or None on a conflict."""
     contents = {}
     for path, group in _by_path(replacements).items():
         text = source(path)
@@ -370,6 +377,6 @@ def edited(
 
 def _by_path(replacements: Iterable[Replacement]) -> dict[str, list[Replacement]]:
     by_path: dict[str, list[Replacement]] = {}
-    for each in replacements:
-        by_path.setdefault(each.path, []).append(each)
+    for replacement in replacements:
+        by_path.setdefault(replacement.path, []).append(replacement)
     return by_path

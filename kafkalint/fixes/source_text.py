@@ -1,4 +1,4 @@
-"""The text of a file as edits see it: characters at lines and columns, and back to its bytes."""
+"""Editable file text that preserves its encoding and line endings."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _ANCHOR = regex(r"&([\w-]{1,200})[ \t]{1,80}[\"']?\Z")
 
 
 class Replacement(NamedTuple):
-    """`text` in the place of the characters from `start` up to `end` of a file."""
+    """A replacement of the characters from `start` up to `end` of a file with `text`."""
 
     path: str
     start: int
@@ -29,11 +29,11 @@ class Replacement(NamedTuple):
 
 
 Way = tuple[Replacement, ...]
-"""What has to be replaced together to make one change."""
+"""The replacements that together apply one change."""
 
 
 class SourceText:
-    """A file's content without its byte order mark; every character of it can be written back."""
+    """A file's content without its byte order mark, decoded losslessly."""
 
     def __init__(self, path: str, data: bytes) -> None:
         self.path = path
@@ -56,44 +56,44 @@ class SourceText:
         return _GENERATED.search(self.content) is not None
 
     def _is_aliased(self, start: int) -> bool:
-        """Whether YAML repeats the value at this offset elsewhere, where it may mean anything."""
+        """Return whether the value at an offset has a YAML anchor that an alias refers to."""
         anchor = _ANCHOR.search(self.content, max(0, start - 300), start)
         return anchor is not None and f"*{anchor[1]}" in self.content
 
     def offsets(self, span: Span) -> tuple[int, int]:
-        """Where the characters of a span begin and end."""
+        """Return the start and end character offsets of a span."""
         return (
             self.starts[span.line - 1] + span.column - 1,
             self.starts[span.end_line - 1] + span.end_column - 1,
         )
 
     def line_of(self, offset: int) -> int:
-        """The number, from 0, of the line that a character is on."""
+        """Return the zero-based line number of a character offset."""
         return bisect_right(self.starts, offset) - 1
 
     def line(self, number: int) -> str:
-        """The line with this number, from 0, without its break; "" beyond the last one."""
+        """Return a line (zero-based) without its line break, or "" past the end."""
         return self.raw_line(number).rstrip("\r\n")
 
     def raw_line(self, number: int) -> str:
-        """The same with its break."""
+        """Return a line (zero-based) with its line break."""
         return self.content[self.start_of(number) : self.start_of(number + 1)]
 
     def lines(self) -> list[str]:
-        """All lines without their breaks; what follows the last break is one as well."""
+        """Return all lines without line breaks, including the text after the last break."""
         return [self.line(number) for number in range(len(self.starts))]
 
     def start_of(self, number: int) -> int:
-        """Where the line with this number, from 0, begins."""
+        """Return the character offset at which a line (zero-based) starts."""
         return self.starts[number] if number < len(self.starts) else len(self.content)
 
     def line_break(self) -> str:
-        """How this file ends its lines."""
+        """Return the line ending that the file uses."""
         first = self.raw_line(0)
         return first[len(first.rstrip("\r\n")) :] or "\n"
 
     def inserted(self, number: int, lines: Sequence[str]) -> Replacement:
-        """New lines before the line with this number, from 0, or after the last one."""
+        """Return a replacement that inserts lines before line `number` (zero-based)."""
         at, line_break = self.start_of(number), self.line_break()
         text = "".join(line + line_break for line in lines)
         is_open = at == len(self.content) and self.content[-1:] not in ("\n", "\r", "")
@@ -101,18 +101,18 @@ class SourceText:
         return Replacement(self.path, at, at, text)
 
     def paragraph(self, number: int, lines: Sequence[str]) -> Replacement:
-        """The same with a blank line above, unless one is there."""
+        """Return a replacement like `inserted`, ensuring a blank line above the new lines."""
         blank = [""] if number and self.line(number - 1).strip() else []
         return self.inserted(number, [*blank, *lines])
 
     def replaced(self, replacements: Iterable[Replacement]) -> bytes | None:
-        """The file with the replacements made.
+        """Return the file's bytes with the replacements applied.
 
-        None where two overlap, change other values with theirs, cannot be written or give a block
-        the same key twice.
+        Return None if they overlap, change an aliased YAML value, cannot be encoded, produce
+        invalid JSON or duplicate a key.
         """
         pieces, position = [], 0
-        for _, start, end, text in sorted(dict.fromkeys(replacements), key=lambda each: each[1:3]):
+        for _, start, end, text in sorted(dict.fromkeys(replacements), key=lambda part: part[1:3]):
             if start < position or self._is_aliased(start):
                 return None
             pieces += [self.content[position:start], text]
@@ -133,14 +133,14 @@ class SourceText:
 
 
 def indent_of(line: str) -> str:
-    """The blanks that a line begins with."""
+    """Return the leading whitespace of a line."""
     return line[: len(line) - len(line.lstrip())]
 
 
 def repeated_keys(content: str) -> int:
-    """How many keys their block has already, in YAML, HCL or a properties file.
+    """Count duplicate keys within blocks of YAML, HCL or a properties file.
 
-    Compose and Terraform refuse such a file, and other readers take one of the two.
+    Compose and Terraform reject duplicates; other parsers keep only one value.
     """
     blocks: list[tuple[int, set[str]]] = []  # with how far each is indented
     repeated = 0
@@ -164,22 +164,22 @@ def repeated_keys(content: str) -> int:
 
 
 def edits(source: SourceText, replacements: Iterable[Replacement]) -> tuple[Edit, ...]:
-    """What replacements, which do not overlap, change in whole lines."""
+    """Convert non-overlapping character replacements to whole-line edits."""
     regions: list[list[Replacement]] = []
     reach = -1
-    for each in sorted(dict.fromkeys(replacements), key=lambda each: each[1:3]):
-        if regions and source.line_of(each.start) <= reach:
-            regions[-1].append(each)
+    for replacement in sorted(dict.fromkeys(replacements), key=lambda part: part[1:3]):
+        if regions and source.line_of(replacement.start) <= reach:
+            regions[-1].append(replacement)
         else:
-            regions.append([each])
-        reach = max(reach, source.line_of(each.end))
+            regions.append([replacement])
+        reach = max(reach, source.line_of(replacement.end))
     return tuple(_edit(source, region) for region in regions)
 
 
 def _edit(source: SourceText, region: Sequence[Replacement]) -> Edit:
-    """One edit for replacements on neighbouring lines, without the lines that stay."""
+    """Merge replacements on adjacent lines into one edit, trimming unchanged lines."""
     first = source.line_of(region[0].start)
-    last = source.line_of(max(each.end for each in region)) + 1
+    last = source.line_of(max(part.end for part in region)) + 1
     pieces, position = [], source.start_of(first)
     for _, start, end, text in region:
         pieces += [source.content[position:start], text]

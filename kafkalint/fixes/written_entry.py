@@ -1,4 +1,4 @@
-"""One key and its value as a file writes them, whatever its language: `KEY: "3"`, `key = 3`."""
+"""Format-independent editing of key-value entries such as `KEY: "3"` and `key = 3`."""
 
 from __future__ import annotations
 
@@ -10,19 +10,19 @@ from kafkalint.core.values import Origin
 from kafkalint.fixes.source_text import Replacement, SourceText, Way
 
 Source = Callable[[str], SourceText | None]
-"""The text of the file at a path, None where there is none that could be edited."""
+"""A function that returns a file's text, or None if the file cannot be edited."""
 
 _ENTRY = regex(r"""(["']?)([\w.\-]+)(["']?)(\s*[:=]\s*|[ \t]+)(.*)\Z""")
-_TEXT_IN_YAML = regex(
+_NEEDS_QUOTES = regex(
     r"(?i)(?:true|false|yes|no|on|off|null|~|)\Z|.*(?:: | #|:\Z)|[\[\]{}&*!|>%@`'\"#,?]|-(?!\d)"
 )
-"""What YAML takes for something else than text, or Compose refuses among its variables."""
+"""Plain scalars that YAML does not parse as strings or that Compose rejects in variables."""
 LITERAL = regex(r"-?\d+(?:\.\d+)?|true|false")
 _PARTS = regex(r"[\w.]+|\W")
 
 
 class WrittenEntry(NamedTuple):
-    """An entry in pieces: `around` quotes all of it, `name_quote` its key, `quote` its value."""
+    """A parsed entry: `around` quotes all of it, `name_quote` its key, `quote` its value."""
 
     around: str
     name_quote: str
@@ -32,10 +32,9 @@ class WrittenEntry(NamedTuple):
     value: str
 
     def like(self, name: str, value: str, width: int = 0) -> Iterator[str]:
-        """The text of another entry in the same style, the likeliest first.
+        """Yield renderings of another entry in the same style, most likely first.
 
-        `width` is how many characters stand before the separator where a column of them is
-        aligned.
+        `width` is the column of the separator if separators are aligned.
         """
         head = f"{self.around}{self.name_quote}{name}{self.name_quote}"
         separator = self.separator
@@ -47,22 +46,22 @@ class WrittenEntry(NamedTuple):
             yield f"{head}{separator}{quote}{value}{quote}{self.around}"
 
     def _quotes(self, value: str) -> list[str]:
-        """How a value may be quoted beside one that is not."""
+        """Return the quote characters to try for a new value; "" means unquoted."""
         quote = self.quote or '"'
         if self.name_quote == '"' and ":" in self.separator:  # as JSON has it
             return [""] if LITERAL.fullmatch(value) else [quote]
-        is_truth = value in ("true", "false") and not self.name.isupper()
-        is_text = ":" in self.separator and needs_quotes(value) and not is_truth
+        is_boolean = value in ("true", "false") and not self.name.isupper()
+        is_text = ":" in self.separator and needs_quotes(value) and not is_boolean
         return [quote] if is_text else ["", quote]
 
 
 def needs_quotes(value: str) -> bool:
-    """Whether YAML takes a plain `value` for something else than this text."""
-    return _TEXT_IN_YAML.match(value) is not None
+    """Return whether YAML needs quotes to parse `value` as this string."""
+    return _NEEDS_QUOTES.match(value) is not None
 
 
 class Place(NamedTuple):
-    """Where something is written: the characters from `start` up to `end` of a file."""
+    """The character range from `start` up to `end` of a file."""
 
     text: SourceText
     start: int
@@ -70,6 +69,7 @@ class Place(NamedTuple):
 
     @property
     def content(self) -> str:
+        """The text in this range."""
         return self.text.content[self.start : self.end]
 
     @property
@@ -79,17 +79,17 @@ class Place(NamedTuple):
 
     @property
     def before(self) -> str:
-        """What stands before it on its line."""
+        """The text between the start of the line and this range."""
         return self.text.content[self.text.start_of(self.line) : self.start]
 
     def replacement(self, new: str, start: int = 0, length: int | None = None) -> Replacement:
-        """`new` in the place of all of it, or of some characters from `start` on."""
+        """Return a replacement of this range, or of `length` characters at offset `start`."""
         end = self.end if length is None else self.start + start + length
         return Replacement(self.text.path, self.start + start, end, new)
 
     @property
     def entry(self) -> WrittenEntry | None:
-        """The entry that stands here; None for any other text and for one of several lines."""
+        """The single-line key-value entry in this range, or None."""
         match = None if "\n" in self.content else _ENTRY.match(self.content)
         if match is None:
             return None
@@ -104,10 +104,10 @@ class Place(NamedTuple):
         return WrittenEntry(around, opening, name, separator, quote, value)
 
     def with_value(self, old: str, new: str) -> Iterator[Way]:
-        """Ways to make the value `new` that is `old` here, the likeliest first.
+        """Yield edits that change the value from `old` to `new`, most likely first.
 
-        Where the text is not `old` itself (it has a variable in it), the parts that differ are
-        looked for one by one, so that `${HOST}` stays as it is.
+        If the source contains a variable, only the differing parts are replaced, which preserves
+        `${HOST}`.
         """
         changed = _changed_parts(old, new)
         for parts in ([(old, new)], changed):
@@ -119,16 +119,16 @@ class Place(NamedTuple):
                 )
 
     def with_entry(self, name: str, value: str) -> Iterator[Way]:
-        """Ways to write a new entry after this one, in its style."""
+        """Yield edits that add an entry after this one, in the same style."""
         entry, text, number, before = self.entry, self.text, self.line, self.before
         if entry is None:
             return
         if entry.name == "value":
-            yield from self._named(name, value)
+            yield from self._add_env_item(name, value)
             return
         rest = text.line(number)[len(before) + self.end - self.start :]
         is_alone = not before.strip(" \t-")
-        for written in entry.like(name, value, self._aligned() - len(before)):
+        for written in entry.like(name, value, self._aligned_column() - len(before)):
             if is_alone:
                 comma = "," if rest.lstrip().startswith(",") else ""
                 yield (text.inserted(number + 1, [f"{before}{written}{comma}"]),)
@@ -136,8 +136,8 @@ class Place(NamedTuple):
                 between = f",\n{before}" if is_alone else ", "
                 yield (Replacement(text.path, self.end, self.end, f"{between}{written}"),)
 
-    def _named(self, name: str, value: str) -> Iterator[Way]:
-        """Another element with `name:` and `value:`, as Kubernetes has variables."""
+    def _add_env_item(self, name: str, value: str) -> Iterator[Way]:
+        """Yield an edit that adds a Kubernetes `name:`/`value:` list item."""
         text, number = self.text, self.line
         dash, _, rest = text.line(number).partition("- ")
         if rest.startswith("{"):
@@ -149,8 +149,8 @@ class Place(NamedTuple):
             lines = [f"{dash}- name: {name}", f'{dash}  value: "{value}"']
             yield (text.inserted(number + 1, lines),)
 
-    def _aligned(self) -> int:
-        """The column, from 0, of the "=" that this line shares with one beside it; 0 for none."""
+    def _aligned_column(self) -> int:
+        """Return the zero-based column of "=" if an adjacent line aligns with it, else 0."""
         column = self.text.line(self.line).find("=")
         beside = [number for number in (self.line - 1, self.line + 1) if number >= 0]
         is_shared = column in {self.text.line(number).find("=") for number in beside}
@@ -158,7 +158,7 @@ class Place(NamedTuple):
 
 
 def places(origins: Iterable[Origin], source: Source) -> Iterator[Place]:
-    """Where something is written, as far as these files can be edited."""
+    """Yield the character ranges of the origins that are in editable files."""
     for origin in origins:
         text = source(origin.path)
         if text is not None and origin.span is not None:
@@ -166,7 +166,7 @@ def places(origins: Iterable[Origin], source: Source) -> Iterator[Place]:
 
 
 def _changed_parts(old: str, new: str) -> list[tuple[str, str]]:
-    """The words of `old` that are others in `new`, for each element of a list by itself."""
+    """Return the differing (old, new) substrings for each comma-separated element."""
     before, after = old.split(","), new.split(",")
     if len(before) != len(after):
         before, after = [old], [new]
@@ -175,7 +175,7 @@ def _changed_parts(old: str, new: str) -> list[tuple[str, str]]:
 
 
 def _trimmed(old: str, new: str) -> tuple[str, str]:
-    """Two texts without the words that both begin and end with; the old one keeps one word."""
+    """Strip the common leading and trailing words, keeping at least one word of `old`."""
     before, after = _PARTS.findall(old), _PARTS.findall(new)
     while len(before) > 1 and after and before[0] == after[0]:
         before, after = before[1:], after[1:]

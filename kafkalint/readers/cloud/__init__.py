@@ -1,6 +1,6 @@
-"""Cloud resources, from infrastructure as code or from a cloud's API.
+"""Cloud resources, from infrastructure as code or from a cloud API.
 
-Each source (Terraform, a plan, CloudFormation, a cloud's API…) makes an `Stack` of
-`Resource`s, named and shaped as in Terraform's providers; `platforms/` turns them into clusters.
-The same deployment gives the same cluster, whatever it is read from.
+Each source (Terraform, a plan, CloudFormation, an API) produces a `Stack` of `Resource`s in
+the schema of the Terraform providers, and `platforms` converts it to clusters. The same
+deployment therefore gives the same cluster from every source.
 """

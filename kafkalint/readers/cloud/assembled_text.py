@@ -29,12 +29,13 @@ class Written(str):
     lines: tuple[Origin, ...]
 
     def __new__(cls, text: str, lines: tuple[Origin, ...] = ()) -> Self:
+        """Create a string with the origin of each line."""
         text_ = super().__new__(cls, text)
         text_.lines = lines
         return text_
 
     def line(self, number: int, fallback: Origin) -> Origin:
-        """The position of line `number` (from 1); `fallback` if it is not known."""
+        """Return the position of line `number` (from 1); `fallback` if it is not known."""
         return self.lines[number - 1] if 0 < number <= len(self.lines) else fallback
 
 
@@ -44,24 +45,25 @@ class Encoded(Written):
     value: Value[Any]
 
     def __new__(cls, text: str, lines: tuple[Origin, ...] = (), value: Any = None) -> Self:
+        """Create a string that keeps the value it was serialized from."""
         text_ = super().__new__(cls, text, lines)
         text_.value = value
         return text_
 
 
 Piece = tuple[str, Origin]
-"""A stretch of text within one line (a line break may end it), and its place."""
+"""A text fragment within one line, with an optional line break, and its origin."""
 
 MAX_LENGTH = 1_000_000
 
 
 def written(scalar: Scalar, text: str, logical: str = "") -> str:
-    """The text of a scalar, with the position of each line if there are several."""
+    """Return the text of a scalar, with the position of each line if there are several."""
     return _joined(list(pieces(scalar, text, logical)))
 
 
 def pieces(scalar: Scalar, text: str, logical: str = "") -> Iterable[Piece]:
-    """The lines of a scalar's text, each with its place."""
+    """Yield the lines of a scalar's text, each with its origin."""
     lines = _lines(text)
     if len(lines) < 2:
         yield text, Origin(scalar.path, scalar.span, logical)
@@ -80,7 +82,7 @@ def filled(
     placeholders: re.Pattern[str],
     resolve: Callable[[re.Match[str], Origin], Value[Any] | str],
 ) -> Iterable[tuple[Value[Any], str]]:
-    """A scalar's text as parts for `assembled`, with what each placeholder in it resolves to.
+    """Split a scalar into literals and resolved placeholders for concatenation.
 
     A placeholder that resolves to a `str` is literal text.
     """
@@ -98,7 +100,7 @@ def filled(
 
 
 def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterable[Piece]:
-    """The text of a value as pieces; `placeholder` where it is not known."""
+    """Yield a value's text fragments with origins, or `placeholder` if it is unknown."""
     data = value.data
     place = value.origins[0] if value.origins else origin
     if isinstance(data, Written):
@@ -113,9 +115,9 @@ def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterabl
 def assembled(
     parts: Iterable[tuple[Value[Any], str]], origins: tuple[Origin, ...], at: Origin
 ) -> Value[Any]:
-    """One text of values, each with the placeholder that stands for it where it is unknown.
+    """Concatenate values into one string value, using placeholders for unknown parts.
 
-    `origins` come first. A text that is one reference and nothing else is that reference.
+    `origins` precede the origins of the parts. A lone reference is returned as a reference.
     """
     parts = [(value, placeholder) for value, placeholder in parts if value.data != ""]
     if len(parts) == 1 and isinstance(parts[0][0].data, Reference):
@@ -139,17 +141,17 @@ def assembled(
 
 
 def is_simple(data: Any) -> bool:
-    """Whether it is text, a number or a boolean."""
+    """Return whether `data` is a string, number or boolean."""
     return isinstance(data, (str, int, float))
 
 
 def shown(data: Any) -> str:
-    """A simple value as text."""
+    """Format a scalar as text, with booleans in lower case."""
     return str(data).lower() if isinstance(data, bool) else str(data)
 
 
 def _covers(origins: tuple[Origin, ...], inner: Origin) -> bool:
-    """Whether one of `origins` contains `inner`."""
+    """Return whether one of `origins` contains `inner`."""
     return any(
         inner.path == outer.path
         and inner.span is not None
@@ -180,7 +182,7 @@ def _joined(pieces: list[Piece]) -> str:
 
 
 def _extended(begin: Origin, end: Origin) -> Origin:
-    """From the beginning of one place to the end of another one on the same line."""
+    """Extend the span of `begin` to cover `end` if both are on the same line."""
     if begin.path != end.path or not begin.span or not end.span or begin.line != end.line:
         return begin
     return begin._replace(span=Span(*begin.span[:2], *max(begin.span[2:], end.span[2:])))

@@ -1,7 +1,6 @@
-"""Responses of the AWS API as resources of Terraform's provider.
+"""Conversion of boto3 responses to Terraform provider resources.
 
-Its answers are close to CloudFormation's properties; what differs is put right here, and
-`aws_shapes` does the rest. Answers are as boto3 gives them: plain data.
+Responses are adjusted to match CloudFormation properties, then converted by `aws_shapes`.
 """
 
 from __future__ import annotations
@@ -19,7 +18,7 @@ Answer = Mapping[str, Any]
 
 
 def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
-    """A `ClusterInfo` of `DescribeClusterV2` or `ListClustersV2`.
+    """Convert a `ClusterInfo` from `DescribeClusterV2` or `ListClustersV2` to a resource.
 
     `keys` has the owner of each KMS key by ARN (`KeyManager`: "AWS" or "CUSTOMER"). Every MSK
     cluster has a key; if it is not in `keys`, its owner is unknown.
@@ -30,8 +29,8 @@ def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = Non
         serverless = dict(answer.get("Serverless") or {})
         properties["ClientAuthentication"] = serverless.get("ClientAuthentication") or {}
         properties["VpcConfigs"] = [
-            {"SubnetIds": each.get("SubnetIds"), "SecurityGroups": each.get("SecurityGroupIds")}
-            for each in serverless.get("VpcConfigs") or ()
+            {"SubnetIds": vpc.get("SubnetIds"), "SecurityGroups": vpc.get("SecurityGroupIds")}
+            for vpc in serverless.get("VpcConfigs") or ()
         ]
         return _resource("AWS::MSK::ServerlessCluster", properties, name, answer, origin)
     provisioned = dict(answer.get("Provisioned") or {})
@@ -53,7 +52,7 @@ def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = Non
 
 
 def configuration(described: Answer, revision: Answer, origin: Origin) -> Resource:
-    """`DescribeConfiguration` with one of its revisions, whose properties are bytes."""
+    """Convert a `DescribeConfiguration` response and one revision to a resource."""
     text = revision.get("ServerProperties") or b""
     properties = {
         "Name": described.get("Name"),
@@ -67,19 +66,19 @@ def configuration(described: Answer, revision: Answer, origin: Origin) -> Resour
 
 
 def scram_secrets(cluster_arn: str, secret_arns: list[str], origin: Origin) -> Resource:
-    """The SCRAM secrets of a cluster from `ListScramSecrets`."""
+    """Convert the ARNs from `ListScramSecrets` to a secret association resource."""
     properties = {"ClusterArn": cluster_arn, "SecretArnList": secret_arns}
     return _resource("AWS::MSK::BatchScramSecret", properties, cluster_arn, {}, origin)
 
 
 def cluster_policy(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
-    """`GetClusterPolicy`."""
+    """Convert a `GetClusterPolicy` response to a resource."""
     properties = {"ClusterArn": cluster_arn, "Policy": answer.get("Policy")}
     return _resource("AWS::MSK::ClusterPolicy", properties, cluster_arn, {}, origin)
 
 
 def topic(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
-    """A topic of `ListTopics` or `DescribeTopic`; its settings are in Base64."""
+    """Convert a topic from `ListTopics` or `DescribeTopic`, decoding its Base64 settings."""
     names = ("TopicName", "PartitionCount", "ReplicationFactor", "Configs")
     properties = {name: answer.get(name) for name in names} | {"ClusterArn": cluster_arn}
     with suppress(KeyError, ValueError):  # there are none, or they are text already
@@ -90,7 +89,7 @@ def topic(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
 
 
 def security_group(answer: Answer, origin: Origin) -> Resource:
-    """One of `DescribeSecurityGroups`; each range of a permission is a rule of its own."""
+    """Convert a `DescribeSecurityGroups` item to a resource with one rule per source."""
     properties = {
         "GroupName": answer.get("GroupName"),
         "SecurityGroupIngress": _rules(answer.get("IpPermissions") or ()),
@@ -99,17 +98,17 @@ def security_group(answer: Answer, origin: Origin) -> Resource:
     return _resource("AWS::EC2::SecurityGroup", properties, name, answer, origin)
 
 
-def _picked(kind: str, named_by: str, names: str) -> Callable[[Answer, Origin], Resource]:
-    """A resource of some members of its answer, under the names that they have there."""
+def _converter(kind: str, named_by: str, names: str) -> Callable[[Answer, Origin], Resource]:
+    """Return a converter that copies the space-separated response fields in `names`."""
 
-    def made(answer: Answer, origin: Origin) -> Resource:
+    def convert(answer: Answer, origin: Origin) -> Resource:
         properties = {name: answer.get(name) for name in names.split()}
         return _resource(kind, properties, str(answer.get(named_by) or ""), answer, origin)
 
-    return made
+    return convert
 
 
-alarm = _picked(
+alarm = _converter(
     "AWS::CloudWatch::Alarm",
     "AlarmName",
     """
@@ -117,21 +116,21 @@ alarm = _picked(
     EvaluationPeriods MetricName Metrics Namespace Period Statistic Threshold TreatMissingData
     """,
 )
-"""One of `DescribeAlarms`' `MetricAlarms`."""
-scalable_target = _picked(
+"""The converter for a `MetricAlarms` item of `DescribeAlarms`."""
+scalable_target = _converter(
     "AWS::ApplicationAutoScaling::ScalableTarget",
     "ResourceId",
     "MaxCapacity ResourceId ScalableDimension ServiceNamespace",
 )
-"""One of `DescribeScalableTargets`."""
-scaling_policy = _picked(
+"""The converter for a `DescribeScalableTargets` item."""
+scaling_policy = _converter(
     "AWS::ApplicationAutoScaling::ScalingPolicy", "PolicyName", "ResourceId ScalableDimension"
 )
-"""One of `DescribeScalingPolicies`."""
-secret = _picked("AWS::SecretsManager::Secret", "Name", "Name KmsKeyId")
+"""The converter for a `DescribeScalingPolicies` item."""
+secret = _converter("AWS::SecretsManager::Secret", "Name", "Name KmsKeyId")
 """`DescribeSecret`: the secret's name and key, never its value."""
-subnet = _picked("AWS::EC2::Subnet", "SubnetId", "AvailabilityZone AvailabilityZoneId")
-"""One of `DescribeSubnets`."""
+subnet = _converter("AWS::EC2::Subnet", "SubnetId", "AvailabilityZone AvailabilityZoneId")
+"""The converter for a `DescribeSubnets` item."""
 
 _NOT_CONFIGURED = frozenset(
     {"CustomerActionStatus", "ZookeeperConnectString", "ZookeeperConnectStringTls"}
@@ -153,7 +152,7 @@ def _resource(kind: str, properties: Answer, name: str, answer: Answer, origin: 
 
 
 def _wrapped(data: Any, origin: Origin) -> Value[Any]:
-    """Plain data as nested Values, each with its logical place; null is what is not set."""
+    """Convert plain data to nested Values with logical paths, dropping null members."""
     if isinstance(data, Mapping):
         members = {}
         for name, inner in data.items():
@@ -167,7 +166,7 @@ def _wrapped(data: Any, origin: Origin) -> Value[Any]:
 
 
 def _with_key(resource: Resource, keys: Mapping[str, str]) -> Resource:
-    """The resource with its encryption key only if that is customer managed."""
+    """Return the resource with its encryption key only if that is customer managed."""
     for block in resource.blocks("encryption_info"):
         value = block.data.get(_KEY) if isinstance(block.data, dict) else None
         manager = keys.get(value.data) if value is not None else "CUSTOMER"
@@ -192,5 +191,5 @@ def _rules(permissions: Any) -> list[dict[str, Any]]:
             ("PrefixListIds", "PrefixListId", "SourcePrefixListId"),
             ("UserIdGroupPairs", "GroupId", "SourceSecurityGroupId"),
         ):
-            rules += [{**base, name: each.get(inner)} for each in permission.get(listed) or ()]
+            rules += [{**base, name: source.get(inner)} for source in permission.get(listed) or ()]
     return rules

@@ -26,7 +26,7 @@ class Settings(NamedTuple):
 
 
 def read_settings(value: Value[Any], what: str) -> Settings:
-    """The settings in a property text, or in a map from keys to values.
+    """Return the settings in a property text, or in a map from keys to values.
 
     A text that is known in part gives its known settings. `what` names the value in reasons.
     """
@@ -80,7 +80,7 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
 
 
 def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
-    """The position of the line, or of the whole value if its lines are not known."""
+    """Return the position of the line, or of the whole value if its lines are not known."""
     whole = value.origins[:1]
     if isinstance(value.data, Written) and entry.line <= len(value.data.lines):
         whole = (value.data.lines[entry.line - 1],)
@@ -88,7 +88,7 @@ def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
 
 
 def read_json(value: Value[Any]) -> Value[Any]:
-    """JSON in a text as nested Values, each with its line; other data as it is.
+    """Parse a JSON string into nested Values with origins; return other data unchanged.
 
     If the whole text is unknown, parts with `${` are unknown and the others are known.
     """
@@ -103,7 +103,7 @@ def read_json(value: Value[Any]) -> Value[Any]:
 
 
 def document(node: Node | None, text: Value[Any], line: int = 0) -> Value[Any]:
-    """What `node` of a document in a text says, each part where its own line stands."""
+    """Convert a node parsed from `text` to nested Values located at their source lines."""
     places = text.data.lines if isinstance(text.data, Written) else ()
     origins = (places[line - 1],) if 0 < line <= len(places) else text.origins
     data: Any = None

@@ -1,4 +1,4 @@
-"""Large JSON documents of which a few objects matter, and where these stand."""
+"""Fast parsing of large JSON documents, with positions for selected objects only."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from kafkalint.core.regex import regex
 from kafkalint.syntax.text import Lines, Text
 
 _OBJECT = regex(r'"(?:attributes|inputs|outputs|values)"\s*:\s*(?=\{)')
-"""What the objects that matter are called."""
+"""The keys of objects that hold resource attributes."""
 
 
 def load(text: Text) -> Any:
-    """The data of a document. Raises SyntaxProblem."""
+    """Parse JSON into plain data. Raises SyntaxProblem."""
     line, column = 1, 0
     try:
         return json.loads(text.content)
@@ -31,27 +31,27 @@ def load(text: Text) -> Any:
 
 
 def inside(data: Any, *path: str) -> Any:
-    """What stands at a path of names; None where nothing does."""
+    """Return the value at a path of keys in nested dicts, or None."""
     for name in path:
         data = data.get(name) if isinstance(data, dict) else None
     return data
 
 
 def listed(data: Any) -> Sequence[Any]:
-    """The items of a list; none of anything else."""
+    """Return `data` if it is a list, otherwise an empty sequence."""
     return data if isinstance(data, list) else ()
 
 
 def parts(text: Text, wanted: Sequence[Any]) -> list[Text]:
-    """The text of each of the `wanted` objects of a document, with its place in the file."""
+    """Return the source text and position of each `wanted` object in a JSON document."""
     slices: list[Text | None] = [None] * len(wanted)
     lines, decoder = Lines(text), json.JSONDecoder()
     for match in _OBJECT.finditer(text.content):
         data, end = decoder.raw_decode(text.content, match.end())
-        for index, each in enumerate(wanted):
-            if slices[index] is None and each == data:
+        for index, target in enumerate(wanted):
+            if slices[index] is None and target == data:
                 line, column = lines.place(match.end())
                 slices[index] = Text(text.path, text.content[match.end() : end], line, column)
         if all(slices):
             break
-    return [each for each in slices if each is not None]
+    return [part for part in slices if part is not None]

@@ -1,4 +1,4 @@
-"""Monitors of Datadog among the resources of a stack, as alerts on the clusters around them."""
+"""Conversion of Datadog monitor resources to alerts."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalint.readers.cloud.typed_arguments import text
 
 
 def alerts(stack: Stack) -> Iterator[Alert]:
-    """The monitors with a known query."""
+    """Yield alerts for the Datadog monitors whose query is known."""
     for resource in stack.of_type("datadog_monitor"):
         query = text(resource.value("query"))
         if query.is_known and query.origins:

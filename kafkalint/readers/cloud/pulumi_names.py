@@ -18,7 +18,7 @@ def _table(name: str) -> Any:
 
 
 def terraform_type(token: str) -> str:
-    """The Terraform type for a token ("aws:msk/cluster:Cluster"); "" if there is none.
+    """Return the Terraform type for a token ("aws:msk/cluster:Cluster"); "" if there is none.
 
     Programs may shorten tokens to "aws:msk:Cluster" and "kafka:Topic".
     """
@@ -40,13 +40,13 @@ def terraform_type(token: str) -> str:
 
 
 def resource_arguments(kind: str, properties: Value[Any]) -> dict[str, Value[Any]]:
-    """Pulumi's properties of a resource as the arguments of Terraform's type `kind`."""
+    """Convert a Pulumi resource's properties to arguments of the Terraform type `kind`."""
     renamed = _table("renamed").get(kind, {})
     return {renamed.get(name, name): value for name, value in arguments(properties).items()}
 
 
 def arguments(properties: Value[Any]) -> dict[str, Value[Any]]:
-    """Pulumi's properties of a block as arguments, with unchanged data."""
+    """Convert the properties of a Pulumi block to Terraform names and block structure."""
     if not isinstance(properties.data, dict):
         return {}
     result = {}
@@ -59,7 +59,7 @@ def arguments(properties: Value[Any]) -> dict[str, Value[Any]]:
 
 
 def argument_name(key: str, value: Value[Any]) -> str:
-    """The name of an argument, in the singular for a list of blocks."""
+    """Return the name of an argument, in the singular for a list of blocks."""
     name = snake(key)
     return _table("singular").get(name, name) if not isinstance(value.data, dict) else name
 

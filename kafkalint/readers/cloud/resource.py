@@ -25,7 +25,7 @@ _WORDS = (("CloudWatch", "Cloudwatch"), ("cloudWatch", "cloudwatch"))
 
 @cache
 def snake(name: str) -> str:
-    """`EBSStorageInfo` and `ebsStorageInfo` as `ebs_storage_info`; CloudWatch is one word."""
+    """Convert PascalCase or camelCase to snake_case, treating CloudWatch as one word."""
     for word, spelt in _WORDS:
         name = name.replace(word, spelt)
     return _BREAK.sub("_", name).lower()
@@ -64,17 +64,17 @@ class Resource(Record):
     guards: dict[str, Value[bool]] = field(default_factory=dict)
     """Protections against accidental deletion: "prevent_destroy", "retain"."""
     ignored_changes: str | None = None
-    """What Terraform does not set back (`ignore_changes`), as it is written; None elsewhere."""
+    """The source text of Terraform's `ignore_changes`; None for other tools."""
     uncertain: str = ""
     """Why it may not exist at all (`count = var.create`); "" if it certainly exists."""
 
     @property
     def places(self) -> tuple[Origin, ...]:
-        """Its own position and the related ones."""
+        """The origins of the resource and of related definitions."""
         return tuple(dict.fromkeys((self.anchor, *self.related)))
 
     def value(self, *path: str) -> Value[Any]:
-        """The argument at `path`: names of blocks (the first one of each) and of an attribute.
+        """Return the argument at `path`, following the first block of each name.
 
         A missing argument, or null, is absent; its origins are the closest existing block and the
         call of the module, where it could be set. Arguments below an unknown value are unknown.
@@ -96,7 +96,7 @@ class Resource(Record):
         return absent(*dict.fromkeys((*at.origins, *self.related)))
 
     def blocks(self, *path: str) -> tuple[Value[dict[str, Value[Any]]], ...]:
-        """All blocks at `path`, with one unknown Value if they are not known.
+        """Return all blocks at `path`, with one unknown Value if they are not known.
 
         Values that are not blocks are unknown as well.
         """
@@ -106,19 +106,19 @@ class Resource(Record):
         if held.is_absent:
             return ()
         blocks = held.data if isinstance(held.data, tuple) else (held,)
-        return tuple(_as_block(each) for each in blocks)
+        return tuple(_as_block(block) for block in blocks)
 
     def has(self, *path: str) -> bool:
-        """Whether something is set at `path`, even if it is unknown."""
+        """Return whether something is set at `path`, even if it is unknown."""
         return not self.value(*path).is_absent
 
 
 class Stack(Record):
-    """All resources that are read together: a root module, a template, a stack, an account.
+    """The resources of one root module, template, Pulumi stack or account.
 
-    `name` and `anchor` are for clusters without a resource, such as those of topics and ACLs whose
-    cluster is defined elsewhere. `partial` is the reason why there may be more resources. `outputs`
-    are what Terraform shows of them, each with its `value`.
+    `name` and `anchor` identify clusters without a resource, such as an external cluster whose
+    topics are defined here. `partial` is the reason why there may be more resources. `outputs`
+    are Terraform outputs, each with a `value` argument.
     """
 
     name: str
@@ -142,23 +142,23 @@ class Stack(Record):
         object.__setattr__(self, "_named", named)
 
     def of_type(self, *types: str) -> Iterator[Resource]:
-        """The resources of any of `types`, in order."""
-        numbered = merge(*(self._by_type.get(each, ()) for each in types))
+        """Return the resources of any of `types`, in order."""
+        numbered = merge(*(self._by_type.get(type_, ()) for type_ in types))
         return (resource for _, resource in numbered)
 
     def find(self, named: Value[Any], *types: str) -> Resource | None:
-        """The resource of one of `types` to which a value refers, by reference, ARN, ID or name."""
+        """Return the resource of `types` that a reference, ARN, ID or name identifies."""
         name = named.data if named.is_known else None
         if isinstance(name, Reference):
             name = Reference(name.address)
         elif not isinstance(name, str):
             return None
-        candidates = [self._named[each, name] for each in types if (each, name) in self._named]
+        candidates = [self._named[type_, name] for type_ in types if (type_, name) in self._named]
         return min(candidates)[1] if candidates else None
 
 
 def inside(value: Value[Any]) -> Iterator[Value[Any]]:
-    """The value and all that it holds, in order."""
+    """Yield the value and all nested values, depth first."""
     waiting = [value]
     while waiting:
         here = waiting.pop()
@@ -170,7 +170,7 @@ def inside(value: Value[Any]) -> Iterator[Value[Any]]:
 
 
 def changed(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
-    """The value with a change made to it and to all that it holds."""
+    """Apply `change` recursively to all nested values and then to the value itself."""
     data = value.data
     if isinstance(data, dict):
         data = {key: changed(item, change) for key, item in data.items()}
@@ -180,12 +180,12 @@ def changed(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Va
 
 
 def used_at(value: Value[Any], *origins: Origin) -> Value[Any]:
-    """The value as it is used at `origins`, then where it comes from."""
+    """Return the value with the locations of its use prepended to its origins."""
     return value.at(tuple(dict.fromkeys((*origins, *value.origins))))
 
 
 def either(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
-    """One of two values, for which `why` is unknown: what they share is known."""
+    """Merge two alternatives: equal parts stay known, others get the unknown reason of `why`."""
     left, right = one.data, other.data
     if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
         if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
@@ -199,7 +199,7 @@ def either(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
 
 
 def plain(value: Value[Any]) -> Any:
-    """The data without nested Values; raises ValueError if any of it is unknown."""
+    """Unwrap nested Values to plain data; raise ValueError if any part is unknown."""
     if value.is_unknown or isinstance(value.data, Reference):
         raise ValueError(value.reason)
     if isinstance(value.data, dict):
@@ -210,7 +210,7 @@ def plain(value: Value[Any]) -> Any:
 
 
 def wrap(data: Any, *origins: Origin, sensitive: bool = False) -> Value[Any]:
-    """Plain data as nested Values, each with `origins`; Values in it stay what they are."""
+    """Wrap plain data in nested Values with `origins`, keeping existing Values."""
     if isinstance(data, Value):
         return data
     if isinstance(data, dict):
@@ -245,7 +245,7 @@ _NAMES = (
 
 
 def identities(arguments: Mapping[str, Value[Any]]) -> tuple[str, ...]:
-    """Its ARN, ID and names, as far as they are known."""
+    """Return the known ARN, ID and names among a resource's arguments."""
     values = (arguments.get(name) for name in _NAMES)
     texts = (value.data for value in values if value is not None and value.is_known)
     return tuple(dict.fromkeys(text for text in texts if isinstance(text, str) and text))

@@ -1,4 +1,4 @@
-"""What files beside a template give to its variables, whatever they are written in."""
+"""Format-independent selection of variable values from files near a template."""
 
 from __future__ import annotations
 
@@ -9,17 +9,18 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.readers.cloud.resource import plain
 from kafkalint.workspace import environment_files
 
-_DIFFER = "files of variables set it differently: choose one with --var-file"
-_PERHAPS = "its file may not be for production"
+_CONFLICT_REASON = "files of variables set it differently: choose one with --var-file"
+_MAYBE_NOT_PRODUCTION = "its file may not be for production"
 """The reason that marks a value of `others`."""
 
 Values = dict[str, Value[Any]]
 
 
 class SuppliedValues(NamedTuple):
-    """What comes before a template's own values and defaults, and what only fills their gaps.
+    """Variable values by precedence.
 
-    `files` has all that single files set, also those for other environments.
+    `production` overrides the template's values and defaults; `others` only fills gaps. `files`
+    holds the values of every file, including those for other environments.
     """
 
     production: Values
@@ -30,7 +31,7 @@ class SuppliedValues(NamedTuple):
 def beside(
     folder: str, listed: Callable[[str], Sequence[str]], read: Callable[[str], Mapping[str, Values]]
 ) -> SuppliedValues:
-    """The values of the files in and around a folder that `read` knows, by what each is for."""
+    """Load the variable files in and near a directory with `read`, grouped by environment."""
     files: dict[str, Values] = {}
     for path in environment_files.alternatives(folder, listed):
         files.update(read(path))
@@ -38,18 +39,18 @@ def beside(
 
 
 def chosen(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
-    """Those for production, and those for no environment."""
+    """Select the values of production files and of environment-neutral files."""
     others = agreed(files[path] for path in environment_files.for_any(files, folder))
     return SuppliedValues(
         agreed(files[path] for path in environment_files.for_production(files, folder)),
-        {name: _with_reason(value, _PERHAPS) for name, value in others.items()},
+        {name: _with_reason(value, _MAYBE_NOT_PRODUCTION) for name, value in others.items()},
         files,
     )
 
 
 def before_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
-    """A supplied value; unknown where production may not get it, and has another default."""
-    if value.reason != _PERHAPS:
+    """Return a supplied value, or unknown if production might use a different default."""
+    if value.reason != _MAYBE_NOT_PRODUCTION:
         return value
     if default is None or str(_plain(value)).lower() == str(_plain(default)).lower():
         return _with_reason(value, "")
@@ -64,13 +65,13 @@ def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
 
 
 def agreed(alternatives: Iterable[Values]) -> Values:
-    """What alternative files set, unknown where they differ."""
+    """Merge the values of alternative files; conflicting values become unknown."""
     result: Values = {}
     for values in alternatives:
         for name, value in values.items():
             other = result.setdefault(name, value)
             if _plain(other) != _plain(value):
-                result[name] = unknown(_DIFFER, *other.origins[:1], *value.origins[:1])
+                result[name] = unknown(_CONFLICT_REASON, *other.origins[:1], *value.origins[:1])
     return result
 
 

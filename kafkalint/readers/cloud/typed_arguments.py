@@ -14,7 +14,7 @@ _TRUE, _FALSE = frozenset({"true", "1", "yes"}), frozenset({"false", "0", "no"})
 
 
 def integer(value: Value[Any]) -> Value[int]:
-    """A whole number, also from text ("3")."""
+    """Convert a number or numeric string to an integer; unknown if invalid."""
     data = value.data
     if not value.is_known or (isinstance(data, int) and not isinstance(data, bool)):
         return value
@@ -26,7 +26,7 @@ def integer(value: Value[Any]) -> Value[int]:
 
 
 def decimal(value: Value[Any]) -> Value[float]:
-    """A number, also from text ("0.5")."""
+    """Convert a number or numeric string to a float; unknown if invalid."""
     data = value.data
     if not value.is_known:
         return value
@@ -39,7 +39,7 @@ def decimal(value: Value[Any]) -> Value[float]:
 
 
 def boolean(value: Value[Any]) -> Value[bool]:
-    """A boolean, also from text ("true")."""
+    """Convert a boolean or a string such as "true" to a boolean; unknown if invalid."""
     if not value.is_known or isinstance(value.data, bool):
         return value
     text = str(value.data).strip().lower()
@@ -49,7 +49,7 @@ def boolean(value: Value[Any]) -> Value[bool]:
 
 
 def text(value: Value[Any]) -> Value[str]:
-    """Text; numbers and booleans as in property files."""
+    """Convert a scalar to a string, formatted as in a properties file."""
     data = value.data
     if not value.is_known or isinstance(data, str):
         return value
@@ -62,19 +62,19 @@ def text(value: Value[Any]) -> Value[str]:
 
 
 def name(value: Value[Any]) -> Value[str]:
-    """Text, or the address of the resource that makes it."""
+    """Convert a scalar to a string, or a reference to its resource's address."""
     if value.is_known and isinstance(value.data, Reference):
         return value.with_data(value.data.address)
     return text(value)
 
 
 def switch(value: Value[Any]) -> Value[bool]:
-    """A boolean that is false where it is not set."""
+    """Convert a value to a boolean that defaults to false."""
     return known(False, *value.origins) if value.is_absent else boolean(value)
 
 
 def items(value: Value[Any]) -> tuple[Value[Any], ...] | None:
-    """The members of a list, or a single value as a list; None if it is unknown."""
+    """Return the members of a list, or a single value as a list; None if it is unknown."""
     if value.is_absent:
         return ()
     if not value.is_known:
@@ -83,7 +83,7 @@ def items(value: Value[Any]) -> tuple[Value[Any], ...] | None:
 
 
 def refers_to(value: Value[Any], resource: Resource) -> bool:
-    """Whether a value refers to `resource`, by reference, ARN, ID or name."""
+    """Return whether a value refers to `resource`, by reference, ARN, ID or name."""
     if not value.is_known:
         return False
     if isinstance(value.data, Reference):
@@ -92,13 +92,13 @@ def refers_to(value: Value[Any], resource: Resource) -> bool:
 
 
 def belongs_to(value: Value[Any], cluster: Resource, alone: bool) -> bool:
-    """Whether a value names `cluster`; an ID or a variable means the only one of a stack."""
+    """Return whether a value identifies `cluster`; if `alone`, any non-reference does."""
     is_other = value.is_known and isinstance(value.data, Reference)
     return refers_to(value, cluster) or (alone and not is_other)
 
 
 def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
-    """All files that define something of `resources`, in order."""
+    """Return all files that define something of `resources`, in order."""
     files: dict[str, None] = {}
     for resource in resources:
         origins = [*resource.places]

@@ -1,4 +1,4 @@
-"""Amazon MSK as resources of Kubernetes, which Crossplane or AWS's own controllers create."""
+"""Reader for Amazon MSK resources of Crossplane and AWS Controllers for Kubernetes."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 NAME = "aws-controllers"
-_OF_MSK = regex(rb"kafka\.(?:services\.k8s\.aws|aws\.(?:m\.)?(?:upbound|crossplane)\.io)/")
+_MSK_API_GROUP = regex(rb"kafka\.(?:services\.k8s\.aws|aws\.(?:m\.)?(?:upbound|crossplane)\.io)/")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether a resource in it is of one of the API groups for MSK."""
-    return path.endswith((".yaml", ".yml", ".json")) and _OF_MSK.search(content) is not None
+    """Return whether a YAML or JSON file mentions an MSK API group."""
+    return path.endswith((".yaml", ".yml", ".json")) and _MSK_API_GROUP.search(content) is not None
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that the resources of each folder describe."""
+    """Load the MSK clusters that the custom resources in each directory define."""
     from kafkalint.readers.cloud.aws_controllers.controlled_clusters import read_manifests
 
     return read_manifests(files)

@@ -1,4 +1,4 @@
-"""From custom resources to clusters, through the shapes of Terraform's provider.
+"""Conversion of MSK custom resources to clusters via the Terraform provider's schema.
 
 Upbound's provider has Terraform's names in camelCase; the others have those of the AWS API.
 """
@@ -26,14 +26,14 @@ _TYPES = {
     ("secretsmanager", "Secret"): "AWS::SecretsManager::Secret",
 }
 _SECRETS = "aws_msk_scram_secret_association"
-_OF_ACK = "AssociatedSCRAMSecrets"
-_REFERS = frozenset({"from", "name", "namespace", "policy"})
+_ACK_SECRETS_FIELD = "AssociatedSCRAMSecrets"
+_REFERENCE_FIELDS = frozenset({"from", "name", "namespace", "policy"})
 """The fields of a reference to another resource."""
 _LISTS = {"secretArns": "secretArnList"}
 
 
 def read_manifests(files: Sequence[SourceFile]) -> Reading:
-    """The clusters of each folder, whose files are applied together."""
+    """Load MSK clusters from manifests, treating each directory as one stack."""
     reading, folders = Reading(), dict[str, list[SourceFile]]()
     for file in files:
         folders.setdefault(file.folder, []).append(file)
@@ -42,7 +42,9 @@ def read_manifests(files: Sequence[SourceFile]) -> Reading:
         for file in together:
             manifest = objects.read(file.text)
             reading.notices.extend(manifest.problems(file.path, lambda text: "kafka" in text))
-            resources += [made for each in manifest.objects for made in _resources(each)]
+            resources += [
+                resource for custom in manifest.objects for resource in _resources(custom)
+            ]
         if resources:
             paths = tuple(file.path for file in together)
             name = folder.rpartition("/")[2] or "kubernetes"
@@ -67,7 +69,7 @@ def _resources(custom: KubernetesObject) -> Iterator[Resource]:
         place = entry.origin._replace(logical=address)
         fields = _fields(entry.value, place) if isinstance(entry.value, Mapping) else {}
         arguments = aws_shapes.arguments(kind, Value(fields, (place,)))
-        if secrets := fields.get(_OF_ACK):
+        if secrets := fields.get(_ACK_SECRETS_FIELD):
             associated = {
                 "cluster_arn": Value(Reference(address, "arn")),
                 "secret_arn_list": secrets,
@@ -86,7 +88,7 @@ def _resources(custom: KubernetesObject) -> Iterator[Resource]:
 
 
 def _members(node: Mapping) -> Iterator[tuple[str, Node, Origin]]:
-    """The fields, with those for references under the names of what they stand for."""
+    """Yield the fields without selectors, with `Ref` removed from the names of references."""
     for entry in node:
         name = entry.key.text
         base = name.removesuffix("Refs") + "s" if name.endswith("Refs") else name
@@ -96,11 +98,15 @@ def _members(node: Mapping) -> Iterator[tuple[str, Node, Origin]]:
 
 
 def _is_reference(node: Node) -> bool:
-    return isinstance(node, Mapping) and bool(node.entries) and node.entries.keys() <= _REFERS
+    return (
+        isinstance(node, Mapping)
+        and bool(node.entries)
+        and node.entries.keys() <= _REFERENCE_FIELDS
+    )
 
 
 def _value(node: Node, place: Origin) -> Value[Any]:
-    """What is written, with the names of the AWS API; a reference is the name that it has."""
+    """Convert a YAML node to a Value with AWS API names; a reference becomes its target's name."""
     if isinstance(node, Scalar):
         gap = placeholder(node.text)
         reason = f"{gap} has no value in these files"
@@ -123,7 +129,7 @@ def _fields(node: Mapping, place: Origin) -> dict[str, Value[Any]]:
 
 
 def _blocks(node: Node, address: str) -> dict[str, Value[Any]]:
-    """The arguments of a block, with Terraform's names."""
+    """Return the arguments of a block, with Terraform's names."""
     arguments: dict[str, Value[Any]] = {}
     for name, value, at in _members(node) if isinstance(node, Mapping) else ():
         place = at._replace(logical=f"{address}.{name}")

@@ -1,4 +1,4 @@
-"""Templates of AWS CloudFormation, also those that CDK and SAM put out."""
+"""Reader for AWS CloudFormation templates, including CDK and SAM output."""
 
 from __future__ import annotations
 

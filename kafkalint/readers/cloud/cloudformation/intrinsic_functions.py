@@ -1,4 +1,4 @@
-"""CloudFormation's functions and conditions, by name.
+"""Evaluation of CloudFormation intrinsic functions and conditions.
 
 https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
 """
@@ -26,40 +26,43 @@ _LETTER = regex(r"[a-f]")
 
 
 class Encoded(str):
-    """Text in Base64, which remembers what it was before."""
+    """A Base64 string that keeps its original value."""
 
     plain: Value[Any]
 
     def __new__(cls, before: Value[Any]) -> Encoded:
+        """Encode a value as Base64."""
         encoded = super().__new__(cls, base64.b64encode(str(before.data).encode()).decode())
         encoded.plain = before
         return encoded
 
 
 def result(name: str, argument: Node, scope: Scope, place: Place) -> Value[Any]:
-    """The value of a call; unknown for a function whose result only a deployment has."""
-    if name in _OF_NODES:
-        return _OF_NODES[name](argument, scope, place)
-    if name not in _OF_VALUES:
-        reason = _ONLY_DEPLOYED.get(name, "not a supported function")
+    """Evaluate an intrinsic function; the result is unknown if it needs a deployment."""
+    if name in _NODE_FUNCTIONS:
+        return _NODE_FUNCTIONS[name](argument, scope, place)
+    if name not in _VALUE_FUNCTIONS:
+        reason = _DEPLOY_TIME_REASONS.get(name, "not a supported function")
         return unknown(f"{name} {reason}", *place.origins)
-    count, work = _OF_VALUES[name]
+    count, function = _VALUE_FUNCTIONS[name]
     values = [evaluate(argument, scope, Place((), place.logical, place.depth))]
     if count > 1:
         values = [*values[0].data] if isinstance(values[0].data, tuple) else []
     if len(values) != count:
         return unknown(f"{name} needs {count} arguments", *place.origins)
-    texts = [each.data for each in values if isinstance(each.data, str)]
-    if name in _IN_PIECES and any(each in text for each in scope.concealed for text in texts):
+    texts = [operand.data for operand in values if isinstance(operand.data, str)]
+    if name in _DEFEATS_REDACTION and any(
+        secret in text for secret in scope.concealed for text in texts
+    ):
         return unknown(f"{name} makes pieces of what is concealed", *place.origins)
-    value = work(*values)
+    value = function(*values)
     if value is None:
-        reason = next((each.reason for each in values if each.reason), "")
+        reason = next((operand.reason for operand in values if operand.reason), "")
         return unknown(reason or f"{name} has invalid arguments", *place.origins)
     return used_at(value, *place.origins)
 
 
-# Functions of values: None where these are unknown or wrong.
+# Functions with evaluated arguments. They return None for unknown or invalid ones.
 
 
 def _join(delimiter: Value[Any], items: Value[Any]) -> Value[Any] | None:
@@ -114,7 +117,7 @@ def _length(items: Value[Any]) -> Value[Any] | None:
     return items.with_data(str(len(items.data))) if isinstance(items.data, tuple) else None
 
 
-# Functions of what is written: names, conditions, keys.
+# Functions with unevaluated arguments.
 
 
 def _ref(node: Node, scope: Scope, place: Place) -> Value[Any]:
@@ -134,7 +137,7 @@ def _get_att(node: Node, scope: Scope, place: Place) -> Value[Any]:
 
 
 def _sub(node: Node, scope: Scope, place: Place) -> Value[Any]:
-    """The text with its variables filled in; those of the map beside it come first."""
+    """Evaluate `Fn::Sub`; its variable map takes precedence over names in the template."""
     text, variables = node, {}
     if isinstance(node, Sequence) and node.items:
         text = node.items[0]
@@ -176,7 +179,7 @@ def _find_in_map(node: Node, scope: Scope, place: Place) -> Value[Any]:
             for item in inner
             if not key.is_known or item.key.text == key.data
         ]
-    candidates = [evaluate(each, scope, Place((), f"Mappings.{name}")) for each in level]
+    candidates = [evaluate(found, scope, Place((), f"Mappings.{name}")) for found in level]
     if undecided is None and not candidates:
         if len(keys) > 3 and isinstance(keys[3].data, dict) and "DefaultValue" in keys[3].data:
             return used_at(keys[3].data["DefaultValue"], *place.origins)
@@ -190,7 +193,7 @@ def _find_in_map(node: Node, scope: Scope, place: Place) -> Value[Any]:
 
 
 def _if(node: Node, scope: Scope, place: Place) -> Value[Any]:
-    """One of two values; what both agree on, where the condition is not known."""
+    """Evaluate `Fn::If`; for an unknown condition, keep the parts equal in both branches."""
     if not isinstance(node, Sequence) or len(node.items) != 3:
         return unknown("Fn::If needs a condition and two values", *place.origins)
     name, first, second = node.items
@@ -203,20 +206,20 @@ def _if(node: Node, scope: Scope, place: Place) -> Value[Any]:
     return either(evaluate(first, scope, place), evaluate(second, scope, place), why)
 
 
-# Conditions: true, false, or for the deployment to say.
+# Conditions: true, false or unknown.
 
 
 def condition(name: str, scope: Scope) -> Value[bool]:
-    """Whether the condition `name` of the template holds."""
+    """Return whether the condition `name` of the template holds."""
     entry = scope.template.entry("Conditions", name)
     if entry is None:
         return unknown(f"the template has no condition {name}", scope.template.anchor)
     logical = f"Conditions.{name}"
     place = Place((entry.origin._replace(logical=logical),), logical)
-    return scope.once("Conditions", name, lambda: _holds(entry.value, scope, place))
+    return scope.once("Conditions", name, lambda: _evaluate_condition(entry.value, scope, place))
 
 
-def _holds(node: Node, scope: Scope, place: Place) -> Value[bool]:
+def _evaluate_condition(node: Node, scope: Scope, place: Place) -> Value[bool]:
     scope.budget.spend()
     if isinstance(node, Mapping) and isinstance(inner := node.get("Condition"), Scalar):
         return condition(inner.text, scope)
@@ -225,7 +228,9 @@ def _holds(node: Node, scope: Scope, place: Place) -> Value[bool]:
         return condition(argument.text, scope)
     items = argument.items if isinstance(argument, Sequence) and place.depth < 60 else []
     if name in ("Fn::Not", "Fn::And", "Fn::Or") and items:
-        parts = [_holds(item, scope, place.inner(item, *place.origins)) for item in items]
+        parts = [
+            _evaluate_condition(item, scope, place.inner(item, *place.origins)) for item in items
+        ]
         if name == "Fn::Not":
             return negate(parts[0])
         return all_of(parts) if name == "Fn::And" else any_of(parts)
@@ -242,15 +247,15 @@ def _holds(node: Node, scope: Scope, place: Place) -> Value[bool]:
     return Value(is_same, (*place.origins, *one.origins, *other.origins))
 
 
-_OF_NODES: dict[str, Callable[[Node, Scope, Place], Value[Any]]] = {
+_NODE_FUNCTIONS: dict[str, Callable[[Node, Scope, Place], Value[Any]]] = {
     "Ref": _ref,
     "Fn::GetAtt": _get_att,
     "Fn::Sub": _sub,
     "Fn::FindInMap": _find_in_map,
     "Fn::If": _if,
 }
-_IN_PIECES = ("Fn::Split", "Fn::Base64")
-_OF_VALUES: dict[str, tuple[int, Callable[..., Value[Any] | None]]] = {
+_DEFEATS_REDACTION = ("Fn::Split", "Fn::Base64")
+_VALUE_FUNCTIONS: dict[str, tuple[int, Callable[..., Value[Any] | None]]] = {
     "Fn::Join": (2, _join),
     "Fn::Split": (2, _split),
     "Fn::Select": (2, _select),
@@ -259,7 +264,7 @@ _OF_VALUES: dict[str, tuple[int, Callable[..., Value[Any] | None]]] = {
     "Fn::ToJsonString": (1, _json),
     "Fn::Length": (1, _length),
 }
-_ONLY_DEPLOYED = {
+_DEPLOY_TIME_REASONS = {
     "Fn::ImportValue": "imports a value from another stack",
     "Fn::Transform": "is the output of a macro",
     "Fn::Cidr": "is evaluated at deployment",

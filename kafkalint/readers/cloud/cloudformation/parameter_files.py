@@ -1,4 +1,4 @@
-"""What stacks are created with: files of parameters of the AWS CLI, CodePipeline and SAM.
+"""Stack parameter files of the AWS CLI, CodePipeline and SAM.
 
 https://docs.aws.amazon.com/cli/latest/reference/cloudformation/deploy/
 https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-config.html
@@ -33,7 +33,7 @@ _PAIR = regex(
 
 
 def parameter_values(folder: str, workspace: Workspace) -> Values:
-    """The values of the files around a template, those for production before the others."""
+    """Load parameter values from files near a template, preferring production files."""
 
     def read(path: str) -> dict[str, Values]:
         if not path.endswith((".json", ".yaml", ".yml", ".toml")):
@@ -43,7 +43,7 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
             if text is None:
                 return {}
             if posixpath.basename(path).startswith(_SAM):
-                return _of_sam(text)
+                return _sam_parameters(text)
             return {path: dict(_parameters(text))} if _SETS.search(text.plain) else {}
         except InputError as problem:
             workspace.leave_out(path, problem)
@@ -54,8 +54,8 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
 
 
 def _parameters(text: Text) -> Iterator[tuple[str, Value[str]]]:
-    """The entries of a list of parameters, or of a mapping with one in it."""
-    root: Node | None = next((each.root for each in yaml.read(text)), None)
+    """Yield the names and values in a JSON or YAML parameter file."""
+    root: Node | None = next((document.root for document in yaml.read(text)), None)
     if isinstance(root, Mapping) and "Resources" not in root:
         root = root.get("parameters" if "template-file-path" in root else "Parameters")  # Git sync
     if isinstance(root, Mapping):
@@ -77,8 +77,8 @@ def _at(node: Node) -> Origin:
     return Origin(node.path, node.span)
 
 
-def _of_sam(text: Text) -> dict[str, Values]:
-    """The overrides of each environment of a configuration of SAM, as if it were a file.
+def _sam_parameters(text: Text) -> dict[str, Values]:
+    """Return a SAM configuration's overrides, with one virtual file path per environment.
 
     Raises InputError.
     """
@@ -89,10 +89,10 @@ def _of_sam(text: Text) -> dict[str, Values]:
     environments = dict(_overrides(text))
     is_named = for_production(environments, "")
     for name, overrides in environments.items():
-        purpose = NAMES[0] if name == "default" and not is_named else name  # SAM takes it unasked
+        purpose = NAMES[0] if name == "default" and not is_named else name  # SAM's default
         start, values = text.content.find(name), files.setdefault(f"{text.path}/{purpose}", {})
         for pair in map(_pair, _PAIR.finditer(overrides)):
-            place = next((each.span() for each in places[pair] if each.start() > start), (0, 1))
+            place = next((found.span() for found in places[pair] if found.start() > start), (0, 1))
             values[pair[0]] = Value(pair[1], (lines.origin(*place),))
     return files
 
@@ -102,7 +102,7 @@ def _pair(match: re.Match[str]) -> tuple[str, str]:
 
 
 def _overrides(text: Text) -> Iterator[tuple[str, str]]:
-    """Each environment with what `sam deploy` gets: its own overrides, or the global ones."""
+    """Yield each SAM environment with its `deploy` overrides, or else its global ones."""
     for name, commands in _configuration(text).items():
         for command in ("deploy", "global"):
             held = commands
@@ -114,17 +114,17 @@ def _overrides(text: Text) -> Iterator[tuple[str, str]]:
 
 
 def _assignments(held: Any) -> Iterator[str]:
-    """Overrides are a text, a map, or a list of these."""
-    for each in held if isinstance(held, list) else [held]:
-        if isinstance(each, dict):
-            yield from (f'{name}="{value}"' for name, value in each.items())
+    """Yield `name=value` text for overrides given as a string, a map or a list of those."""
+    for override in held if isinstance(held, list) else [held]:
+        if isinstance(override, dict):
+            yield from (f'{name}="{value}"' for name, value in override.items())
         else:
-            yield str(each)
+            yield str(override)
 
 
 def _configuration(text: Text) -> dict[str, Any]:
     if not text.path.endswith(".toml"):
-        root = next((each.root for each in yaml.read(text)), None)
+        root = next((document.root for document in yaml.read(text)), None)
         return plain(root, scalar_text) if isinstance(root, Mapping) else {}
     import tomllib
 

@@ -21,14 +21,14 @@ _PLAIN = ("configs", "properties_file_content")
 
 
 def build_stack(scopes: list[Scope]) -> Stack:
-    """All that the stack and those within it declare."""
+    """Build one stack from the resources of a template and its nested stacks."""
     template = scopes[0].template
-    gone = [f"{s.prefix}{name}" for s in scopes for name, inner in s.stacks.items() if not inner]
+    missing = [f"{s.prefix}{name}" for s in scopes for name, inner in s.stacks.items() if not inner]
     macros = [name for scope in scopes for name in scope.template.macros]
-    own = [name for name in macros if not name.startswith("AWS::Serverless")]  # of SAM
-    partial = f"{own[0]} may add resources at deployment" if own else ""
-    if gone:
-        partial = f"the template of nested stack {gone[0]} is not in these files"
+    custom = [name for name in macros if not name.startswith("AWS::Serverless")]  # of SAM
+    partial = f"{custom[0]} may add resources at deployment" if custom else ""
+    if missing:
+        partial = f"the template of nested stack {missing[0]} is not in these files"
     name = posixpath.basename(template.path)
     return Stack(
         name=name.split(".")[0] or name,
@@ -47,7 +47,7 @@ def _resources(scope: Scope) -> Iterator[Resource]:
             continue
         address = f"{scope.prefix}{name}"
         anchor = Origin(entry.key.path, entry.key.span, f"Resources.{address}")
-        held = _part(scope, body, "Properties", anchor)
+        held = _evaluate_attribute(scope, body, "Properties", anchor)
         if changing:
             held = unknown(f"the macro {changing[0]} may change it at deployment", anchor)
         arguments = {
@@ -56,7 +56,9 @@ def _resources(scope: Scope) -> Iterator[Resource]:
         wanted = body.word("Condition")
         decided = condition(wanted, scope) if wanted else known(True)
         guards = {
-            guard: _part(scope, body, key, anchor).map(lambda data: str(data).startswith("Retain"))
+            guard: _evaluate_attribute(scope, body, key, anchor).map(
+                lambda data: str(data).startswith("Retain")
+            )
             for key, guard in _GUARDS.items()
             if key in body
         }
@@ -73,8 +75,8 @@ def _resources(scope: Scope) -> Iterator[Resource]:
         )
 
 
-def _part(scope: Scope, body: Mapping, name: str, anchor: Origin) -> Value[Any]:
-    """What stands under a name in a resource; an empty object where nothing does."""
+def _evaluate_attribute(scope: Scope, body: Mapping, name: str, anchor: Origin) -> Value[Any]:
+    """Evaluate a resource attribute, defaulting to an empty object."""
     entry = body.entries.get(name)
     if entry is None:
         return Value({}, (anchor,))
@@ -83,14 +85,14 @@ def _part(scope: Scope, body: Mapping, name: str, anchor: Origin) -> Value[Any]:
 
 
 def _decoded(name: str, value: Value[Any]) -> Value[Any]:
-    """Properties as they were before they were encoded; CloudFormation takes both."""
+    """Undo `Fn::Base64` on properties text, which CloudFormation accepts in both forms."""
     if name in _PLAIN and isinstance(value.data, Encoded):
         return value.data.plain.at(value.origins)
     return value
 
 
 def left_out(scopes: Iterable[Scope]) -> Iterator[Notice]:
-    """The clusters that there would be with other parameters."""
+    """Yield a notice for each cluster that a false condition disables."""
     for scope in scopes:
         for entry in scope.template.sections["Resources"]:
             wanted = entry.value.word("Condition")

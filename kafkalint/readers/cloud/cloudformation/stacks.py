@@ -1,4 +1,4 @@
-"""Stacks: a template with its parameters, and the stacks that it makes within itself."""
+"""Loading of CloudFormation stacks with their parameters and nested stacks."""
 
 from __future__ import annotations
 
@@ -16,18 +16,19 @@ from kafkalint.syntax.tree_node import Entry, Mapping
 
 MAX_STACKS = 50
 MAX_STEPS = 200_000
-"""Values that the functions of all stacks of a template may make before it is a mistake."""
+"""The maximum number of values evaluated for a template and its nested stacks."""
 _NESTED = {"AWS::CloudFormation::Stack": "TemplateURL", "AWS::Serverless::Application": "Location"}
 
 
 class Budget:
-    """Counts the steps of reading one template. Raises LimitExceeded behind the last one."""
+    """A counter that limits the evaluation steps for one template."""
 
     def __init__(self, path: str) -> None:
         self.path = path
         self.steps = 0
 
     def spend(self) -> None:
+        """Count one step and raise LimitExceeded beyond the limit."""
         self.steps += 1
         if self.steps > MAX_STEPS:
             raise LimitExceeded(
@@ -38,11 +39,12 @@ class Budget:
 
 
 class Scope:
-    """One stack: `prefix` is its address in the outermost one ("Network."), "" for that.
+    """The evaluation state of one stack.
 
-    `supplied` tells what a parameter is set to, None where it is not. `stacks` are the nested
-    stacks by logical id, None for one whose template is not here. No function makes pieces of
-    what is `concealed`: they could not be recognised.
+    `prefix` is its address in the root stack ("Network."), or "" for the root. `supplied`
+    returns a parameter's value, or None if unset. `stacks` maps logical ids to nested stacks,
+    or to None if the template is missing. Secrets in `concealed` are never split or encoded,
+    since the result could not be redacted.
     """
 
     def __init__(
@@ -65,7 +67,7 @@ class Scope:
         self._known: dict[tuple[str, str], Value[Any]] = {}
 
     def once(self, section: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
-        """What a condition or parameter comes to; one that needs itself is unknown."""
+        """Evaluate and cache a condition or parameter; a circular one is unknown."""
         key = (section, name)
         if key not in self._known:
             self._known[key] = unknown(f"{name} depends on itself", self.template.anchor)
@@ -73,17 +75,17 @@ class Scope:
         return self._known[key]
 
     def parameter(self, name: str) -> Value[Any]:
-        """What a declared parameter is."""
+        """Return the value of a declared parameter."""
         template = self.template
         return self.once("Parameters", name, lambda: template.parameter(name, self.supplied(name)))
 
     def tell(self, message: str, origin: Origin, kind: str = "unresolved") -> None:
-        """Say once what could not be resolved: "unreadable" where the template is wrong."""
+        """Add a notice unless it is a duplicate; use "unreadable" for an invalid template."""
         if all((message, origin.path) != (notice.message, notice.path) for notice in self.notices):
             self.notices.append(Notice(kind, origin.path, origin.line, message))
 
     def declared(self) -> Iterator[tuple[str, Entry, str, Mapping]]:
-        """Its resources: name, entry, type, and body; without those that a condition leaves out."""
+        """Yield the name, entry, type and body of each resource that no condition disables."""
         from kafkalint.readers.cloud.cloudformation.intrinsic_functions import condition
 
         for entry in self.template.sections["Resources"]:
@@ -100,7 +102,7 @@ class Scope:
 
 
 class StackLoader:
-    """Opens templates and the ones within; `inner` are the paths of those within another."""
+    """A caching template loader; `inner` collects the paths of nested templates."""
 
     def __init__(self, workspace: Workspace, notices: list[Notice]) -> None:
         self.workspace = workspace
@@ -109,7 +111,7 @@ class StackLoader:
         self.templates: dict[str, Template | None] = {}
 
     def template(self, path: str) -> Template | None:
-        """The template at `path`, None where there is none that can be read."""
+        """Return the template at `path`, or None if it is missing or invalid."""
         if path not in self.templates:
             self.templates[path] = None
             try:
@@ -120,8 +122,8 @@ class StackLoader:
         return self.templates[path]
 
     def open(self, template: Template, parameters: dict[str, Value[Any]]) -> list[Scope]:
-        """The stack of a template and all within it, the outermost first."""
-        concealed = [each for each in self.workspace.concealed if is_distinct(each)]
+        """Return the scopes of a template's stack and all nested stacks, root first."""
+        concealed = [secret for secret in self.workspace.concealed if is_distinct(secret)]
         budget = Budget(template.path)
         opened = [Scope(template, "", parameters.get, budget, self.notices, concealed)]
         for scope in opened:  # grows while it runs
@@ -129,20 +131,20 @@ class StackLoader:
             scope.resources.update(name for name, *_ in resources)
             for name, _, kind, body in resources:
                 if kind in _NESTED:
-                    path = _local(scope, body, _NESTED[kind])
+                    path = _nested_template_path(scope, body, _NESTED[kind])
                     within = self.template(path) if path and len(opened) < MAX_STACKS else None
                     scope.stacks[name] = None
                     if within is not None:
                         self.inner.add(path)
-                        supplied, prefix = _passed_on(scope, body), f"{scope.prefix}{name}."
+                        supplied, prefix = _nested_parameters(scope, body), f"{scope.prefix}{name}."
                         inner = Scope(within, prefix, supplied, budget, self.notices, concealed)
                         scope.stacks[name] = inner
                         opened.append(inner)
         return opened
 
 
-def _passed_on(scope: Scope, body: Mapping) -> Callable[[str], Value[Any] | None]:
-    """What a stack gives to the parameters of one within it, worked out when it is asked for."""
+def _nested_parameters(scope: Scope, body: Mapping) -> Callable[[str], Value[Any] | None]:
+    """Return a function that lazily evaluates the parameters passed to a nested stack."""
 
     def parameter(name: str) -> Value[Any] | None:
         from kafkalint.readers.cloud.cloudformation.template_values import Place, evaluate
@@ -155,8 +157,8 @@ def _passed_on(scope: Scope, body: Mapping) -> Callable[[str], Value[Any] | None
     return parameter
 
 
-def _local(scope: Scope, body: Mapping, key: str) -> str:
-    """The path of the template within, where it is a file here; CDK says where in its metadata."""
+def _nested_template_path(scope: Scope, body: Mapping, key: str) -> str:
+    """Return the local path of a nested template, preferring CDK asset metadata, or ""."""
     where = body.scalar("Properties", key)
     written = where.text if where and not where.tag else ""
     named = body.word("Metadata", "aws:asset:path") or written

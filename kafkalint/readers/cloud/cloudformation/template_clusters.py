@@ -1,4 +1,4 @@
-"""From template files to clusters."""
+"""Conversion of CloudFormation template files to clusters."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 _CLUSTERS = ("aws_msk_cluster", "aws_msk_serverless_cluster")
-_MOST_NAMED = 5
+_MAX_LISTED = 5
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that the templates describe, and what could not be read of them."""
+    """Load clusters from templates, with notices for unreadable input."""
     reading = Reading()
     for stack, notices in read_stacks(files, workspace):
         if stack is not None:
@@ -37,7 +37,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def read_stacks(
     files: Sequence[SourceFile], workspace: Workspace
 ) -> Iterable[tuple[Stack | None, list[Notice]]]:
-    """Every outermost stack, and what there is to say about its files."""
+    """Yield each root stack with its notices, then None with those of unreadable files."""
     opener = StackLoader(workspace, [])
     broken = []
     for file in files:
@@ -59,19 +59,19 @@ def read_stacks(
             beside = parameter_files.parameter_values(posixpath.dirname(path), workspace)
             scopes = opener.open(template, {**beside, **parameters})
             stack = build_stack(scopes)
-            has_cluster = any(each.type in _CLUSTERS for each in stack.resources)
+            has_cluster = any(resource.type in _CLUSTERS for resource in stack.resources)
             absent = () if has_cluster else left_out(scopes)
             opened.append((path, stack, [*opener.notices, *absent]))
         except InputError as problem:
             broken.append(Notice("unreadable", path, problem.line, problem.message))
     for path, stack, notices in opened:
         if path not in opener.inner:
-            yield stack, _together(notices)
+            yield stack, _merge_undefined(notices)
     yield None, broken
 
 
-def _together(notices: list[Notice]) -> list[Notice]:
-    """The names that a template does not have as one notice for each file."""
+def _merge_undefined(notices: list[Notice]) -> list[Notice]:
+    """Merge the notices about undefined names into one per file."""
     undefined: dict[str, list[Notice]] = {}
     others = []
     for notice in notices:
@@ -85,8 +85,8 @@ def _together(notices: list[Notice]) -> list[Notice]:
             continue
         first, line = same_file[0], min(notice.line for notice in same_file)
         names = [notice.message.removesuffix(UNDEFINED) for notice in same_file]
-        shown = ", ".join(names[:_MOST_NAMED])
-        more = f" and {len(names) - _MOST_NAMED} more" if len(names) > _MOST_NAMED else ""
+        shown = ", ".join(names[:_MAX_LISTED])
+        more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""
         message = f"{shown}{more} are not parameters or resources of the template"
         others.append(Notice(first.kind, path, line, message))
     return others

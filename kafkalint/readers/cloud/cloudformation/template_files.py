@@ -1,30 +1,30 @@
-"""Which files may be templates of CloudFormation that matter here, by name and bytes alone."""
+"""Cheap detection of CloudFormation templates by file name and content."""
 
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.syntax.tree_node import Node
 
-_NAMED = regex(r"\.(?:ya?ml|json|template|cfn|cform)(?:[.\-_][\w.-]+)?$")
-_OURS = (b"AWS::MSK::", b"AWS::KafkaConnect::", b"AWS/Kafka", b"kafka-cluster:")
+_TEMPLATE_NAME = regex(r"\.(?:ya?ml|json|template|cfn|cform)(?:[.\-_][\w.-]+)?$")
+_KAFKA_MARKERS = (b"AWS::MSK::", b"AWS::KafkaConnect::", b"AWS/Kafka", b"kafka-cluster:")
 _NAMES_KAFKA = regex(rb"(?m)^[ \t]+\"?[Kk]afka\w*\"?:")
-"""A resource that is called after Kafka: a machine, or its firewall."""
+"""A resource named after Kafka, such as a VM or its firewall."""
 _NESTED = (b"AWS::CloudFormation::Stack", b"AWS::Serverless::Application")
 
 
 def may_be_template(path: str, content: bytes) -> bool:
-    """Whether the name and the bytes leave room for a template that has to do with Kafka."""
+    """Return whether a file may be a CloudFormation template related to Kafka."""
     if b"AWS::" not in content or b"Resources" not in content:
         return False
-    if _NAMED.search(path.lower()) is None:
+    if _TEMPLATE_NAME.search(path.lower()) is None:
         return False
     if b"AWS::EC2::" in content and _NAMES_KAFKA.search(content):
         return True
-    return any(mark in content for mark in (*_OURS, *_NESTED))
+    return any(mark in content for mark in (*_KAFKA_MARKERS, *_NESTED))
 
 
 def is_template(root: Node | None) -> bool:
-    """Whether it is a template: resources, each of a type of AWS, SAM or the user's own."""
+    """Return whether a document declares AWS, SAM or custom CloudFormation resources."""
     return any(
         entry.key.text.startswith("Fn::") or "::" in entry.value.word("Type")
         for entry in (root.mapping("Resources") if root else None) or ()
@@ -32,5 +32,5 @@ def is_template(root: Node | None) -> bool:
 
 
 def is_json(content: str) -> bool:
-    """Whether a template is written in JSON, whatever its name says."""
+    """Return whether the content starts like a JSON object."""
     return content.lstrip("\ufeff \t\r\n").startswith("{")

@@ -1,4 +1,4 @@
-"""A template as it is written: its sections, and what its parameters default to."""
+"""Parsing of CloudFormation templates into sections and parameters."""
 
 from __future__ import annotations
 
@@ -25,13 +25,14 @@ class Template:
         self.anchor = Origin(path, resources.key.span, "Resources")
 
     def entry(self, section: str, name: str) -> Entry | None:
+        """Return the named entry of a template section, or None."""
         return self.sections[section].entries.get(name)
 
     @property
     def macros(self) -> tuple[str, ...]:
-        """What is run over the template before it is deployed, but for the language's extensions.
+        """The template's transforms, except `AWS::LanguageExtensions`.
 
-        They may make parameters and resources that are not in the template, as SAM makes roles.
+        Transforms can add parameters and resources; SAM, for example, adds roles.
         """
         named = self.root.get("Transform")
         listed = named.items if isinstance(named, Sequence) else [named] if named else []
@@ -41,10 +42,10 @@ class Template:
         return tuple(name for name in names if name != _EXTENSIONS)
 
     def parameter(self, name: str, argument: Value[object] | None) -> Value[object]:
-        """What a declared parameter is.
+        """Return the value of a declared parameter.
 
-        `argument` is what a parent stack or the user passes; else the default is taken. The
-        value of a parameter of SSM is not in the template, nor is a secret's.
+        `argument`, from the parent stack or the user, overrides the default. SSM and `NoEcho`
+        parameters are unknown.
         """
         entry = self.sections["Parameters"].entries[name]
         declared = Origin(self.path, entry.key.span, f"Parameters.{name}")
@@ -66,12 +67,12 @@ class Template:
         if kind.startswith("AWS::SSM::Parameter::Value"):
             return unknown(f"the parameter {name} comes from Parameter Store", declared)
         if (kind.startswith("List<") or kind == "CommaDelimitedList") and value.is_known:
-            return _listed(value)
+            return _split_list(value)
         return value
 
 
 def read(text: Text) -> Template | None:
-    """The template of a file, None where it is none.
+    """Parse a CloudFormation template; return None for any other document.
 
     Raises SyntaxProblem and LimitExceeded.
     """
@@ -99,7 +100,7 @@ def _root(text: Text) -> Node | None:
 
 
 def scalar_text(scalar: Scalar) -> str:
-    """A scalar as CloudFormation sees it: booleans are "true" and "false", null is ""."""
+    """Return a scalar's CloudFormation string: lower-case booleans, and "" for null."""
     if scalar.style:
         return scalar.text
     if scalar.is_null:
@@ -108,7 +109,7 @@ def scalar_text(scalar: Scalar) -> str:
     return lower if lower in ("true", "false") else scalar.text
 
 
-def _listed(value: Value[object]) -> Value[object]:
+def _split_list(value: Value[object]) -> Value[object]:
     if not isinstance(value.data, str):
         return value
     items = [item.strip() for item in value.data.split(",")] if value.data.strip() else []

@@ -1,7 +1,6 @@
-"""What a piece of a template stands for: literals, names, and calls of functions.
+"""Evaluation of literals, references and function calls in CloudFormation templates.
 
-Everything literal is text, as CloudFormation itself takes it. What only a deployment can tell is
-unknown.
+Literals are strings, as in CloudFormation. Values that need a deployment are unknown.
 """
 
 from __future__ import annotations
@@ -31,27 +30,27 @@ _PSEUDO = {
 
 
 class NoValue:
-    """What `AWS::NoValue` stands for: the property is not set."""
+    """The value of `AWS::NoValue`, which unsets a property."""
 
 
 NO_VALUE = NoValue()
 
 
 class Place(NamedTuple):
-    """Where a value stands: the origins for it, and the path of names that leads there."""
+    """The origins, logical path and nesting depth of a value."""
 
     origins: tuple[Origin, ...]
     logical: str
     depth: int = 0
 
     def inner(self, node: Node, *origins: Origin) -> Place:
-        """The place of a value within this one; the node's own, where nothing is closer."""
+        """Return the location of a nested value; `origins` default to the node's position."""
         origins = origins or (Origin(node.path, node.span, self.logical),)
         return Place(origins, self.logical, self.depth + 1)
 
 
 def call_of(node: Node) -> tuple[str, Node] | None:
-    """The function that a node calls, in either spelling, and its argument; None for a literal."""
+    """Return the function name and argument of a short- or long-form call, or None."""
     if node.tag.startswith("!") and not node.tag.startswith("!!"):
         argument = copy(node)
         argument.tag = ""
@@ -64,7 +63,7 @@ def call_of(node: Node) -> tuple[str, Node] | None:
 
 
 def evaluate(node: Node, scope: Scope, place: Place) -> Value[Any]:
-    """The value of `node`."""
+    """Evaluate a template node to nested Values."""
     scope.budget.spend()
     if place.depth > MAX_DEPTH:
         return unknown(f"nested more than {MAX_DEPTH} levels deep", *place.origins)
@@ -100,9 +99,9 @@ def evaluate(node: Node, scope: Scope, place: Place) -> Value[Any]:
 
 
 def named(name: str, scope: Scope, place: Place) -> Value[Any]:
-    """What `Ref: name` gives, or `Fn::GetAtt: name` ("Cluster.Arn").
+    """Resolve the target of `Ref` or `Fn::GetAtt`, such as "Cluster.Arn".
 
-    It is unknown, and said, where nothing has that name.
+    An undefined name is unknown and adds a notice.
     """
     resource, _, attribute = name.partition(".")
     if name == "AWS::NoValue":
@@ -125,7 +124,7 @@ def named(name: str, scope: Scope, place: Place) -> Value[Any]:
 
 
 def _output(inner: Scope | None, name: str, place: Place) -> Value[Any]:
-    """What a stack within gives out as `name`."""
+    """Evaluate an output of a nested stack."""
     if inner is None:
         return unknown("the template of the nested stack is not in these files", *place.origins)
     entry = inner.template.entry("Outputs", name)

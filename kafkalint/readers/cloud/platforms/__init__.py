@@ -28,16 +28,17 @@ _UNREAD = {
 
 
 class Platform(Protocol):
-    """The shape of a platform's module."""
+    """The interface of a platform module."""
 
     TYPES: frozenset[str]
 
-    def clusters(self, stack: Stack) -> Iterable[Cluster]: ...
+    def clusters(self, stack: Stack) -> Iterable[Cluster]:
+        """Return the clusters that the stack defines on this platform."""
 
 
 @cache
 def load() -> tuple[Platform, ...]:
-    """All platforms, by name."""
+    """Import and return all platform modules, sorted by name."""
     names = sorted(
         module.name for module in pkgutil.iter_modules(__path__) if module.name[0] != "_"
     )
@@ -46,7 +47,7 @@ def load() -> tuple[Platform, ...]:
 
 
 def clusters(stack: Stack) -> Reading:
-    """The clusters and alerts that the resources of `stack` describe; raises nothing."""
+    """Return the clusters and alerts that the resources of `stack` describe; raises nothing."""
     types = {resource.type for resource in stack.resources}
     reading = Reading()
     for platform in load():

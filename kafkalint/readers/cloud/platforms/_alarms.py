@@ -28,19 +28,19 @@ _COMPARISONS = {
 
 
 def of(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> dict[str, Any]:
-    """The alarms of a cluster with that name, and why there may be more."""
+    """Return the `Cluster` fields for the CloudWatch alarms that monitor a cluster."""
     alerts = tuple(
         _alert(resource, part, _composite(stack, resource))
         for resource in stack.of_type("aws_cloudwatch_metric_alarm")
-        for part in _parts(resource)
+        for part in _metrics(resource)
         if _watches(part, named, cluster, alone)
     )
     reason = stack.partial or ("" if alerts else "these files define no alarms")
     return {"alerts": alerts, "unknown_alerts_reason": reason}
 
 
-def _parts(resource: Resource) -> list[dict[str, Value[Any]]]:
-    """The metrics of the alarm: its own one, or those of its metric queries."""
+def _metrics(resource: Resource) -> list[dict[str, Value[Any]]]:
+    """Return the metrics of the alarm: its own one, or those of its metric queries."""
     metrics = [
         part.data
         for query in resource.blocks("metric_query")
@@ -67,7 +67,7 @@ def _watches(
 
 
 def _composite(stack: Stack, resource: Resource) -> str:
-    """The composite alarm that refers to this one, or may do so, and sends the notifications."""
+    """Return the address of a composite alarm that may notify for this alarm, or ""."""
     alarm = text(resource.value("alarm_name"))
     for other in stack.of_type("aws_cloudwatch_composite_alarm"):
         rule = other.value("alarm_rule")
@@ -77,7 +77,7 @@ def _composite(stack: Stack, resource: Resource) -> str:
 
 
 def _alert(resource: Resource, part: dict[str, Value[Any]], composite: str) -> Alert:
-    def own(key: str) -> Value[Any]:
+    def argument_of(key: str) -> Value[Any]:
         return part[key] if key in part else resource.value(key)
 
     dimensions = part.get("dimensions", absent())
@@ -89,18 +89,20 @@ def _alert(resource: Resource, part: dict[str, Value[Any]], composite: str) -> A
         str(text(resource.value("alarm_name")).or_else(resource.address)),
         resource.anchor,
         system="cloudwatch",
-        metric=text(own("metric_name")),
-        namespace=text(own("namespace")),
+        metric=text(argument_of("metric_name")),
+        namespace=text(argument_of("namespace")),
         dimensions={key: name(value) for key, value in held.items()},
         unknown_dimensions_reason=(dimensions.reason or "filled in elsewhere")
         if dimensions.is_unknown
         else "",
-        statistic=text(own("stat") if own("statistic").is_absent else own("statistic")),
+        statistic=text(
+            argument_of("stat") if argument_of("statistic").is_absent else argument_of("statistic")
+        ),
         comparison=text(resource.value("comparison_operator")).map(
             lambda word: _COMPARISONS.get(word, word)
         ),
         threshold=decimal(resource.value("threshold")),
-        period=integer(own("period")),
+        period=integer(argument_of("period")),
         evaluation_periods=integer(resource.value("evaluation_periods")),
         datapoints=integer(resource.value("datapoints_to_alarm")),
         missing_data=text(resource.value("treat_missing_data")),
@@ -112,7 +114,7 @@ def _alert(resource: Resource, part: dict[str, Value[Any]], composite: str) -> A
 
 
 def _actions(value: Value[Any]) -> Value[tuple[str, ...]]:
-    """The notification targets, including those that are defined elsewhere."""
+    """Return the notification targets, including those that are defined elsewhere."""
     members = items(value)
     if members is None:
         return unknown(value.reason, *value.origins)

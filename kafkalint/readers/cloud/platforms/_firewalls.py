@@ -18,34 +18,34 @@ TYPES = frozenset({_GOOGLE, *_AZURE})
 _PORTS = regex(r"(\d{1,5})(?:-(\d{1,5}))?")
 _ANY_PORT = "0-65535"
 _ANYWHERE = dict.fromkeys(("*", "Internet", "Any"), "0.0.0.0/0")
-"""What Azure calls every address."""
+"""Azure's aliases for any source address."""
 
 
 def ingress(firewalls: Iterable[Resource]) -> Iterator[Ingress]:
-    """What their rules let in, by port and address range."""
+    """Yield an ingress rule for each port range and source that the firewalls allow."""
     for firewall in firewalls:
         if firewall.type == _GOOGLE:
             for allowed in firewall.blocks("allow"):
                 rule = allowed.data if allowed.is_known else {}
-                ports = _listed(rule, "ports") or [known(_ANY_PORT, *allowed.origins)]
-                yield from _pairs(firewall, ports, _listed(firewall.arguments, "source_ranges"))
+                ports = _strings_at(rule, "ports") or [known(_ANY_PORT, *allowed.origins)]
+                yield from _pairs(firewall, ports, _strings_at(firewall.arguments, "source_ranges"))
             continue
         for written in firewall.blocks("security_rule") or (known(firewall.arguments),):
             rule = written.data if written.is_known else {}
             words = [text(rule.get(key, absent())).or_else("") for key in ("access", "direction")]
             if words == ["Allow", "Inbound"]:
-                ports = _listed(rule, "destination_port_range", "destination_port_ranges")
-                ranges = _listed(rule, "source_address_prefix", "source_address_prefixes")
+                ports = _strings_at(rule, "destination_port_range", "destination_port_ranges")
+                ranges = _strings_at(rule, "source_address_prefix", "source_address_prefixes")
                 yield from _pairs(firewall, ports, ranges)
 
 
-def _listed(rule: dict[str, Value[Any]], *keys: str) -> list[Value[str]]:
-    """The texts at the keys, each of which holds one or a list of them."""
+def _strings_at(rule: dict[str, Value[Any]], *keys: str) -> list[Value[str]]:
+    """Return the known strings at `keys`, flattening lists."""
     listed = []
     for value in (rule[key] for key in keys if key in rule):
-        each = items(value) if isinstance(value.data, tuple) else (value,)
-        listed += [text(item).at(item.origins or value.origins) for item in each or ()]
-    return [each for each in listed if each.is_known]
+        members = items(value) if isinstance(value.data, tuple) else (value,)
+        listed += [text(item).at(item.origins or value.origins) for item in members or ()]
+    return [value for value in listed if value.is_known]
 
 
 def _pairs(

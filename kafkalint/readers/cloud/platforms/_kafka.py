@@ -17,10 +17,10 @@ from kafkalint.readers.cloud.typed_arguments import boolean, integer, items, nam
 
 ELSEWHERE = "the cluster is described elsewhere"
 MORE_ACLS = "other files may show more ACLs"
-_MADE = regex(
+_RESOURCE_PLACEHOLDER = regex(
     r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)\w+\.[\w-]+(?:\[[^\]]*\])?\.\w+\}"
 )
-_NOBODY_SAYS: Value[Any] = absent()
+_UNSET: Value[Any] = absent()
 _CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")
 
 
@@ -31,7 +31,7 @@ def topic(
     replicas: Value[Any],
     settings: Value[Any],
 ) -> Topic:
-    """A topic with its settings in a map (or in JSON), whose keys may be written with `_`."""
+    """Build a topic from resource arguments; `settings` is a map or JSON text."""
     held = settings if isinstance(settings.data, dict) else read_json(settings)
     config = read_settings(held, "its settings")
     known_name = text(topic_name)
@@ -54,12 +54,12 @@ def acl(
     operation: Value[Any],
     resource_type: Value[Any],
     resource_name: Value[Any],
-    pattern: Value[Any] = _NOBODY_SAYS,
-    host: Value[Any] = _NOBODY_SAYS,
+    pattern: Value[Any] = _UNSET,
+    host: Value[Any] = _UNSET,
 ) -> Acl:
-    """One ACL; words become Kafka's own in lower case."""
-    who, allows, what = _shown(principal), _word(permission), _word(operation)
-    kind, of = _word(resource_type), _shown(resource_name)
+    """Build an ACL, normalizing its enum values to Kafka's names in lower case."""
+    who, allows, what = _name_or_address(principal), _enum_name(permission), _enum_name(operation)
+    kind, of = _enum_name(resource_type), _name_or_address(resource_name)
     parts = (allows, who, what, kind, of)
     return Acl(
         " ".join(str(part.or_else("?")) for part in parts),
@@ -69,30 +69,34 @@ def acl(
         operation=what,
         resource_type=kind,
         resource_name=of,
-        pattern=_word(pattern) if not pattern.is_absent else known("literal", resource.anchor),
+        pattern=_enum_name(pattern) if not pattern.is_absent else known("literal", resource.anchor),
         host=text(host) if not host.is_absent else known("*", resource.anchor),
     )
 
 
-def _shown(value: Value[Any]) -> Value[str]:
-    """A name, or the address of the resource that defines it.
+def _name_or_address(value: Value[Any]) -> Value[str]:
+    """Return a name, or the address of the resource that defines it.
 
     A text with such an address ("User:${account.orders.id}") is known, since it is unique.
     """
-    if value.is_unknown and isinstance(value.data, str) and _MADE.fullmatch(value.data):
+    if (
+        value.is_unknown
+        and isinstance(value.data, str)
+        and _RESOURCE_PLACEHOLDER.fullmatch(value.data)
+    ):
         return known(str(value.data), *value.origins)
     return name(value)
 
 
-def _word(value: Value[Any]) -> Value[str]:
-    """ "transactional_id" of "TRANSACTIONAL_ID" and of "TransactionalID"."""
+def _enum_name(value: Value[Any]) -> Value[str]:
+    """Convert "TRANSACTIONAL_ID" or "TransactionalID" to "transactional_id"."""
     return text(value).map(lambda word: _CAPITALS.sub("_", word).lower())
 
 
 def listener(
     node: Node, named: str, port: Value[int], protocol: Value[str], is_client: bool = True
 ) -> Listener:
-    """A listener that a platform opens, for clients or between brokers."""
+    """Build a platform-provided client or inter-broker listener."""
     where: Origin = protocol.origins[0] if protocol.origins else node.anchor
     return Listener(
         named,
@@ -110,7 +114,7 @@ def listener(
 
 
 def all_brokers(anchor: Origin, settings: dict[str, Value[str]]) -> Node:
-    """One node for all brokers of a platform that decides on their number."""
+    """Build one node that represents all brokers of a fully managed cluster."""
     return Node(
         name=ALL_BROKERS,
         anchor=anchor,
@@ -131,12 +135,12 @@ def with_listener(
 
 
 def by_platform(data: Any, reason: str, *origins: Origin) -> Value[Any]:
-    """A value that the platform sets by itself."""
+    """Return a value marked as set by the platform."""
     return Value(data, origins, Provenance.PLATFORM, reason)
 
 
 def elsewhere(stack: Stack, title: str, platform: str, parts: Sequence[Resource]) -> dict[str, Any]:
-    """What a cluster is called and known by whose parts are here, and which itself is not."""
+    """Return the identifying `Cluster` fields for a cluster defined outside this stack."""
     return {
         "name": title,
         "anchor": parts[0].anchor,
@@ -149,12 +153,12 @@ def elsewhere(stack: Stack, title: str, platform: str, parts: Sequence[Resource]
 def with_logins(
     stack: Stack, provider: str, platform: str, clusters: Iterable[Cluster]
 ) -> Iterator[Cluster]:
-    """The clusters, the first one with the secrets in the provider's configuration.
+    """Yield the clusters, attaching the provider's credentials to the first.
 
-    Without any, such secrets are all that is known of a cluster.
+    Without clusters, yield a placeholder cluster if the provider has a known secret.
     """
     logins = list(stack.of_type(f"provider.{provider}"))
-    holders = tuple(_login(login, provider) for login in logins)
+    holders = tuple(_provider_service(login, provider) for login in logins)
     described = [*clusters]
     if described:
         first, *others = described
@@ -169,8 +173,8 @@ def with_logins(
         )
 
 
-def _login(resource: Resource, provider: str) -> RelatedService:
-    """What a provider logs in with, and what Mongey's one says of the connection."""
+def _provider_service(resource: Resource, provider: str) -> RelatedService:
+    """Return a provider's credentials, plus the connection settings of Mongey/kafka."""
     arguments = resource.arguments
     settings = {key: text(arguments[key]).as_secret() for key in arguments if is_sensitive(key)}
     if provider == "kafka":
@@ -179,14 +183,14 @@ def _login(resource: Resource, provider: str) -> RelatedService:
         if key in arguments:
             settings[key] = text(arguments[key])
     addresses = [text(item) for item in items(resource.value("bootstrap_servers")) or ()]
-    if addresses and all(each.is_known for each in addresses):
-        listed = ",".join(each.data for each in addresses)
+    if addresses and all(address.is_known for address in addresses):
+        listed = ",".join(address.data for address in addresses)
         settings["bootstrap.servers"] = known(listed, *all_origins(addresses))
     return RelatedService(f"provider {provider}", resource.anchor, settings=settings)
 
 
 def protection(resource: Resource, *arguments: str) -> Value[bool]:
-    """Protection against accidental deletion, by the tool or by one of `arguments`."""
+    """Return whether the IaC tool or one of `arguments` protects a resource from deletion."""
     values = (boolean(resource.value(argument)) for argument in arguments)
     guards = [*resource.guards.values(), *(value for value in values if not value.is_absent)]
     return any_of(guards) if guards else known(False, *resource.places)

@@ -20,17 +20,19 @@ WITH_POLICY = (
     "aws_iam_role",
 )
 _INLINE = (("inline_policy", "policy"), ("policies", "policy_document"))
-_OF_JSON = ("Effect", "Action", "Resource", "Principal", "Condition")
-_OF_BLOCKS = ("effect", "actions", "resources", "principals", "condition")
+_JSON_FIELDS = ("Effect", "Action", "Resource", "Principal", "Condition")
+_HCL_FIELDS = ("effect", "actions", "resources", "principals", "condition")
 _DATA_PLANE = "kafka-cluster:"
-_OF_CALLER = regex(r"(?i)principal|source|vpc|user|federated|[?$]")
-"""Global condition keys of IAM that tell who calls, or from where, and keys that are not known."""
+_CALLER_KEY = regex(r"(?i)principal|source|vpc|user|federated|[?$]")
+"""Global IAM condition keys that restrict the caller or its network, and unknown keys."""
 
 
 def grants(stack: Stack, policy: Resource) -> Iterator[Grant]:
-    """The statements that allow something at the brokers; a cluster's own policy is all of that."""
-    is_own = policy.type == "aws_msk_cluster_policy"
-    statements = (each for document in _documents(policy) for each in _statements(stack, document))
+    """Yield the Allow statements with `kafka-cluster:` actions, or all of a cluster policy."""
+    is_cluster_policy = policy.type == "aws_msk_cluster_policy"
+    statements = (
+        statement for document in _documents(policy) for statement in _statements(stack, document)
+    )
     for number, (whole, names) in enumerate(statements, 1):
         missing = absent(*(whole.origins or (policy.anchor,)))
         parts = [whole.data.get(name, missing) for name in names]
@@ -42,19 +44,19 @@ def grants(stack: Stack, policy: Resource) -> Iterator[Grant]:
         grant = Grant(
             f"statement {number} of {policy.address}",
             missing.origins[0],
-            kind="cluster-policy" if is_own else "iam-policy",
-            principals=_listed(_principals(principals)),
-            actions=_listed(actions),
-            resources=_listed(resources),
+            kind="cluster-policy" if is_cluster_policy else "iam-policy",
+            principals=_strings(_principals(principals)),
+            actions=_strings(actions),
+            resources=_strings(resources),
             has_condition=known(any(_narrowing(condition)), *condition.origins),
         )
         named = grant.actions.or_else(())
-        if is_own or any(action.startswith(_DATA_PLANE) for action in named):
+        if is_cluster_policy or any(action.startswith(_DATA_PLANE) for action in named):
             yield grant
 
 
 def _documents(policy: Resource) -> Iterator[Value[Any]]:
-    """The policy's document, or those that a role holds itself."""
+    """Yield a policy's document, or the inline policy documents of a role."""
     if policy.type != "aws_iam_role":
         yield policy.value("policy")
         return
@@ -65,22 +67,22 @@ def _documents(policy: Resource) -> Iterator[Value[Any]]:
 
 
 def _statements(stack: Stack, document: Value[Any]) -> Iterator[tuple[Value[Any], tuple[str, ...]]]:
-    """Each statement with the names that its parts have in it."""
+    """Yield each policy statement with the field names of its syntax (JSON or HCL)."""
     if document.is_known and isinstance(document.data, Reference):
         source = stack.find(document, "aws_iam_policy_document")
         listed = source.blocks("statement") if source is not None else ()
-        names = _OF_BLOCKS
+        names = _HCL_FIELDS
     else:
         held = document if isinstance(document.data, dict) else read_json(document)
         statements = held.data.get("Statement") if isinstance(held.data, dict) else None
-        listed, names = items(statements or absent()) or (), _OF_JSON
+        listed, names = items(statements or absent()) or (), _JSON_FIELDS
     for statement in listed:
         if statement.is_known and isinstance(statement.data, dict):
             yield statement, names
 
 
 def _narrowing(condition: Value[Any]) -> Iterator[bool]:
-    """Whether each test may keep strangers out: one for TLS or for any organisation does not."""
+    """Yield whether each condition may restrict callers; TLS and wildcard tests do not."""
     if isinstance(condition.data, dict):
         for operator, tests in condition.data.items():
             pairs = tests.data.items() if isinstance(tests.data, dict) else [("?", tests)]
@@ -88,17 +90,17 @@ def _narrowing(condition: Value[Any]) -> Iterator[bool]:
         return
     for block in items(condition) or ([condition] if condition.is_unknown else ()):
         parts = block.data if isinstance(block.data, dict) else {}
-        operator, key = (_shown(parts.get(name, absent())) for name in ("test", "variable"))
+        operator, key = (_member_text(parts.get(name, absent())) for name in ("test", "variable"))
         yield _narrows(operator, key, parts.get("values", absent()))
 
 
 def _narrows(operator: str, key: str, values: Value[Any]) -> bool:
-    is_for_all = "*" in _listed(values).or_else(()) or "Not" in operator
-    return not is_for_all and _OF_CALLER.search(key) is not None
+    is_for_all = "*" in _strings(values).or_else(()) or "Not" in operator
+    return not is_for_all and _CALLER_KEY.search(key) is not None
 
 
 def _principals(value: Value[Any]) -> Value[Any]:
-    """The names in `{"AWS": […]}`, or in the blocks of a document."""
+    """Return the names in `{"AWS": […]}`, or in the blocks of a document."""
     if isinstance(value.data, dict):
         held = [*value.data.values()]
     elif isinstance(value.data, tuple) and any(isinstance(b.data, dict) for b in value.data):
@@ -108,22 +110,24 @@ def _principals(value: Value[Any]) -> Value[Any]:
         ]
     else:
         return value
-    return value.with_data(tuple(one for each in held for one in items(each) or (each,)))
+    return value.with_data(
+        tuple(principal for group in held for principal in items(group) or (group,))
+    )
 
 
-def _listed(value: Value[Any]) -> Value[tuple[str, ...]]:
-    """A text or a list of texts, with "?" for unknown members."""
+def _strings(value: Value[Any]) -> Value[tuple[str, ...]]:
+    """Convert a string or list to a tuple of strings, with "?" for unknown members."""
     members = (value,) if value.is_unknown and isinstance(value.data, str) else items(value)
     if members is None:
         return unknown(value.reason, *value.origins)
     if value.is_absent:
         return absent(*value.origins)
     places = all_origins(member if member.origins else value for member in members)
-    return known(tuple(map(_shown, members)), *places)
+    return known(tuple(map(_member_text, members)), *places)
 
 
-def _shown(member: Value[Any]) -> str:
-    """The text of a member; an unknown one is never treated as a wildcard."""
+def _member_text(member: Value[Any]) -> str:
+    """Return the text of a member; an unknown one is never treated as a wildcard."""
     if member.is_known and isinstance(member.data, Reference):
         return f"${{{member.data.address}.{member.data.attribute or 'id'}}}"
     return member.data if isinstance(member.data, str) else str(text(member).or_else("?"))

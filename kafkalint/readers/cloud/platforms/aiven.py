@@ -21,7 +21,7 @@ _REMOTE = "remote.log.storage.system.enable"  # of tiered_storage, with whatever
 
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
-    """The clusters of `stack`, and one for topics and ACLs whose cluster is defined elsewhere."""
+    """Return the Aiven clusters, plus one for topics and ACLs of an external cluster."""
     return _kafka.with_logins(stack, "aiven", _SERVICE, _clusters(stack))
 
 
@@ -40,7 +40,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
         title = "an Aiven cluster that is described elsewhere"
         yield Cluster(
             **_kafka.elsewhere(stack, title, _SERVICE, left),
-            **_objects(left),
+            **_topics_and_acls(left),
             platform=_SERVICE,
             managed=Managed(_SERVICE),
         )
@@ -69,7 +69,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         platform=_SERVICE,
         nodes=(node,),
         files=paths((resource, *parts)),
-        **_objects(parts),
+        **_topics_and_acls(parts),
         unknown_acls_reason=_kafka.MORE_ACLS,
         managed=Managed(
             _SERVICE,
@@ -82,24 +82,27 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
 
 
 def _dotted(resource: Resource, *path: str) -> Value[Any]:
-    """A block of settings with Kafka's own keys."""
+    """Return a settings block with underscores in its keys replaced by dots."""
     for block in resource.blocks(*path):
         return block.map(lambda held: {key.replace("_", "."): held[key] for key in held})
     return absent(resource.anchor)
 
 
-def _objects(parts: list[Resource]) -> dict[str, Any]:
-    """The topics and ACLs; these allow "admin", "read", "readwrite" or "write" on topics."""
+def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
+    """Return the `Cluster` fields for topics and ACLs.
+
+    Aiven ACLs allow "admin", "read", "readwrite" or "write" on topics.
+    """
     topics, acls = [], []
-    for each in parts:
-        if each.type == "aiven_kafka_topic":
-            named, partitions = each.value("topic_name"), each.value("partitions")
-            replicas, settings = each.value("replication"), _dotted(each, "config")
-            topics.append(_kafka.topic(each, named, partitions, replicas, settings))
+    for part in parts:
+        if part.type == "aiven_kafka_topic":
+            named, partitions = part.value("topic_name"), part.value("partitions")
+            replicas, settings = part.value("replication"), _dotted(part, "config")
+            topics.append(_kafka.topic(part, named, partitions, replicas, settings))
         else:
-            user = text(each.value("username")).map(lambda name: f"User:{name}")
-            permission = text(each.value("permission"))
+            user = text(part.value("username")).map(lambda name: f"User:{name}")
+            permission = text(part.value("permission"))
             operation = permission.map(lambda word: "all" if word == "admin" else word)
-            allow, topic = known("allow", each.anchor), known("topic", each.anchor)
-            acls.append(_kafka.acl(each, user, allow, operation, topic, each.value("topic")))
+            allow, topic = known("allow", part.anchor), known("topic", part.anchor)
+            acls.append(_kafka.acl(part, user, allow, operation, topic, part.value("topic")))
     return {"declared_topics": tuple(topics), "acls": tuple(acls)}

@@ -19,7 +19,7 @@ _NAMED_BY = {
     "confluent_api_key": "managed_resource",
     "confluent_role_binding": "",
 }
-"""The parts of a cluster, and the block that says of which; role bindings are the first one's."""
+"""The block that names each resource's cluster; role bindings go to the first cluster."""
 TYPES = frozenset({"confluent_kafka_cluster", "provider.confluent", *_NAMED_BY})
 _SERVICE = "confluent-cloud"
 _TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")
@@ -33,7 +33,7 @@ _ACL = (
 
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
-    """The clusters of `stack`, and one for resources whose cluster is defined elsewhere."""
+    """Return the Confluent Cloud clusters, plus one for resources of an external cluster."""
     return _kafka.with_logins(stack, "confluent", _SERVICE, _clusters(stack))
 
 
@@ -41,19 +41,19 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
     described = list(stack.of_type("confluent_kafka_cluster"))
     left = list(stack.of_type(*_NAMED_BY))
     for number, cluster in enumerate(described):
-        own = []
+        attached = []
         for part in left:
             block = _NAMED_BY[part.type]
             alone = number == 0 if block != "kafka_cluster" else len(described) == 1
             if belongs_to(part.value(block, "id"), cluster, alone):
-                own.append(part)
-        left = [part for part in left if part not in own]
-        yield _cluster(stack, cluster, own)
+                attached.append(part)
+        left = [part for part in left if part not in attached]
+        yield _cluster(stack, cluster, attached)
     if left:
         title = "a Confluent Cloud cluster that is described elsewhere"
         yield Cluster(
             **_kafka.elsewhere(stack, title, _SERVICE, left),
-            **_objects(left),
+            **_topics_and_acls(left),
             platform=_SERVICE,
             managed=Managed(_SERVICE, grants=_grants(left), credentials=_credentials(stack, left)),
         )
@@ -72,7 +72,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         platform=_SERVICE,
         nodes=(node,),
         files=paths((resource, *parts)),
-        **{**_objects(parts), "unknown_acls_reason": stack.partial or _kafka.MORE_ACLS},
+        **{**_topics_and_acls(parts), "unknown_acls_reason": stack.partial or _kafka.MORE_ACLS},
         managed=Managed(
             _SERVICE,
             tier=tier,
@@ -111,7 +111,7 @@ def _zones(availability: Value[str]) -> Value[int]:
 
 
 def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
-    """Whether its endpoint is on the internet."""
+    """Return whether the cluster's endpoint is on the internet."""
     if not tier.is_known:
         return unknown(tier.reason or "its type is not known", *tier.origins)
     if tier.data in _ALWAYS_PUBLIC:
@@ -127,23 +127,25 @@ def _public(stack: Stack, resource: Resource, tier: Value[str]) -> Value[bool]:
     return unknown("its network may be defined elsewhere", *tier.origins)
 
 
-def _of(resources: list[Resource], *types: str) -> list[Resource]:
-    return [each for each in resources if each.type in types]
+def _of_type(resources: list[Resource], *types: str) -> list[Resource]:
+    return [resource for resource in resources if resource.type in types]
 
 
-def _objects(parts: list[Resource]) -> dict[str, Any]:
-    """The topics and ACLs among the parts of a cluster."""
+def _topics_and_acls(parts: list[Resource]) -> dict[str, Any]:
+    """Return the topics and ACLs among the parts of a cluster."""
     topics = (
         _kafka.topic(
-            each,
-            each.value("topic_name"),
-            each.value("partitions_count"),
-            known(3, each.anchor),
-            each.value("config"),
+            topic,
+            topic.value("topic_name"),
+            topic.value("partitions_count"),
+            known(3, topic.anchor),
+            topic.value("config"),
         )
-        for each in _of(parts, "confluent_kafka_topic")
+        for topic in _of_type(parts, "confluent_kafka_topic")
     )
-    acls = (_kafka.acl(each, *map(each.value, _ACL)) for each in _of(parts, "confluent_kafka_acl"))
+    acls = (
+        _kafka.acl(acl, *map(acl.value, _ACL)) for acl in _of_type(parts, "confluent_kafka_acl")
+    )
     return {
         "declared_topics": tuple(topics),
         "acls": tuple(acls),
@@ -152,31 +154,31 @@ def _objects(parts: list[Resource]) -> dict[str, Any]:
 
 
 def _credentials(stack: Stack, parts: list[Resource]) -> tuple[Credential, ...]:
-    """API keys, and credentials in topics and ACLs themselves."""
-    keys = {each.address: each for each in stack.of_type("confluent_api_key")}
+    """Return the API keys and the inline credentials of topics and ACLs."""
+    keys = {api_key.address: api_key for api_key in stack.of_type("confluent_api_key")}
     credentials = [
         Credential(
-            str(text(each.value("display_name")).or_else(each.address)),
-            each.anchor,
+            str(text(api_key.value("display_name")).or_else(api_key.address)),
+            api_key.anchor,
             kind="api-key",
-            owner_kind=_owner_kind(each),
-            owner=name(each.value("owner", "id")),
+            owner_kind=_owner_kind(api_key),
+            owner=name(api_key.value("owner", "id")),
         )
-        for each in _of(parts, "confluent_api_key")
+        for api_key in _of_type(parts, "confluent_api_key")
     ]
-    for each in _of(parts, "confluent_kafka_topic", "confluent_kafka_acl"):
-        for block in each.blocks("credentials"):
+    for part in _of_type(parts, "confluent_kafka_topic", "confluent_kafka_acl"):
+        for block in part.blocks("credentials"):
             if block.is_known:
                 secret, label = (block.data.get(key, absent()) for key in ("secret", "key"))
                 key = keys.get(name(label).or_else(""))
                 credentials.append(
                     Credential(
-                        f"credentials of {each.address}",
-                        (secret.origins or block.origins or (each.anchor,))[0],
+                        f"credentials of {part.address}",
+                        (secret.origins or block.origins or (part.anchor,))[0],
                         kind="inline",
                         label=name(label),
                         scope=_scope(key) if key else None,
-                        target=_address(each.value("kafka_cluster", "id")).at((each.anchor,)),
+                        target=_address(part.value("kafka_cluster", "id")).at((part.anchor,)),
                         secret=text(secret).as_secret(),
                     )
                 )
@@ -195,7 +197,7 @@ def _address(value: Value[Any]) -> Value[str]:
 
 
 def _owner_kind(key: Resource) -> Value[str]:
-    """ "ServiceAccount" or "User", from the owner's kind or from its reference."""
+    """Return "ServiceAccount" or "User", from the owner's kind or reference."""
     owner, kind = key.value("owner", "id"), key.value("owner", "kind")
     reference = owner if kind.is_absent else kind
     if reference.is_known and isinstance(reference.data, Reference):
@@ -207,20 +209,20 @@ def _owner_kind(key: Resource) -> Value[str]:
 def _grants(parts: list[Resource]) -> tuple[Grant, ...]:
     return tuple(
         Grant(
-            each.address,
-            each.anchor,
+            binding.address,
+            binding.anchor,
             kind="role-binding",
-            principals=_listed(each.value("principal")),
-            actions=_listed(text(each.value("role_name"))),
-            resources=_listed(each.value("crn_pattern")),
-            has_condition=known(False, each.anchor),
+            principals=_listed(binding.value("principal")),
+            actions=_listed(text(binding.value("role_name"))),
+            resources=_listed(binding.value("crn_pattern")),
+            has_condition=known(False, binding.anchor),
         )
-        for each in _of(parts, "confluent_role_binding")
+        for binding in _of_type(parts, "confluent_role_binding")
     )
 
 
 def _listed(value: Value[Any]) -> Value[tuple[str, ...]]:
-    """A text alone in a list; one that holds the address of a resource is known."""
+    """Wrap a string in a tuple, treating text with resource placeholders as known."""
     if value.is_unknown and isinstance(value.data, str):
         return known((str(value.data),), *value.origins)
     return name(value).map(lambda shown: (shown,))

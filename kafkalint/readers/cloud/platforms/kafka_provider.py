@@ -28,7 +28,7 @@ _OWNER = ("acl_principal", "acl_permission_type", "acl_operation")
 
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
-    """The cluster to which the provider connects."""
+    """Return the cluster to which the provider connects."""
     return _kafka.with_logins(stack, "kafka", "kafka", _clusters(stack))
 
 
@@ -37,14 +37,16 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
     if resources:
         topics = stack.of_type("kafka_topic")
         is_confluents = any(
-            ".confluent.cloud" in (text(each).or_else("") or "") for each in _addresses(stack)
+            ".confluent.cloud" in (text(address).or_else("") or "") for address in _addresses(stack)
         )
         named = _kafka.elsewhere(stack, "the cluster of these topics and ACLs", "kafka", resources)
         yield Cluster(
             **{**named, "unknown_nodes_reason": "the brokers are described elsewhere"},
             platform=_CONFLUENT if is_confluents else "kafka",
             managed=Managed(_CONFLUENT) if is_confluents else None,
-            declared_topics=tuple(_kafka.topic(each, *map(each.value, _TOPIC)) for each in topics),
+            declared_topics=tuple(
+                _kafka.topic(topic, *map(topic.value, _TOPIC)) for topic in topics
+            ),
             related_services=(
                 *map(_user, stack.of_type("kafka_user_scram_credential")),
                 *map(_connector, stack.of_type(*_CONNECTORS)),
@@ -56,34 +58,38 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
 
 
 def with_their_topics(stack: Stack, clusters: Sequence[Cluster]) -> list[Cluster]:
-    """The clusters of one stack; its only one has the topics and ACLs that the provider makes.
+    """Merge the Kafka provider's topics and ACLs into the stack's only cluster.
 
-    Where the provider is configured with other addresses, they stay apart.
+    They stay separate if the provider has explicit bootstrap addresses.
     """
-    objects = [each for each in clusters if each.platform == "kafka" and not each.nodes]
-    others = [each for each in clusters if each not in objects]
+    objects = [cluster for cluster in clusters if cluster.platform == "kafka" and not cluster.nodes]
+    others = [cluster for cluster in clusters if cluster not in objects]
     if len(objects) != 1 or len(others) != 1 or others[0].declared_topics:
         return [*clusters]
-    if any(text(each).is_known for each in _addresses(stack)):
+    if any(text(address).is_known for address in _addresses(stack)):
         return [*clusters]
-    [cluster], [made] = others, objects
+    [cluster], [provided] = others, objects
     return [
         replace(
             cluster,
-            declared_topics=made.declared_topics,
-            quotas=made.quotas,
-            acls=(*cluster.acls, *made.acls),
-            unknown_acls_reason=cluster.unknown_acls_reason or made.unknown_acls_reason,
-            related_services=(*cluster.related_services, *made.related_services),
-            files=tuple(dict.fromkeys((*cluster.files, *made.files))),
+            declared_topics=provided.declared_topics,
+            quotas=provided.quotas,
+            acls=(*cluster.acls, *provided.acls),
+            unknown_acls_reason=cluster.unknown_acls_reason or provided.unknown_acls_reason,
+            related_services=(*cluster.related_services, *provided.related_services),
+            files=tuple(dict.fromkeys((*cluster.files, *provided.files))),
         )
     ]
 
 
 def _addresses(stack: Stack) -> list[Value[Any]]:
-    """The brokers that the provider connects to."""
+    """Return the brokers that the provider connects to."""
     providers = stack.of_type("provider.kafka")
-    return [each for one in providers for each in items(one.value("bootstrap_servers")) or ()]
+    return [
+        address
+        for provider in providers
+        for address in items(provider.value("bootstrap_servers")) or ()
+    ]
 
 
 def _acl(resource: Resource) -> Acl:
@@ -94,14 +100,14 @@ def _acl(resource: Resource) -> Acl:
 
 
 def _connector(resource: Resource) -> RelatedService:
-    """A connector or the workers that run it, with the topics that it names."""
+    """Convert a connector or worker configuration to a service with its topic settings."""
     written = read_settings(resource.value(_CONNECTORS[resource.type]), "its settings").settings
     topics = {key: value for key, value in written.items() if key.endswith(".topic")}
     return RelatedService(resource.address, resource.anchor, settings=topics)
 
 
 def _quotas(resource: Resource) -> Iterator[tuple[str, Value[float]]]:
-    """The bytes a second that clients may write and read."""
+    """Yield the producer and consumer quotas, in bytes per second."""
     kind, name = (text(resource.value(f"entity_{part}")).or_else("") for part in ("type", "name"))
     limits = read_settings(resource.value("config"), "its limits").settings
     for key in ("producer_byte_rate", "consumer_byte_rate"):

@@ -34,29 +34,31 @@ _SPOT_VALUES = {
     "on_demand_percentage_above_base_capacity": "0",
 }
 _SPOT_ARGUMENTS = ("spot_price", "spot_type")
-_KEPT = "delete_on_termination"
+_DELETE_ON_TERMINATION = "delete_on_termination"
 _DISKS = ("ebs_block_device", "block_device_mappings")
-"""Those of an instance, and those of a launch template or of CloudFormation."""
+"""The disk blocks of an instance, and of a launch template or CloudFormation."""
 _SIZES = ("volume_size", "size", "disk_size_gb")
-_PLACES = ("availability_zone", "zone", "subnet_id")
+_ZONE_ARGUMENTS = ("availability_zone", "zone", "subnet_id")
 
 
 def clusters(stack: Stack) -> Iterable[Cluster]:
     """Yield one cluster for the machines and firewalls that are named after Kafka."""
     if next(stack.of_type("aws_msk_cluster", "aws_msk_serverless_cluster"), None):
         return
-    own = [each for each in stack.of_type(*TYPES) if _is_brokers(each)]
-    own += _scaling(stack, own) or _pools_of_release(stack, own)
+    broker_resources = [resource for resource in stack.of_type(*TYPES) if _is_brokers(resource)]
+    broker_resources += _scaling(stack, broker_resources) or _pools_of_release(
+        stack, broker_resources
+    )
     machines = tuple(
         Machine(resource.address, resource.anchor, role="host", **properties)
-        for resource in own
-        if (properties := _properties(resource, own))
+        for resource in broker_resources
+        if (properties := _properties(resource, broker_resources))
     )
-    groups = [each for each in own if each.type == _GROUP]
-    firewalls = [each for each in own if each.type in _firewalls.TYPES]
+    groups = [resource for resource in broker_resources if resource.type == _GROUP]
+    firewalls = [resource for resource in broker_resources if resource.type in _firewalls.TYPES]
     ingress = (*network.of_groups(stack, groups, known(True)), *_firewalls.ingress(firewalls))
     if machines or ingress:
-        named = _kafka.elsewhere(stack, "the machines of Kafka", "machines", own)
+        named = _kafka.elsewhere(stack, "the machines of Kafka", "machines", broker_resources)
         yield Cluster(
             **{**named, "unknown_nodes_reason": UNSEEN_BROKERS},
             related_services=machines,
@@ -65,28 +67,34 @@ def clusters(stack: Stack) -> Iterable[Cluster]:
 
 
 def _is_brokers(machine: Resource) -> bool:
-    """Whether the machine is called after Kafka, and not after one of its clients."""
+    """Return whether the resource's name indicates Kafka brokers rather than clients."""
     keys = ("name", "name_prefix", "node_group_name")
     written = (text(machine.value(key)).or_else("") for key in keys)
     names = (machine.address.rpartition(".")[2].partition("[")[0], *written)
     return any(_BROKERS.fullmatch(str(name).rstrip("-_")) for name in names)
 
 
-def _scaling(stack: Stack, own: Iterable[Resource]) -> list[Resource]:
-    """What adds and ends machines with the load."""
+def _scaling(stack: Stack, broker_resources: Iterable[Resource]) -> list[Resource]:
+    """Return the scaling policies and schedules of the brokers' Auto Scaling groups."""
     return [
-        each
-        for each in stack.of_type(*_SCALING)
-        if any(refers_to(each.value("autoscaling_group_name"), group) for group in own)
+        policy
+        for policy in stack.of_type(*_SCALING)
+        if any(
+            refers_to(policy.value("autoscaling_group_name"), group) for group in broker_resources
+        )
     ]
 
 
-def _pools_of_release(stack: Stack, own: Iterable[Resource]) -> list[Resource]:
-    """The machines of a Kubernetes cluster with a chart of Kafka, where it has no others."""
+def _pools_of_release(stack: Stack, broker_resources: Iterable[Resource]) -> list[Resource]:
+    """Return the node pools of a Kafka Helm release if none is dedicated and all have risks."""
     pools = list(stack.of_type(*_POOLS))
     has_kafka = any(_is_brokers(release) for release in stack.of_type("helm_release"))
     is_alike = all(_properties(pool, pools).keys() - {"burstable_type"} for pool in pools)
-    return pools if has_kafka and is_alike and not _POOLS & {each.type for each in own} else []
+    return (
+        pools
+        if has_kafka and is_alike and not _POOLS & {resource.type for resource in broker_resources}
+        else []
+    )
 
 
 def _properties(machine: Resource, others: Iterable[Resource]) -> dict[str, Any]:
@@ -119,7 +127,7 @@ def _arguments(machine: Resource) -> Iterator[tuple[str, Value[str], int]]:
             size = next(sizes, 0) or 0
             for key, argument in held.data.items():
                 texts = map(text, items(argument) or ())
-                yield from ((key, each, size) for each in texts if each.is_known and each.data)
+                yield from ((key, value, size) for value in texts if value.is_known and value.data)
 
 
 def _derived_properties(
@@ -129,17 +137,17 @@ def _derived_properties(
         if deleted := _is_deleted(machine, disk):
             yield "deletes_data_disk", deleted
     image, ignored = machine.value("ami"), machine.ignored_changes or ""
-    is_left = machine.type != "aws_instance" or "ami" in ignored or "all" in ignored
-    if image.is_unknown and "data.aws_ami." in image.reason and not is_left:
+    is_ignored = machine.type != "aws_instance" or "ami" in ignored or "all" in ignored
+    if image.is_unknown and "data.aws_ami." in image.reason and not is_ignored:
         yield "follows_latest_image", known(True, *image.origins)
-    zones = [_zone(each) for each in others if each.type == machine.type]
+    zones = [_zone(other) for other in others if other.type == machine.type]
     if len(zones) > 2 and all(zone.is_known and zone.data == zones[0].data for zone in zones):
         yield "common_zone", zones[0]
 
 
 def _zone(machine: Resource) -> Value[str]:
-    """The zone of a machine, or its subnet; absent where neither is written."""
-    places = (name(machine.value(key)) for key in _PLACES)
+    """Return the zone of a machine, or its subnet; absent where neither is written."""
+    places = (name(machine.value(key)) for key in _ZONE_ARGUMENTS)
     return next((place for place in places if not place.is_absent), absent())
 
 
@@ -153,7 +161,7 @@ def _is_deleted(machine: Resource, disk: Value[dict[str, Value[Any]]]) -> Value[
     if inner is not None:
         held = inner.data[0] if inner.is_known and inner.data else None
         block = held.data if held is not None and held.is_known else {}
-    written = block.get(_KEPT)
+    written = block.get(_DELETE_ON_TERMINATION)
     is_of_instance = machine.type == "aws_instance" and inner is None
     if written is None and is_of_instance and disk.is_known:
         reason = "Terraform defaults to delete_on_termination=true"

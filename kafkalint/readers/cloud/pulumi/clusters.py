@@ -1,4 +1,4 @@
-"""From programs, previews and stacks to clusters."""
+"""Conversion of Pulumi programs, previews and exported stacks to clusters."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _PROGRAMS = (".ts", ".js", ".mjs", ".py", ".go", ".cs", ".fs", ".java")
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that the files describe, and what could not be read of them."""
+    """Load clusters from Pulumi files, with notices for unreadable input."""
     reading = Reading()
     for stack in read_stacks(files, workspace, reading.notices):
         described = platforms.clusters(stack)
@@ -40,21 +40,21 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def read_stacks(
     files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
 ) -> Iterator[Stack]:
-    """The resources of every program, preview and stack."""
+    """Yield a stack for each YAML program, preview and export, appending to `notices`."""
     described: set[str] = set()
     languages: list[tuple[str, Text]] = []
     for file in files:
         stack = None
         try:
             if file.text.content.lstrip("\ufeff \t\r\n").startswith("{"):
-                stack = _of_stack(file.text)
+                stack = _load_export(file.text)
                 described.add(posixpath.dirname(file.path))
             elif is_project(file.path):
                 root = _root(file.text)
                 runtime = _runtime(root)
                 if not runtime:
-                    stack = _of_program(file.text, root, workspace)
-                elif _speaks_of_kafka(file.text, workspace):
+                    stack = _load_program(file.text, root, workspace)
+                elif _project_mentions_kafka(file.text, workspace):
                     languages.append((runtime, file.text))
         except InputError as problem:
             notices.append(Notice("unreadable", file.path, problem.line, problem.message))
@@ -65,8 +65,8 @@ def read_stacks(
             notices.append(Notice("skipped", text.path, 1, PROGRAM.format(runtime)))
 
 
-def _speaks_of_kafka(project: Text, workspace: Workspace) -> bool:
-    """Whether the project or a program beside it names Kafka or a service that is one."""
+def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:
+    """Return whether the project or an adjacent program mentions Kafka or a Kafka service."""
     if speaks_of_kafka(project.content.encode()):
         return True
     for path in workspace.list(posixpath.dirname(project.path)):
@@ -80,7 +80,7 @@ def _speaks_of_kafka(project: Text, workspace: Workspace) -> bool:
     return False
 
 
-def _of_stack(text: Text) -> Stack | None:
+def _load_export(text: Text) -> Stack | None:
     states = exported_stacks.read(text)
     if not states:
         return None
@@ -98,12 +98,12 @@ def _root(text: Text) -> Mapping | None:
 
 
 def _runtime(project: Mapping | None) -> str:
-    """The language of a project's program, "" for YAML."""
+    """Return the language of a project's program, "" for YAML."""
     name = project and (project.word("runtime") or project.word("runtime", "name"))
     return name if name and name != "yaml" else ""
 
 
-def _of_program(text: Text, root: Mapping | None, workspace: Workspace) -> Stack | None:
+def _load_program(text: Text, root: Mapping | None, workspace: Workspace) -> Stack | None:
     if root is None:
         return None
     program = Program(text.path, root)

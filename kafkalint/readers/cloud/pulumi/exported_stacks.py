@@ -1,7 +1,7 @@
 """Previews (`pulumi preview --json`) and exported stacks (`pulumi stack export`).
 
-A resource has its inputs, in Pulumi's names, and once it is deployed its outputs: what the cloud
-made of them. Secrets and what is not known yet are marked by values that stand for nothing else.
+A resource has inputs and, once deployed, outputs. Sentinels mark secrets and unknown
+values.
 """
 
 from __future__ import annotations
@@ -19,10 +19,12 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9"
-"""What Pulumi writes for a value that only a deployment has (sdk/go/common/resource/plugin)."""
+"""Pulumi's sentinel for a value unknown until deployment (sdk/go/common/resource/plugin)."""
 SIGNATURE = "4dabf18193072939515e22adb298388d"
 """The key of objects that stand for a secret, an asset or an archive."""
-_GONE = frozenset({"delete", "delete-replaced", "discard-replaced", "remove-pending-replace"})
+_DELETE_OPERATIONS = frozenset(
+    {"delete", "delete-replaced", "discard-replaced", "remove-pending-replace"}
+)
 _REFERENCED_TYPES = {
     "arn": ("aws_msk_configuration",),
     "client_subnets": ("aws_subnet",),
@@ -35,7 +37,7 @@ _REFERENCED_TYPES = {
     "security_groups": ("aws_security_group",),
     "subnet_ids": ("aws_subnet",),
 }
-"""What an argument names. A stack says of a property alone what all in it depends on."""
+"""The types that an argument can refer to; Pulumi lists dependencies per top-level property."""
 
 
 class State(NamedTuple):
@@ -48,13 +50,18 @@ class State(NamedTuple):
 
     @property
     def name(self) -> str:
+        """The resource name, which is the last part of the URN."""
         return self.urn.rpartition("::")[2]
 
 
 def read(text: Text) -> list[State]:
-    """The resources of a preview or an exported stack. Raises SyntaxProblem."""
+    """Return the resources of a preview or an exported stack. Raises SyntaxProblem."""
     top = load(text)
-    steps = (each for each in listed(inside(top, "steps")) if str(inside(each, "op")) not in _GONE)
+    steps = (
+        step
+        for step in listed(inside(top, "steps"))
+        if str(inside(step, "op")) not in _DELETE_OPERATIONS
+    )
     described: list[tuple[Any, tuple[str, ...]]] = [
         (inside(step, "newState"), ("inputs",))
         for step in steps  # outputs are guesses
@@ -68,7 +75,7 @@ def read(text: Text) -> list[State]:
         and not (data.get("delete") or data.get("external"))
         and terraform_type(str(data.get("type", "")))
     ]
-    texts = iter(parts(text, [each for _, held in wanted for each in held]))
+    texts = iter(parts(text, [part for _, held in wanted for part in held]))
     return [
         State(
             str(data.get("urn", "")),
@@ -81,7 +88,7 @@ def read(text: Text) -> list[State]:
 
 
 def resource(state: State, others: dict[str, State]) -> Resource:
-    """The resource in Terraform's names."""
+    """Convert a Pulumi resource state to a resource with Terraform argument names."""
     anchor = state.parts[0].origin(1, 1, 1, 2)._replace(logical=state.name)
     held: dict[str, Value[Any]] = {}
     for part in state.parts:
@@ -117,7 +124,7 @@ def _members(node: Node, state: State, others: dict[str, State]) -> dict[str, Va
 
 
 def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
-    """What stands at `origin`, and may come of some of the `sources`."""
+    """Convert a JSON node to a Value, resolving unknowns to references to `sources`."""
     name = origin.logical.rpartition(".")[2]
     kinds = _REFERENCED_TYPES.get(snake(name))
     sources = [source for source in sources if kinds is None or source.type in kinds]
@@ -133,7 +140,7 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
             for index, item in enumerate(node.items)
         ]
         unresolved = [index for index, item in enumerate(items) if item.is_unknown]
-        if len(unresolved) == len(sources):  # each comes of one resource, in some order
+        if len(unresolved) == len(sources):  # one resource per item, in any order
             for index, source in zip(unresolved, sources, strict=True):
                 if not items[index].sensitive:
                     items[index] = Value(Reference(source.name, "id"), items[index].origins)

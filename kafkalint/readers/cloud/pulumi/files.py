@@ -1,4 +1,4 @@
-"""Which files may be Pulumi's and matter here, by name and bytes alone."""
+"""Cheap detection of Pulumi files by name and content."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ from kafkalint.core.regex import regex
 
 _PROJECT = regex(r"(?:^|/)Pulumi(?:\.[\w-]+)?\.ya?ml$")
 _STATE_MARKS = (b'"urn:pulumi:', b'"pulumi:pulumi:Stack"')
-_OURS = (b"kafka", b"msk", b"confluent", b"eventhub")
+_KAFKA_MARKERS = (b"kafka", b"msk", b"confluent", b"eventhub")
 
 
 def may_be_pulumi(path: str, content: bytes) -> bool:
-    """Whether it is a project, a stack's configuration, or JSON of Pulumi's that names Kafka.
+    """Return whether a file is a Pulumi project, stack configuration or Kafka-related export.
 
-    The first two are claimed by their names: the program beside them may be what names Kafka.
+    The first two match by name alone, since only the adjacent program may mention Kafka.
     """
     if _PROJECT.search(path) is not None:
         return True
@@ -23,11 +23,11 @@ def may_be_pulumi(path: str, content: bytes) -> bool:
 
 
 def speaks_of_kafka(content: bytes) -> bool:
-    """Whether anything in it sounds like Kafka or a service that is one."""
+    """Return whether the content mentions Kafka or a managed Kafka service."""
     lower = content.lower()
-    return any(word in lower for word in _OURS)
+    return any(word in lower for word in _KAFKA_MARKERS)
 
 
 def is_project(path: str) -> bool:
-    """Whether it is a project's file, and not that of one of its stacks."""
+    """Return whether the path is a Pulumi project file rather than a stack configuration."""
     return path.rpartition("/")[2] in ("Pulumi.yaml", "Pulumi.yml")

@@ -1,7 +1,7 @@
-"""Programs in YAML: their variables and resources, and what expressions stand for.
+"""Evaluation of Pulumi YAML programs.
 
-Functions (`fn::…`) and the configuration of stacks stay unknown; `pulumi preview --json` has what
-becomes of them. https://www.pulumi.com/docs/iac/languages-sdks/yaml/yaml-language-reference/
+Functions (`fn::…`) and stack configuration stay unknown; `pulumi preview --json` resolves
+them. See https://www.pulumi.com/docs/iac/languages-sdks/yaml/yaml-language-reference/.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ _GUARDS = {"protect": "protect", "retainOnDelete": "retain"}
 
 
 class Program:
-    """One project; `secrets` are the texts that its resources have got from `fn::secret`."""
+    """A Pulumi YAML program; `secrets` collects the strings passed to `fn::secret`."""
 
     def __init__(self, path: str, root: Mapping) -> None:
         self.path = path
@@ -39,7 +39,7 @@ class Program:
         self._steps = 0
 
     def resources(self) -> Iterator[Resource]:
-        """The resources that it declares, in Terraform's names. Raises LimitExceeded."""
+        """Yield the declared resources with Terraform argument names. Raises LimitExceeded."""
         for entry in self.declared:
             body = entry.value if isinstance(entry.value, Mapping) else Mapping("", entry.span)
             name = entry.key.text
@@ -71,7 +71,7 @@ class Program:
                     yield _GUARDS[entry.key.text], known(value.data is True, *value.origins)
 
     def evaluate(self, node: Node, *origins: Origin, depth: int = 0) -> Value[Any]:
-        """What a piece of the program at `origins` stands for. Raises LimitExceeded."""
+        """Evaluate a YAML node located at `origins`. Raises LimitExceeded."""
         self._steps += 1
         if self._steps > MAX_STEPS:
             message = f"its expressions and aliases expand to more than {MAX_STEPS:,} values"
@@ -119,7 +119,7 @@ class Program:
         return Value(written(node, data, logical), origins, sensitive=secret)
 
     def named(self, expression: str, origin: Origin) -> Value[Any]:
-        """What `${expression}` stands for: a resource's output, a variable, a setting."""
+        """Resolve `${expression}` to a resource output, variable or configuration value."""
         steps = [match.groups() for match in _STEP.finditer(expression)]
         first, *rest = [name or key or int(index) for name, index, key in steps] or [0]
         if not isinstance(first, str):

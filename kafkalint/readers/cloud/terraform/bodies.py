@@ -1,4 +1,4 @@
-"""The body of a block to arguments: attributes, nested blocks, `dynamic` ones written out."""
+"""Evaluation of block bodies: attributes, nested blocks and `dynamic` blocks."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ META = frozenset(
     count for_each provider providers depends_on lifecycle provisioner connection timeouts
     """.split()
 )
-"""What Terraform itself takes from a block."""
+"""Meta-arguments, which Terraform itself handles."""
 
 
 def arguments(body: Body, scope: Scope) -> dict[str, Value[Any]]:
-    """Everything that a resource is given."""
+    """Evaluate all arguments of a block except the meta-arguments."""
     return {name: argument(name, body, scope) for name in names(body) if name not in META}
 
 
 def names(body: Body) -> dict[str, None]:
-    """The names of all arguments, blocks and dynamic blocks among them, in order."""
+    """Return the names of all arguments, blocks and dynamic blocks among them, in order."""
     return dict.fromkeys([*body.attributes, *map(_name, body.blocks)])
 
 
@@ -36,7 +36,7 @@ def _name(block: Block) -> str:
 
 
 def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
-    """One argument, an attribute or all blocks of that name. Raises BudgetExceeded."""
+    """Evaluate the attribute or all blocks with a given name. Raises BudgetExceeded."""
     attribute = body.attributes.get(name)
     if attribute is not None:
         value = _spliced(attribute.value, evaluate_or_unknown(attribute.value, scope))
@@ -46,7 +46,9 @@ def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
     undecided: list[Value[Any]] = []
     for block in declared:
         try:
-            blocks += _written_out(block, scope) if block.type != name else [_block(block, scope)]
+            blocks += (
+                _expand_dynamic(block, scope) if block.type != name else [_block(block, scope)]
+            )
         except tf.NotKnown as stopped:
             undecided.append(used_at(stopped.value, block.origin))
         except tf.EvaluationError as failure:
@@ -57,7 +59,7 @@ def argument(name: str, body: Body, scope: Scope) -> Value[Any]:
 
 
 def _spliced(expression: tree.Expression, value: Value[Any]) -> Value[Any]:
-    """`["${aws_subnet.all.*.id}"]` is the list itself, as it was written before Terraform 0.12."""
+    """Flatten `["${aws_subnet.all.*.id}"]`, the list syntax before Terraform 0.12."""
     if not isinstance(expression, tree.List) or not isinstance(value.data, tuple):
         return value
     items: list[Value[Any]] = []
@@ -72,8 +74,8 @@ def _block(block: Block, scope: Scope) -> Value[Any]:
     return Value({name: argument(name, body, scope) for name in names(body)}, (block.origin,))
 
 
-def _written_out(block: Block, scope: Scope) -> Iterator[Value[Any]]:
-    """The blocks that a dynamic one makes. Raises NotKnown and EvaluationError."""
+def _expand_dynamic(block: Block, scope: Scope) -> Iterator[Value[Any]]:
+    """Yield the blocks that a `dynamic` block generates. Raises NotKnown and EvaluationError."""
     contents, for_each = block.body.of_type("content"), block.body.expression("for_each")
     if for_each is None or not contents:
         raise tf.EvaluationError("a dynamic block without for_each or content")

@@ -1,4 +1,4 @@
-"""All claimed files to root modules, and root modules to clusters."""
+"""Discovery of Terraform root modules and their conversion to clusters."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, telling_word
 
 RECURSION = 20_000
-"""Python's own calls for the deepest expression that the budgets allow."""
+"""The Python recursion limit needed for the deepest allowed expression."""
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters of every root module among `files`."""
+    """Return the clusters of every root module among `files`."""
     reading = Reading()
     understood: set[str] = set()
-    with _deep_calls():
+    with _raised_recursion_limit():
         for root, stack in read_stacks(files, workspace):
             if stack is None:
                 reading.notices.extend(root.notices)
@@ -56,39 +56,41 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 reading.notices.extend(unset_variables.notices(root))
             if not any(resource.type in module_resources.CLUSTERS for resource in stack.resources):
                 reading.notices.extend(root.left_out)
-            reading.consumed.update(_configurations(root, stack), _states(root, workspace))
+            reading.consumed.update(
+                _included_properties_files(root, stack), _states(root, workspace)
+            )
     others = (file for file in files if is_unit(file.path) and file.path not in understood)
     reading.notices.extend(terragrunt.notices(others))
     reading.notices[:] = dict.fromkeys(reading.notices)
     return reading
 
 
-def _configurations(root: RootModule, stack: Stack) -> set[str]:
-    """The files that brokers' properties were taken from, which are no brokers' own."""
+def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
+    """Return the files included in `server_properties`, which are not standalone broker files."""
     written = [held.value("server_properties").data for held in stack.resources]
     lines = [line for text in written if isinstance(text, Written) for line in text.lines]
     return {origin.path for origin in lines} & root.read.keys()
 
 
 def _states(root: RootModule, workspace: Workspace) -> set[str]:
-    """What was made of the root module before: what it says now counts."""
+    """Return the root module's state files, which its current configuration supersedes."""
     return {path for path in workspace.list(root.folder) if path.endswith(".tfstate")}
 
 
 def read_stacks(
     files: Sequence[SourceFile], workspace: Workspace
 ) -> Iterator[tuple[RootModule, Stack | None]]:
-    """Each root module with its resources, None where it takes too much to evaluate.
+    """Yield each root module with its stack, or with None if it exceeds the budget.
 
-    A module that a root calls in a file that cannot be read is read by itself.
+    A module that is called only from an unreadable file is evaluated as a root.
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
     folders = Folders(workspace)
-    of_terragrunt = [file for file in files if is_unit(file.path)]
+    unit_files = [file for file in files if is_unit(file.path)]
     units = [
         unit
-        for unit in terragrunt.units(of_terragrunt, workspace)
+        for unit in terragrunt.units(unit_files, workspace)
         if folders.leads_to_kafka(unit.module) or folders.leads_to_kafka(unit.folder)
     ]
     for unit in units:
@@ -96,9 +98,9 @@ def read_stacks(
         root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
         yield root, _build_stack(root)
     read = {path for unit in units for path in unit.files}
-    named = {n for file in of_terragrunt if file.path not in read for n in terragrunt.modules(file)}
+    named = {n for file in unit_files if file.path not in read for n in terragrunt.modules(file)}
     called = {unit.module for unit in units}
-    parts = _only_parts(units, named)
+    parts = _non_root_directories(units, named)
     files = [file for file in files if not is_unit(file.path)]
     waiting = [folder for folder in root_folders(files, folders) if folder not in parts]
     entered: set[str] = set()
@@ -117,10 +119,11 @@ def read_stacks(
         waiting = root_folders(left, folders)
 
 
-def _only_parts(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
-    """The folders that are no deployments beside these units: their own, and their modules.
+def _non_root_directories(units: Sequence[terragrunt.Unit], named: Collection[str]) -> set[str]:
+    """Return the unit and module directories that must not be evaluated as root modules.
 
-    A module may be one unless it lies among others, and no unit that is not understood `named` it.
+    A module is excluded if its path contains "modules" and it is not in `named`, the modules of
+    units that could not be evaluated.
     """
     shared = (unit.module for unit in units if "modules" in unit.module)
     modules = {folder for folder in shared if posixpath.basename(folder) not in named}
@@ -141,49 +144,49 @@ def _build_stack(root: RootModule) -> Stack | None:
 
 
 def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
-    """The folders that no other one calls, of those that speak of Kafka or call ones that do.
+    """Return the Kafka-related module directories that no other module calls.
 
-    A folder for production stays a root where only examples or tests call it.
+    A production directory remains a root if only examples or tests call it.
     """
     named = sorted({posixpath.dirname(file.path) for file in files})
     reached = {folder: folders.reached_from(folder) for folder in named}
     called: set[str] = set()
-    for folder in named:  # of folders that call each other in a circle the first one is the root
+    for folder in named:  # In a call cycle, the first directory is the root.
         if folder not in called:
             is_trial = telling_word(folder).lower() in DEVELOPMENT
             others = reached[folder] - {folder}
-            called |= {each for each in others if not (is_trial and _is_production(each))}
+            called |= {callee for callee in others if not (is_trial and _is_production(callee))}
     return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
 
 
 class Folders:
-    """Which folders call which, and what they speak of, by the bytes of their files alone."""
+    """The call graph of module directories, built by scanning files without parsing."""
 
     def __init__(self, workspace: Workspace) -> None:
         self.workspace = workspace
         self.seen: dict[str, tuple[bool, tuple[str, ...]]] = {}
 
     def leads_to_kafka(self, folder: str) -> bool:
-        """Whether a file of the module, or of one that it calls, speaks of Kafka."""
-        return any(self._look(each)[0] for each in self.reached_from(folder))
+        """Return whether the module or any module that it calls mentions Kafka."""
+        return any(self._scan(module)[0] for module in self.reached_from(folder))
 
     def reached_from(self, folder: str) -> set[str]:
-        """The folder and all that it calls, directly or not."""
+        """Return the directory and those of all modules that it calls transitively."""
         reached: set[str] = set()
         waiting = [folder]
         while waiting:
             here = waiting.pop()
             if here not in reached:
                 reached.add(here)
-                waiting += self._look(here)[1]
+                waiting += self._scan(here)[1]
         return reached
 
-    def _look(self, folder: str) -> tuple[bool, tuple[str, ...]]:
+    def _scan(self, folder: str) -> tuple[bool, tuple[str, ...]]:
         if folder not in self.seen:
             texts = list(self._texts(folder))
             content = b"\n".join(text.plain.encode("utf-8", "replace") for text in texts)
             named = local_calls(content)
-            called = tuple(module_calls.folder(folder, each) for each in named)
+            called = tuple(module_calls.folder(folder, source) for source in named)
             self.seen[folder] = (speaks_of_kafka(content), called)
         return self.seen[folder]
 
@@ -199,8 +202,8 @@ class Folders:
 
 
 @contextmanager
-def _deep_calls() -> Iterator[None]:
-    """Room for expressions that are nested as deeply as the budgets allow."""
+def _raised_recursion_limit() -> Iterator[None]:
+    """Temporarily raise the recursion limit for deeply nested expressions."""
     before = sys.getrecursionlimit()
     sys.setrecursionlimit(max(before, RECURSION))
     try:

@@ -19,7 +19,7 @@ _ANYWHERE = Span(1, 1, 1, 1)
 
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
-    """The clusters of the known charts among a stack's releases."""
+    """Yield the clusters of the known charts among a stack's releases."""
     for release in stack.of_type("helm_release"):
         from kafkalint.readers.kubernetes.helm import (
             bundled_charts,
@@ -49,7 +49,7 @@ def clusters(stack: Stack) -> Iterator[Cluster]:
 
 
 def _layers(release: Resource) -> Iterator[Mapping]:
-    """What sets values, later ones over earlier ones: the texts, then each `set`."""
+    """Yield the release's values in increasing precedence: `values`, then each `set`."""
     texts = release.value("values")
     for text in texts.data if isinstance(texts.data, tuple) else ():
         node = _document(text)
@@ -78,7 +78,7 @@ def _document(text: Value[Any]) -> Node | None:
 
 
 def _node(value: Value[Any], around: Origin) -> Node:
-    """An evaluated value as a part of a document; a placeholder where it is unknown."""
+    """Convert a Value to a YAML node, with placeholders for unknown parts."""
     place = value.origins[0] if value.origins else around
     span = place.span or _ANYWHERE
     if value.is_known and isinstance(value.data, dict):

@@ -1,4 +1,4 @@
-"""How many instances `count` and `for_each` make of a block, and what each of them is called."""
+"""Expansion of `count` and `for_each` into block instances."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ MAX_INSTANCES = 1_000
 
 
 class Instance(NamedTuple):
-    """One of them: the suffix of its address, its key, and the names that it brings."""
+    """A block instance: its address suffix, key, and `count` or `each` binding."""
 
     suffix: str  # "", "[0]", '["a"]', "[*]"
     key: str | int | None
@@ -23,9 +23,9 @@ class Instance(NamedTuple):
 
 
 class Expansion(NamedTuple):
-    """All instances of a block; `uncertain` says why it is not known which there are.
+    """The instances of a block.
 
-    Then there is one that stands for all of them.
+    If they are unknown, `uncertain` holds the reason and one instance represents them all.
     """
 
     kind: str  # "", "count", "for_each"
@@ -34,7 +34,7 @@ class Expansion(NamedTuple):
 
 
 def expand(body: Body, scope: Scope) -> Expansion:
-    """The instances of a block with this body. Raises BudgetExceeded."""
+    """Return the instances of a block with this body. Raises BudgetExceeded."""
     kind = next((name for name in ("count", "for_each") if name in body.attributes), "")
     if not kind:
         return Expansion("", (Instance("", None, {}),))

@@ -1,4 +1,4 @@
-"""A module as it is called once: its variables, locals, outputs, resources and modules."""
+"""Evaluation of one module instance: variables, locals, outputs, resources and calls."""
 
 from __future__ import annotations
 
@@ -29,21 +29,21 @@ _REFERRED_TO = {
     "aws_availability_zones": ("names", "zone_ids"),
     "aws_iam_policy_document": ("json",),
 }
-"""What is made of data sources although only a deployment has it."""
+"""Data source attributes that evaluate to references instead of unknown values."""
 
 
 class Argument(NamedTuple):
-    """What a call gives to a variable, evaluated where the call is written."""
+    """An argument of a module call, with the caller's scope."""
 
     attribute: Attribute
     scope: Scope
 
 
 class Module(Surroundings):
-    """A module under one address.
+    """A module instance.
 
-    `related` are the places of the calls that led here, the innermost first. Where it is
-    `published`, its own text is ours and never shown: what it says stands at the call.
+    `related` holds the origins of the calls that lead here, innermost first. The source of a
+    `published` module is never shown; its values are reported at the call.
     """
 
     def __init__(
@@ -79,10 +79,10 @@ class Module(Surroundings):
             root.notices.update(dict.fromkeys(configuration.notices))
         root.partial = root.partial or configuration.partial
 
-    # What expressions ask for.
+    # Name resolution for expressions.
 
     def name(self, root: str, name: str) -> Value[Any]:
-        """`root.name`, where `root` is no name of the expression's own."""
+        """Resolve `root.name`, where `root` is not bound by the expression itself."""
         if root in ("var", "local"):
             return self.variable(name) if root == "var" else self.local(name)
         if root == "module":
@@ -99,12 +99,12 @@ class Module(Surroundings):
         return self._instances(f"{root}.{name}", block, Module.declared)
 
     def data(self, type_: str, name: str) -> Value[Any]:
-        """`data.type_.name`"""
+        """Resolve the data source `data.<type_>.<name>`."""
         block = self.configuration.data.get((type_, name))
         return self._instances(f"data.{type_}.{name}", block, Module.declared)
 
     def attribute(self, reference: Reference, name: str) -> Value[Any]:
-        """`name` of what the address of a reference stands for."""
+        """Return an attribute of the referenced resource, data source or module."""
         target, wanted = (
             self.root.registry.get(reference.address),
             Reference(reference.address, name),
@@ -122,7 +122,9 @@ class Module(Surroundings):
             owner = target.scope.world
             assert isinstance(owner, Module)
             body, scope = target.block.body, target.scope
-            value = owner._once(reference.address, name, lambda: bodies.argument(name, body, scope))
+            value = owner._cached(
+                reference.address, name, lambda: bodies.argument(name, body, scope)
+            )
             if value.is_absent:
                 return Value((), value.origins)
             if not (value.is_known and value.data is None):
@@ -132,37 +134,41 @@ class Module(Surroundings):
         return tf.unknown_from(tf.known_later(wanted))
 
     def file(self, path: str) -> Text | None:
+        """Return the text of a file relative to the root module, or None."""
         return self.root.file(path)
 
     def files(self, folder: str) -> list[str] | None:
+        """Return the file names in a directory relative to the root module, or None."""
         return self.root.files_in(folder)
 
     def conceal(self, value: Value[Any]) -> None:
+        """Register the strings and map keys in `value` for redaction."""
         for held in inside(value):
             if isinstance(held.data, (str, dict)):
                 names = held.data if isinstance(held.data, dict) else (held.data,)
                 self.root.loader.workspace.concealed.update(names)
 
     def secrets_in(self, texts: Iterable[str]) -> list[str]:
+        """Return the registered secrets that occur in `texts`."""
         secrets = self.root.loader.workspace.concealed
         joined = "\n".join(texts) if secrets else ""
         return [secret for secret in secrets if is_distinct(secret) and secret in joined]
 
-    # Its values.
+    # Variables, locals and outputs.
 
     def variable(self, name: str) -> Value[Any]:
-        """The value that a variable has here."""
-        return self._once("var", name, lambda: self._variable(name))
+        """Return the value of an input variable."""
+        return self._cached("var", name, lambda: self._variable(name))
 
     def local(self, name: str) -> Value[Any]:
-        """A value that the module works out itself."""
-        return self._once("local", name, lambda: self._local(name))
+        """Return the value of a local."""
+        return self._cached("local", name, lambda: self._local(name))
 
     def output(self, name: str) -> Value[Any]:
-        """What the module gives to its caller."""
-        return self._once("output", name, lambda: self._output(name))
+        """Return the value of a module output."""
+        return self._cached("output", name, lambda: self._output(name))
 
-    def _once(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
+    def _cached(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
         key = (of, name)
         if key not in self._values:
             self._values[key] = tf.unknown_from(f"{of}.{name} refers to itself")
@@ -181,7 +187,7 @@ class Module(Surroundings):
             return self._missing(f"var.{name}")
         value = self._passed(name)
         if value is not None and value.is_known and value.data is None:
-            value = None if _says(block.body, "nullable", False) else value
+            value = None if _has_flag(block.body, "nullable", False) else value
         default = block.body.attributes.get("default")
         may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
         if value is None and default is not None and not may_be_set_by_unit:
@@ -200,7 +206,7 @@ class Module(Surroundings):
             value = stopped.value
         except tf.EvaluationError as failure:
             value = tf.unknown_from(f"var.{name}: {failure}", value)
-        return _hidden(value, block)
+        return _mark_sensitive(value, block)
 
     def _default(self, name: str, default: Attribute) -> Value[Any]:
         value = evaluate_or_unknown(default.value, self.scope)
@@ -215,7 +221,7 @@ class Module(Surroundings):
         )
 
     def _passed(self, name: str) -> Value[Any] | None:
-        """What the caller gives; for a root, the user and the files of variables."""
+        """Return the value from the module call, or for a root from the user or variable files."""
         if self.call_arguments is not None:
             argument = self.call_arguments.get(name)
             if argument is None:
@@ -243,11 +249,11 @@ class Module(Surroundings):
         value = evaluate_or_unknown(expression, self.scope)
         if self.published:
             return published_modules.conceal(value, self.published, self.shown_at)
-        return _hidden(value, block)
+        return _mark_sensitive(value, block)
 
     @property
     def shown_at(self) -> tuple[Origin, ...]:
-        """Where a published module is called by a module whose text may be shown."""
+        """The origin of the innermost module call in the user's own files."""
         return tuple(filter(published_modules.is_shown, self.related))[:1]
 
     def _place(self, piece: Block | Attribute) -> tuple[Origin, ...]:
@@ -264,19 +270,19 @@ class Module(Surroundings):
     # Resources, data sources and modules.
 
     def expansion(self, block: Block) -> Expansion | None:
-        """The instances of a block; None while they are being worked out."""
+        """Return the instances of a block, or None during a circular evaluation."""
         if block not in self._expansions:
             self._expansions[block] = None
             self._expansions[block] = expand(block.body, self.scope)
         return self._expansions[block]
 
     def address(self, block: Block) -> str:
-        """That of a block of the module, without the instance."""
+        """Return the full address of a block, without an instance key."""
         head = "" if block.type == "resource" else f"{block.type}."
         return f"{self.prefix}{head}{'.'.join(block.labels)}"
 
     def declared(self, block: Block) -> dict[str, DeclaredBlock]:
-        """The instances of a resource or data source by their addresses; each is registered."""
+        """Register and return the instances of a resource or data source, by address."""
         expansion = self.expansion(block)
         instances: dict[str, DeclaredBlock] = {}
         for instance in expansion.instances if expansion else ():
@@ -290,7 +296,7 @@ class Module(Surroundings):
     def _instances(
         self, shown: str, block: Block | None, register: Callable[[Module, Block], object]
     ) -> Value[Any]:
-        """What the name of a resource or module stands for: one, or a list or map of them."""
+        """Return a reference to a resource or module, or a list or map of its instances."""
         if block is None:
             return self._missing(shown)
         expansion = self.expansion(block)
@@ -298,22 +304,22 @@ class Module(Surroundings):
             return tf.unknown_from(f"{shown} refers to itself")
         register(self, block)
         address = self.address(block)
-        held = [Value(Reference(address + one.suffix)) for one in expansion.instances]
+        held = [Value(Reference(address + instance.suffix)) for instance in expansion.instances]
         if expansion.uncertain is not None or not expansion.kind:
             return held[0]
         if expansion.kind == "count":
             return Value(tuple(held))
-        keys = (str(one.key) for one in expansion.instances)
+        keys = (str(instance.key) for instance in expansion.instances)
         return Value(dict(zip(keys, held, strict=True)))
 
 
-def _says(body: Body, name: str, what: bool) -> bool:
+def _has_flag(body: Body, name: str, what: bool) -> bool:
     expression = body.expression(name)
     return isinstance(expression, Literal) and expression.value is what
 
 
-def _hidden(value: Value[Any], block: Block) -> Value[Any]:
-    """The value, a secret where Terraform never shows what the block declares, or keeps it."""
-    if _says(block.body, "sensitive", True) or _says(block.body, "ephemeral", True):
+def _mark_sensitive(value: Value[Any], block: Block) -> Value[Any]:
+    """Mark the value as secret if its block is `sensitive` or `ephemeral`."""
+    if _has_flag(block.body, "sensitive", True) or _has_flag(block.body, "ephemeral", True):
         return changed(value, Value.as_secret)
     return value

@@ -1,4 +1,4 @@
-"""Calls of modules: where a module comes from, and one of ours for each instance of its call."""
+"""Resolution of module sources and instantiation of module calls."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ if TYPE_CHECKING:
     from kafkalint.readers.cloud.terraform.module_files import Configuration
 
 MAX_DEPTH = 25
-_WATCHES = "AWS/Kafka"
+_MSK_NAMESPACE = "AWS/Kafka"
 META = frozenset({"source", "version", "providers", "count", "for_each", "depends_on"})
 
 
 def instances(module: Module, block: Block) -> list[Module]:
-    """The modules that a call makes, each registered under its address.
+    """Register and return the module instances of a call.
 
-    None for a module that cannot be looked into. Raises BudgetExceeded for too many.
+    Unreadable modules are omitted. Raises BudgetExceeded if there are too many modules.
     """
     from kafkalint.readers.cloud.terraform.module import Argument, Module
 
@@ -33,7 +33,7 @@ def instances(module: Module, block: Block) -> list[Module]:
     for instance in expansion.instances if expansion else ():
         here = module.address(block) + instance.suffix
         if here not in registry:
-            origin = _origin(module, block)
+            origin = _load_source(module, block)
             if isinstance(origin, UnreadableModule):
                 registry[here] = origin
                 continue
@@ -64,12 +64,12 @@ def instances(module: Module, block: Block) -> list[Module]:
 
 
 def _key(module: Module, block: Block) -> str:
-    """What `terraform init` calls a module."""
+    """Return the module's key in the manifest that `terraform init` writes."""
     return f"{module.key}.{block.labels[0]}" if module.key else block.labels[0]
 
 
 def declared(module: Module, block: Block) -> frozenset[str]:
-    """The types of resources in the module that a call names, as far as it is to be seen."""
+    """Return the resource types that a called local or bundled module declares."""
     named = source(block)
     if is_local(named):
         configuration = module.root.loader.load(folder(module.configuration.folder, named))
@@ -82,24 +82,24 @@ def declared(module: Module, block: Block) -> frozenset[str]:
 
 
 def source(block: Block) -> str:
-    """What a call names as its module; "" where that is no plain text."""
+    """Return the `source` of a module call, or "" if it is not a literal."""
     expression = block.body.expression("source")
     return str(expression.value) if isinstance(expression, Literal) else ""
 
 
 def folder(base: str, named: str) -> str:
-    """The folder of a local module, called from the folder `base`."""
+    """Resolve a local module source against the directory `base`."""
     path = posixpath.normpath(posixpath.join(base or ".", named))
     return "" if path == "." else path
 
 
 def is_local(named: str) -> bool:
-    """Whether the source of a module is a folder beside."""
+    """Return whether a module source is a relative path."""
     return named.startswith(("./", "../")) or named in (".", "..")
 
 
-def _origin(module: Module, block: Block) -> tuple[Configuration, str] | UnreadableModule:
-    """What is behind a call: the files of a folder, or what we know of a published module."""
+def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | UnreadableModule:
+    """Load a called module from a local directory, the download cache or a bundled model."""
     named = source(block)
     if is_local(named):
         where = folder(module.configuration.folder, named)
@@ -109,22 +109,22 @@ def _origin(module: Module, block: Block) -> tuple[Configuration, str] | Unreada
         if configuration.files:
             return configuration, module.published
         refusal = module.root.loader.workspace.refusal(where)
-        return _opaque(
+        return _unreadable(
             module, block, f"{where} is {refusal}" if refusal else f"no module in {where or '.'}"
         )
     fetched = module.root.fetched(_key(module, block))
     if fetched is not None:
         return fetched, published_modules.address(named)
     why = f"{named or 'its source'} is not installed: run `terraform init` to fetch it"
-    return published_modules.find(named) or _opaque(module, block, why)
+    return published_modules.find(named) or _unreadable(module, block, why)
 
 
-def _opaque(module: Module, block: Block, why: str) -> UnreadableModule:
-    """A module that is not there; it is reported where it may be a cluster."""
+def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
+    """Return an unreadable module, adding a notice if it may define a cluster."""
     words = " ".join([source(block), *block.body.attributes])
     may_be_cluster = "broker" in words or speaks_of_kafka(words.encode("utf-8", "replace"))
     inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
-    if not module.published and (may_be_cluster or _WATCHES in inputs):  # or what makes an alarm
+    if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
         module.root.partial = module.root.partial or why
         if may_be_cluster:
             message = f"module {block.labels[0]} is not evaluated: {why}"

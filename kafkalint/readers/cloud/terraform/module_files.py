@@ -1,4 +1,4 @@
-"""The files of one module put together: what it declares, and what is wrong with its files."""
+"""Loading and merging of the files of one Terraform module."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ Typed = dict[tuple[str, str], Block]
 
 
 class Configuration:
-    """What the files of one folder declare, by name; nothing of it is evaluated."""
+    """The unevaluated declarations of one module directory, by name."""
 
     def __init__(self, folder: str) -> None:
         self.folder = folder
@@ -50,7 +50,7 @@ class Configuration:
         self.partial = ""
 
     def declare(self, body: Body, is_override: bool) -> None:
-        """Take in what one file says."""
+        """Add the declarations of one file."""
         for block in body.blocks:
             labels = block.labels
             if block.type == "locals":
@@ -71,7 +71,7 @@ class Configuration:
 
 
 def load(folder: str, paths: Sequence[str], workspace: Workspace) -> Configuration:
-    """The module in `folder` that has some files; unreadable ones are reported and left out."""
+    """Load a module from `paths`, reporting and skipping unreadable files."""
     configuration = Configuration(folder)
     for path in sorted(configuration_files(paths), key=is_override):
         body = _read(path, workspace, configuration)
@@ -92,7 +92,7 @@ def load(folder: str, paths: Sequence[str], workspace: Workspace) -> Configurati
 
 
 def configuration_files(paths: Iterable[str]) -> list[str]:
-    """Those of `paths` that make up the module of their folder.
+    """Return the paths that are configuration files of a module.
 
     OpenTofu reads a.tofu in place of an a.tf beside it.
     """
@@ -102,15 +102,15 @@ def configuration_files(paths: Iterable[str]) -> list[str]:
 
 
 def variable_files(paths: Iterable[str]) -> list[str]:
-    """The files of variables that are read without being asked for, the last one wins."""
+    """Return the automatically loaded variable files, in increasing precedence."""
     held = {posixpath.basename(path): path for path in paths if is_variables(path)}
     return [held[name] for name in sorted(held, key=lambda name: (".auto." in name, name))]
 
 
 def read_variables(text: Text) -> Body:
-    """A file of variables. Raises SyntaxProblem and LimitExceeded.
+    """Parse a variable file. Raises SyntaxProblem and LimitExceeded.
 
-    In one in JSON every text is as it is written: "${a}" refers to nothing.
+    Strings in JSON files are literal: "${a}" is not interpolated.
     """
     if not text.path.endswith(".json"):
         return hcl.read(text)
@@ -118,8 +118,8 @@ def read_variables(text: Text) -> Body:
     if not isinstance(root, Mapping):
         raise SyntaxProblem("an object is expected here", path=text.path, line=1)
     return Body(
-        Attribute(lines, each.start, each.end, entry.key.text, each.value)
-        for entry, each in zip(root, _elements(root, lines), strict=True)
+        Attribute(lines, element.start, element.end, entry.key.text, element.value)
+        for entry, element in zip(root, _elements(root, lines), strict=True)
     )
 
 
@@ -134,7 +134,7 @@ def _expression(node: Node, lines: Lines) -> Expression:
 
 
 def _elements(node: Mapping, lines: Lines) -> list[Element]:
-    pairs = ((_expression(each.key, lines), _expression(each.value, lines)) for each in node)
+    pairs = ((_expression(entry.key, lines), _expression(entry.value, lines)) for entry in node)
     return [Element(lines, key.start, value.end, key, value) for key, value in pairs]
 
 
@@ -169,7 +169,7 @@ def _declare(table: dict[K, Block], key: K, block: Block, overrides: bool) -> No
 
 
 def _overridden(block: Block, by: Block) -> Block:
-    """The attributes of both, the later ones winning; its blocks replace all of their type."""
+    """Merge an override block: attributes replace by name, nested blocks by type."""
     replaced = {inner.type for inner in by.body.blocks}
     replaced |= {inner.labels[0] for inner in by.body.of_type("dynamic") if inner.labels}
     kept: Sequence[Block] = [

@@ -1,4 +1,4 @@
-"""From a root module to the resources that it makes."""
+"""Collection of the resources that a root module creates."""
 
 from __future__ import annotations
 
@@ -25,12 +25,12 @@ CLUSTERS = frozenset(
         "google_managed_kafka_cluster",
     }
 )
-"""What a cluster of Kafka's is made by, and by nothing else."""
+"""The resource types that create a Kafka cluster."""
 _POLICY = "aws_iam_policy_document"
 
 
 def build_stack(root: RootModule) -> Stack:
-    """All resources of a root module and of the modules that it calls. Raises BudgetExceeded."""
+    """Evaluate a root module and its child modules into a stack. Raises BudgetExceeded."""
     configuration = root.configuration
     top = Module(root, configuration)
     resources = tuple(_resources(top))
@@ -46,7 +46,7 @@ def build_stack(root: RootModule) -> Stack:
 
 
 def _resources(top: Module) -> Iterator[Resource]:
-    """Those of a module, and then those of the modules that it calls, and so on."""
+    """Yield the resources of a module and its descendants, breadth first."""
     waiting = [top]
     while waiting:
         module = waiting.pop(0)
@@ -55,15 +55,15 @@ def _resources(top: Module) -> Iterator[Resource]:
             for address, held in module.declared(block).items():
                 yield _resource(module, block, address, held.scope)
             if block.labels[0] in CLUSTERS:
-                _tell_of_none(module, block)
+                _report_disabled_cluster(module, block)
         yield from _providers(module)
         for _, block in sorted(module.configuration.calls.items()):
             waiting += module_calls.instances(module, block)
             if module_calls.declared(module, block) & CLUSTERS:
-                _tell_of_none(module, block)
+                _report_disabled_cluster(module, block)
 
 
-def _tell_of_none(module: Module, block: Block) -> None:
+def _report_disabled_cluster(module: Module, block: Block) -> None:
     """Report a cluster that would exist with other values, except a published module's own."""
     expansion = module.expansion(block)
     if module.published or expansion is None or expansion.instances:
@@ -85,7 +85,7 @@ def _tell_of_none(module: Module, block: Block) -> None:
 
 
 def _providers(module: Module) -> Iterator[Resource]:
-    """The login settings of the providers that know Kafka."""
+    """Yield the configurations of Kafka-related providers as resources."""
     for number, block in enumerate(module.configuration.providers):
         type_ = f"provider.{block.labels[0]}"
         if type_ in LOGINS:
@@ -126,11 +126,11 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
 def _ignored_changes(block: Block) -> str:
     bodies = [inner.body for inner in block.body.of_type("lifecycle")]
     ignored = [body.expression("ignore_changes") for body in bodies]
-    return " ".join(each.source for each in ignored if each is not None)
+    return " ".join(expression.source for expression in ignored if expression is not None)
 
 
 def _guards(module: Module, block: Block, scope: Scope) -> dict[str, Value[bool]]:
-    """`prevent_destroy`, where a lifecycle block or a unit of Terragrunt may say it."""
+    """Return `prevent_destroy` from the lifecycle block; unknown if Terragrunt may set it."""
     for inner in block.body.of_type("lifecycle"):
         attribute = inner.body.attributes.get("prevent_destroy")
         if attribute is not None:

@@ -1,7 +1,7 @@
-"""Modules that are published and that we know: what their arguments mean.
+"""Bundled models of well-known published Terraform modules.
 
-What our own text says of such a module is shown nowhere: a value that comes of it is a
-default of the module, and stands at the call.
+Their source is never shown. Values from it are module defaults, reported at the module
+call.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ FOLDER = "modules"
 FETCHED = ".terraform/modules"
 """Where `terraform init` puts the modules that it fetches, below the root's folder."""
 
-_OURS = "<"
+_BUNDLED_PREFIX = "<"
 _REPOSITORY = regex(
     r"(?:git::)?(?:https://|ssh://git@|git@)?github\.com[/:]([\w.-]+)/terraform-([a-z]+)-([\w.-]+?)"
     r"(?:\.git)?(//[\w./-]+)?(?:\?.*)?"
@@ -39,13 +39,13 @@ def _index() -> dict[str, str]:
 @cache
 def _load(name: str) -> Configuration:
     text = read_data("schemas", "data", FOLDER, name).decode()
-    configuration = Configuration(f"{_OURS}{name}>")
-    configuration.declare(hcl.read(Text(f"{_OURS}{name}>", text)), is_override=False)
+    configuration = Configuration(f"{_BUNDLED_PREFIX}{name}>")
+    configuration.declare(hcl.read(Text(f"{_BUNDLED_PREFIX}{name}>", text)), is_override=False)
     return configuration
 
 
 def address(source: str) -> str:
-    """The registry's address of a module, however its source is written."""
+    """Return the registry's address of a module, however its source is written."""
     repository = _REPOSITORY.fullmatch(source)
     if repository is not None:
         owner, provider, name, below = repository.groups()
@@ -55,14 +55,14 @@ def address(source: str) -> str:
 
 
 def find(source: str) -> tuple[Configuration, str] | None:
-    """What a module of that source makes of its arguments, and its name; None if not known."""
+    """Return the bundled model and registry address for a module source, or None."""
     named = address(source)
     file = _index().get(named)
     return (_load(file), named) if file is not None else None
 
 
 def conceal(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
-    """The value without places in our own text; what has no other is the module's default."""
+    """Drop origins inside a published module; values without others become defaults at `at`."""
     origins = tuple(origin for origin in value.origins if is_shown(origin))
     data = value.data
     if isinstance(data, dict):
@@ -81,5 +81,5 @@ def conceal(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
 
 
 def is_shown(origin: Origin) -> bool:
-    """A place in what the user wrote: not in our text, nor in what was fetched."""
-    return not origin.path.startswith(_OURS) and f"/{FETCHED}/" not in f"/{origin.path}"
+    """Return whether an origin is in the user's files, not in a bundled or downloaded module."""
+    return not origin.path.startswith(_BUNDLED_PREFIX) and f"/{FETCHED}/" not in f"/{origin.path}"

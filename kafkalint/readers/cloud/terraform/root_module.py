@@ -1,4 +1,4 @@
-"""One root module with all modules that it calls: what they share while they are evaluated."""
+"""Evaluation state shared by a root module and the modules that it calls."""
 
 from __future__ import annotations
 
@@ -28,27 +28,27 @@ CHOSEN_WORKSPACE = ".terraform/environment"
 
 
 class DeclaredBlock(NamedTuple):
-    """What an address stands for: a resource or data source, and the scope of its arguments."""
+    """A resource or data source block with the scope of its arguments."""
 
     block: Block
     scope: Scope
 
 
 class UnreadableModule(NamedTuple):
-    """A module that cannot be looked into, and why."""
+    """A module whose source is unavailable, with the reason."""
 
     why: str
 
 
 class ModuleLoader:
-    """Modules by folder, each read once."""
+    """A loader that caches module configurations by directory."""
 
     def __init__(self, workspace: Workspace) -> None:
         self.workspace = workspace
         self.loaded: dict[str, Configuration] = {}
 
     def load(self, folder: str) -> Configuration:
-        """The module in `folder`."""
+        """Return the module in `folder`."""
         if folder not in self.loaded:
             paths = self.workspace.list(folder)
             self.loaded[folder] = module_files.load(folder, paths, self.workspace)
@@ -56,10 +56,10 @@ class ModuleLoader:
 
 
 class RootModule:
-    """Everything that the modules of one root share.
+    """The state shared by all modules under one root.
 
-    `supplied` are the values that the user gave for its variables; Terragrunt may give others to a
-    module `in_units`, and what belongs to it may be in other units. `unit` deploys it.
+    `supplied` holds the user's variable values. If `in_units` is set, Terragrunt may supply
+    more values and other units may define related resources. `unit` is the deploying unit.
     """
 
     def __init__(
@@ -83,20 +83,20 @@ class RootModule:
         self.is_broken = False  # a file of some module could not be read
         self.read: dict[str, None] = {}
         self.notices: dict[Notice, None] = {}
-        self.left_out: dict[Notice, None] = {}  # clusters that the values here make none of
+        self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
         self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
 
     @cached_property
     def configuration(self) -> Configuration:
-        """What the root module declares."""
+        """The declarations of the root module."""
         workspace = self.loader.workspace
         if self.unit is None:
             return self.loader.load(self.folder)
         return module_files.load(self.folder, self.unit.working_files(workspace), workspace)
 
     def supplied_value(self, name: str) -> Value[Any] | None:
-        """The value that a variable has from outside the module; its file is part of all this."""
+        """Return a variable's externally supplied value and record its file as an input."""
         value = self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
         places = value.origins if value else ()
         offered = self.supplied.offered
@@ -104,7 +104,7 @@ class RootModule:
         return value
 
     def fetched(self, key: str) -> Configuration | None:
-        """A module that `terraform init` has fetched; None where it has not been run."""
+        """Return a module that `terraform init` has fetched; None where it has not been run."""
         folder = self._fetched.get(key)
         configuration = self.loader.load(folder) if folder else None
         return configuration if configuration is not None and configuration.files else None
@@ -121,29 +121,29 @@ class RootModule:
 
     @cached_property
     def _fetched(self) -> dict[str, str]:
-        """The folders of fetched modules, by the names that they are called by."""
+        """The directories of downloaded modules, by module key."""
         home = posixpath.join(self.folder, FETCHED)
         try:
             text = self.loader.workspace.read(posixpath.join(home, "modules.json"))
             listed = json.loads(text.content)["Modules"] if text else []
-            named = [(str(one["Key"]), str(one["Dir"])) for one in listed]
+            named = [(str(module["Key"]), str(module["Dir"])) for module in listed]
         except (InputError, ValueError, RecursionError, TypeError, KeyError):
             return {}
         folders = {key: posixpath.normpath(posixpath.join(self.folder, to)) for key, to in named}
         return {key: at for key, at in folders.items() if at.startswith(f"{home}/")}
 
     def path_from_here(self, folder: str) -> str:
-        """`path.module` of a module: its folder as seen from the root's."""
+        """Return `path.module`: a module's directory relative to the root module."""
         return posixpath.relpath(folder or ".", self.folder or ".")
 
     def resolve(self, path: str) -> str | None:
-        """A path as a configuration names it; None for one in a user's home folder."""
+        """Resolve a path against the root module; return None for `~` or an invalid path."""
         if path.startswith("~") or "\0" in path:
             return None
         return posixpath.normpath(posixpath.join(self.folder or ".", path))
 
     def file(self, path: str) -> Text | None:
-        """A file that a function names."""
+        """Return a file's text and record it as an input, or None if it is unreadable."""
         resolved = self.resolve(path)
         try:
             text = self.loader.workspace.read(resolved) if resolved is not None else None
@@ -154,7 +154,7 @@ class RootModule:
         return text
 
     def files_in(self, folder: str) -> list[str] | None:
-        """The names of the files in `folder`, None where it may not be read."""
+        """Return the names of the files in `folder`, None where it may not be read."""
         resolved = self.resolve(folder)
         if resolved is None or self.loader.workspace.refusal(resolved):
             return None

@@ -34,9 +34,9 @@ _ENDINGS = (".tfvars", ".tfvars.json")
 
 
 class SuppliedVariables(NamedTuple):
-    """What comes before a module's own files of variables, and what they come before.
+    """Variable values that override, or are fallbacks for, a module's variable files.
 
-    `offered` is what files set that Terraform does not load without being told to.
+    `offered` holds the values of files that Terraform does not load automatically.
     """
 
     overriding: Values
@@ -45,11 +45,13 @@ class SuppliedVariables(NamedTuple):
 
 
 def variables(workspace: Workspace) -> SuppliedVariables:
-    """The variables of --var-file: .tfvars, NAME=value, and TF_VAR_NAME=value, the weakest."""
+    """Load --var-file values; .tfvars overrides NAME=value, which overrides TF_VAR_NAME."""
     first: Values = {}
     last: Values = {}
     for name, text in workspace.variables().items():
-        value = _usable(name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False)
+        value = _without_secrets(
+            name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False
+        )
         if text == stand_in(name) and not is_sensitive(name):
             value = tf.unknown_from(f"the value of {name} may be a secret")
         if name.startswith(PREFIX):
@@ -57,22 +59,22 @@ def variables(workspace: Workspace) -> SuppliedVariables:
         else:
             first[name] = value
     for path in workspace.var_files():
-        for name, value in _of_file(path, workspace, is_named=True).items():
-            first[name] = _usable(name, value, workspace.is_withheld(path))
+        for name, value in _load_file(path, workspace, is_named=True).items():
+            first[name] = _without_secrets(name, value, workspace.is_withheld(path))
     return SuppliedVariables(first, last)
 
 
 def with_production(
     folder: str, workspace: Workspace, chosen: SuppliedVariables
 ) -> SuppliedVariables:
-    """Where no .tfvars is chosen, also those of the files that Terraform gets for production.
+    """Add the values of production .tfvars files, unless the user selected variable files.
 
-    Files for no environment may be given too, or each for a part of it.
+    Environment-neutral files provide fallback values.
     """
     if workspace.var_files():
         return chosen
     files = {
-        path: _of_file(path, workspace)
+        path: _load_file(path, workspace)
         for path in environment_files.alternatives(folder, workspace.list)
         if path.endswith(_ENDINGS) and not is_variables(path)
     }
@@ -82,14 +84,14 @@ def with_production(
 
 
 def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
-    """Also those of a unit of Terragrunt.
+    """Add the inputs and variable files of a Terragrunt unit.
 
-    It passes its inputs as TF_VAR_NAME, unless that is set: they are the weakest. A file for
-    production beside it may be given on the command line, or not.
+    Inputs have the lowest precedence: Terragrunt passes them as TF_VAR_NAME unless that is set.
+    An adjacent production file may or may not be used, so conflicts with it are unknown.
     """
     values: Values = {}
     for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
-        values |= _of_file(path, workspace)
+        values |= _load_file(path, workspace)
     if unit.is_overridden:
         values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
     offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
@@ -97,7 +99,7 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
 
 
-def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
+def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
     try:
         text = workspace.var_file(path) if is_named else workspace.read(path)
         attributes = read_variables(text).attributes if text else {}
@@ -111,21 +113,26 @@ def _of_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
     }
     if not workspace.is_ignored(path):
         return values
-    return {name: private(each) for name, each in values.items()}
+    return {name: private(value) for name, value in values.items()}
 
 
-def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
-    """A value without the secrets in it, by the name of its variable and the keys of its maps.
+def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
+    """Replace the secrets in a value, detected by variable name and map keys.
 
-    Of one that is withheld, only what describes a deployment is known: an expression can find out
-    any text that it is given, if only by comparing it with others.
+    In a withheld value, only strings that describe a deployment stay known: an expression could
+    leak any other string, if only through comparisons.
     """
     data = value.data
     if isinstance(data, dict):
-        items = {each: _usable(name, item, is_withheld, each) for each, item in data.items()}
+        items = {
+            item_key: _without_secrets(name, item, is_withheld, item_key)
+            for item_key, item in data.items()
+        }
         return value.with_data(items)
     if isinstance(data, tuple):
-        return value.with_data(type(data)(_usable(name, item, is_withheld, key) for item in data))
+        return value.with_data(
+            type(data)(_without_secrets(name, item, is_withheld, key) for item in data)
+        )
     if not isinstance(data, str):
         is_number = type(data) in (int, float)
         return value.with_data(stand_in(name)) if is_number and is_sensitive(key or name) else value
@@ -137,14 +144,14 @@ def _usable(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> V
 
 
 def private(value: Value[Any]) -> Value[Any]:
-    """The value, given by a file that stays on this machine, as Git ignores it."""
+    """Mark a value from a Git-ignored file as supplied rather than committed."""
     if not value.is_known:
         return value
     return Value(value.data, value.origins, Provenance.SUPPLIED, "", value.sensitive)
 
 
 def _data(text: str) -> Any:
-    """A list or a map where the text is one, as with -var; else the text."""
+    """Parse a list or map as `-var` does; return other text unchanged."""
     if text.lstrip()[:1] not in ("[", "{"):
         return text
     try:

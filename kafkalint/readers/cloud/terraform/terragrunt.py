@@ -1,8 +1,9 @@
-"""Which modules Terragrunt calls, and with what: its units, their locals and what they include.
+"""Evaluation of Terragrunt units: module sources, inputs, locals and includes.
 
-One unit may make what another one's cluster needs, so what is missing in a module may be made
-elsewhere. The outputs of other units, the environment and what commands print are unknown.
-https://terragrunt.gruntwork.io/docs/reference/hcl/, and what Terragrunt 1.0.6 plans.
+Resources missing from one unit may be defined in another. Outputs of other units,
+environment variables and command output are unknown.
+
+Sources: https://terragrunt.gruntwork.io/docs/reference/hcl/ and plans of Terragrunt 1.0.6.
 """
 
 from __future__ import annotations
@@ -42,26 +43,26 @@ _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
 )
 _OVERRIDES = regex(r"-var\b|TF_VAR_|\.tfvars|override\.tf")
-"""How `extra_arguments` and `generate` give values that come before the inputs."""
+"""Text in `extra_arguments` or `generate` that can override the inputs."""
 _VAR_FILES = ("required_var_files", "optional_var_files")
-"""In the order in which Terraform gets them."""
+"""The variable file attributes, in the order in which Terraform receives them."""
 _COPIES = frozenset({"include_in_copy", "exclude_from_copy"})
-_OF_KAFKA = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
+_KAFKA_DECLARATION = regex(r"(?m)^\s*+(?:resource|module) [^\n]{0,99}(?:msk|kafka)")
 _DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
 _GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
 _COMMANDS = ("plan", "apply")
 _IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
 _NO_PATH = regex(r"..:|\0|\$\{")
-"""An address, or a text with a part that is unknown."""
-_DEEPEST = 8
-"""Configurations that read one another."""
+"""A remote address or a string with an unknown part."""
+_MAX_READ_DEPTH = 8
+"""The maximum nesting of `read_terragrunt_config`."""
 
 
 class Unit(NamedTuple):
-    """A deployment of the module in the folder `module`; `files` are the unit and what it reads.
+    """A deployment of the module directory `module`; `files` are the unit and its includes.
 
-    Where it `is_whole`, it gives no other values than `inputs` and those of its `var_files`: the
-    module's defaults hold. Where it `is_overridden`, no file's values are sure to count.
+    `is_whole` means that `inputs` and `var_files` are complete, so module defaults apply.
+    `is_overridden` means that any value from a file may be overridden.
     """
 
     files: Sequence[str]
@@ -73,17 +74,17 @@ class Unit(NamedTuple):
 
     @property
     def folder(self) -> str:
-        """Where Terragrunt runs."""
+        """The directory in which Terragrunt runs."""
         return posixpath.dirname(self.files[0])
 
     def working_files(self, workspace: Workspace) -> list[str]:
-        """What Terragrunt copies: the files of the module, then the unit's; no hidden ones."""
+        """Return the non-hidden files that Terragrunt copies; the unit's replace the module's."""
         paths = [*workspace.list(self.module), *workspace.list(self.folder)]
         return [*{posixpath.basename(path): path for path in paths if not is_hidden(path)}.values()]
 
 
 def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
-    """All that can be read. One whose module is not in the project stands for its own folder."""
+    """Yield the readable units; one with a remote source uses its own directory as the module."""
     for file in files:
         try:
             if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
@@ -96,8 +97,8 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
             workspace.leave_out(file.path, InputError(str(problem)))
 
 
-def _unit(own: _File) -> Unit:
-    parts = [*own.included.values(), own]
+def _unit(unit_file: _File) -> Unit:
+    parts = [*unit_file.included.values(), unit_file]
     known = [part for part in parts if part]
     if any(part.generates_resources() for part in known):
         raise InputError(_GENERATED)
@@ -107,24 +108,24 @@ def _unit(own: _File) -> Unit:
         for block in part.body.of_type("terraform")
         if (source := block.body.expression("source"))
     ]
-    arguments = {each.labels: (part, each.body) for part in known for each in part.arguments()}
+    arguments = {block.labels: (part, block.body) for part in known for block in part.arguments()}
     var_files = [path for part, body in arguments.values() for path in part.var_files(body)]
     is_overridden = None in var_files or any(part.overrides_inputs() for part in known)
     layers: list[Any] = [layer for part in parts for layer in (part.inputs() if part else [None])]
     inputs: Values = {}
     while layers and not is_overridden and isinstance(layers[-1], dict):
         weaker = layers.pop()
-        both = (name for name in weaker.keys() & inputs.keys() if own.is_merged_deeply)
+        both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
         joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
         inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
-    module = own.folder if not sources or sources[-1] is None else sources[-1]
+    module = unit_file.folder if not sources or sources[-1] is None else sources[-1]
     files = [*dict.fromkeys(part.path for part in reversed(known))]
     paths = [] if is_overridden else [path for path in var_files if path]
     return Unit(files, module, inputs, paths, not (layers or is_overridden), is_overridden)
 
 
 class _File(Surroundings):
-    """A configuration as it is evaluated: by itself, or where the unit `by` includes it."""
+    """A Terragrunt file, evaluated on its own or as an include of the unit `by`."""
 
     def __init__(
         self,
@@ -172,19 +173,21 @@ class _File(Surroundings):
         return self._locals[name] if root == "local" else elsewhere
 
     def exposed(self) -> Value[Any]:
-        """What other configurations see of it."""
+        """Return the `locals` and `inputs` that other configurations can access."""
         names = [name for block in self.body.of_type("locals") for name in block.body.attributes]
-        own = Value({name: self.name("local", name) for name in names})
+        local_values = Value({name: self.name("local", name) for name in names})
         inputs = self.value(self.body.expression("inputs"))
         is_known = inputs.is_known and not self.included
-        return Value({"locals": own, "inputs": inputs if is_known else unknown_from(_UNREAD)})
+        return Value(
+            {"locals": local_values, "inputs": inputs if is_known else unknown_from(_UNREAD)}
+        )
 
     def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
         first = arguments[0] if arguments else Value(UNIT)
         if name == "get_terraform_commands_that_need_vars":
             return Value(tuple(map(Value, _COMMANDS)))  # among others
         if name == "read_terragrunt_config":
-            text = self._read(first) if self._depth < _DEEPEST else None
+            text = self._read(first) if self._depth < _MAX_READ_DEPTH else None
             other = text and _File(text, self._workspace, self.budget, depth=self._depth + 1)
             return other.exposed() if other else None
         included = self if self._by else next(filter(None, self.included.values()), self)
@@ -199,30 +202,30 @@ class _File(Surroundings):
             "path_relative_from_include": relpath(parent, here),
         }.get(name)
         if name == "find_in_parent_folders" and isinstance(first.data, str):
-            path = next(map(_absolute, self._above(first.data, repository)), None)
+            path = next(map(_absolute, self._find_in_parents(first.data, repository)), None)
         return None if path is None else Value(path.replace(os.sep, "/"))
 
-    def _above(self, name: str, repository: str) -> Iterator[str]:
+    def _find_in_parents(self, name: str, repository: str) -> Iterator[str]:
         folder, workspace = self.folder, self._workspace
         while Path(repository) in Path(_absolute(folder)).parents:
             folder = module_calls.folder(folder, "..")
             path = posixpath.join(folder, name)
             if path in workspace.list(folder):
                 yield from () if workspace.is_hidden(path) else [path]
-            elif "." not in name and not all(map(workspace.is_hidden, self._held(path))):
+            elif "." not in name and not all(map(workspace.is_hidden, self._files_below(path))):
                 yield path
 
-    def _held(self, folder: str) -> list[str]:
-        """The files in a folder and right below it."""
+    def _files_below(self, folder: str) -> list[str]:
+        """Return the files in a directory and its direct subdirectories."""
         folders = [folder, *self._workspace.folders(folder)]
-        return [path for each in folders for path in self._workspace.list(each)]
+        return [path for directory in folders for path in self._workspace.list(directory)]
 
     def value(self, expression: Expression | None) -> Value[Any]:
-        """What an expression of this file comes to; absent for none."""
+        """Evaluate an expression in this file; absent if there is none."""
         return evaluate_or_unknown(expression, Scope(self)) if expression else absent()
 
     def path_of(self, value: Value[Any]) -> str | None:
-        """The file or folder that it names; None where that is unknown, or an address."""
+        """Resolve a value to a local path, or None if it is unknown or remote."""
         text = value.data
         if not isinstance(text, str) or _NO_PATH.search(text):
             return None
@@ -231,25 +234,25 @@ class _File(Surroundings):
         return module_calls.folder(self.folder, text)
 
     def inputs(self) -> list[Any]:
-        """The maps that are merged to its inputs, the strongest last; unknown ones are none."""
+        """Return the input maps in increasing precedence; unknown layers are not dicts."""
         written = self.body.expression("inputs")
         if isinstance(written, Call) and written.name == "merge" and not written.expands:
-            return [self.value(each).data for each in written.arguments]
+            return [self.value(argument).data for argument in written.arguments]
         return [self.value(written).data] if written else []
 
     def arguments(self) -> list[Block]:
-        """Its `extra_arguments`, each of which replaces an included one of the same name."""
+        """Return the `extra_arguments` blocks, which replace included ones of the same name."""
         around = self.body.of_type("terraform")
-        return [each for block in around for each in block.body.of_type("extra_arguments")]
+        return [extra for block in around for extra in block.body.of_type("extra_arguments")]
 
     def var_files(self, arguments: Body) -> Iterator[str | None]:
-        """The files of variables that such a block gives to Terraform; None for an unknown one.
+        """Yield the variable files of an `extra_arguments` block, with None for unknown ones.
 
         Terraform runs in a copy of the module, from where a relative path may lead anywhere.
         """
         commands = self.value(arguments.expression("commands")).or_else(())
         is_for_deploying = isinstance(commands, tuple) and all(
-            any(each.data == command for each in commands) for command in _COMMANDS
+            any(item.data == command for item in commands) for command in _COMMANDS
         )
         for listed in filter(None, map(arguments.expression, _VAR_FILES)):
             paths = self.value(listed).data
@@ -258,45 +261,49 @@ class _File(Surroundings):
                 yield None if is_outside else self.path_of(path)
 
     def overrides_inputs(self) -> bool:
-        """Whether it gives Terraform values in other ways, too, or chooses its files."""
-        copies = (each.body.attributes for each in self.body.of_type("terraform"))
+        """Return whether the file passes values outside `inputs` or filters the copied files."""
+        copies = (block.body.attributes for block in self.body.of_type("terraform"))
         texts = [*self._texts(self.arguments()), *self._generated()]
         return any(map(_COPIES.intersection, copies)) or any(map(_OVERRIDES.search, texts))
 
     def generates_resources(self) -> bool:
-        """Whether it writes a file that adds to Kafka's resources, or replaces what they use."""
+        """Return whether a generated file adds Kafka resources or overrides declarations."""
         texts = self._generated()
-        pattern = _DECLARES if any("override." in text for text in texts) else _OF_KAFKA
+        pattern = _DECLARES if any("override." in text for text in texts) else _KAFKA_DECLARATION
         return any(map(pattern.search, texts))
 
     def _generated(self) -> list[str]:
-        """The names and contents of the files that it writes."""
+        """Return the names and contents of generated files."""
         return self._texts(self.body.of_type("generate"), self.body.expression("generate"))
 
     def _texts(self, blocks: Iterable[Block], other: Expression | None = None) -> list[str]:
-        """What they say, as it is written and as it comes out; without files of variables."""
-        attributes = (each for block in blocks for each in block.body.attributes.values())
-        written = [each.value for each in attributes if each.name not in _VAR_FILES]
+        """Return the source and evaluated strings of all attributes except variable files."""
+        attributes = (attribute for block in blocks for attribute in block.body.attributes.values())
+        written = [attribute.value for attribute in attributes if attribute.name not in _VAR_FILES]
         written += filter(None, [other])
-        values = (held.data for each in written for held in inside(self.value(each)))
-        return [*(each.source for each in written), *(x for x in values if isinstance(x, str))]
+        values = (held.data for expression in written for held in inside(self.value(expression)))
+        return [
+            *(expression.source for expression in written),
+            *(x for x in values if isinstance(x, str)),
+        ]
 
 
 def _absolute(path: str) -> str:
-    """Without following links, as Terragrunt makes paths."""
+    """Make a path absolute without resolving symlinks, as Terragrunt does."""
     return os.path.normpath(Path(path).absolute())
 
 
 def modules(file: SourceFile) -> set[str]:
-    """Names of the folders whose modules a file may call, its own folder's among them.
+    """Return the directory names of the modules that a Terragrunt file may call.
 
-    Units that share a file with others often put the module's name together of their folder's.
+    The unit's own directory is included because shared includes often derive the module name
+    from it.
     """
     return {*_MODULE.findall(file.text.content), *_folder(file)}
 
 
 def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
-    """One for each of these files, which are not understood, that calls a module of Kafka's."""
+    """Yield a notice for each unevaluated file that appears to call a Kafka module."""
     for file in files:
         calls = [match[0] for match in _MODULE.finditer(file.text.content)]
         if speaks_of_kafka(" ".join([*calls, *_folder(file)]).encode()):
@@ -304,6 +311,6 @@ def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
 
 
 def _folder(file: SourceFile) -> list[str]:
-    """The name of the folder of a unit; none for a file that units include."""
+    """Return a list with the unit's directory name, or an empty list for an include."""
     folder, name = posixpath.split(file.path)
     return [posixpath.basename(folder)] if name == UNIT else []

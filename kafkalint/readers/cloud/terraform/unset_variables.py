@@ -1,4 +1,4 @@
-"""Variables without a value, and the files of variables that would give them one."""
+"""Notices about unset variables that an unloaded variable file would set."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from collections.abc import Iterator
 from kafkalint.core.notices import Notice
 from kafkalint.readers.cloud.terraform.root_module import RootModule
 
-_MOST_NAMED = 3
+_MAX_LISTED = 3
 
 
 def notices(root: RootModule) -> Iterator[Notice]:
-    """Which files to name, where none is named and some would give values to what has none."""
+    """Yield a notice that suggests --var-file if unloaded files define unset variables."""
     configuration = root.configuration
     supplied = {**root.supplied.fallback, **root.supplied.overriding}
     unset = {
@@ -27,11 +27,11 @@ def notices(root: RootModule) -> Iterator[Notice]:
     if not files:
         return
     first = next(iter(unset.values())).origin
-    shown = [posixpath.relpath(path, root.folder or ".") for path in files[:_MOST_NAMED]]
-    more = ", …" if len(files) > _MOST_NAMED else ""
-    one = "is" if len(files) == 1 else "are"
+    shown = [posixpath.relpath(path, root.folder or ".") for path in files[:_MAX_LISTED]]
+    more = ", …" if len(files) > _MAX_LISTED else ""
+    verb = "is" if len(files) == 1 else "are"
     message = (
-        f"variables have no value here, and {', '.join(shown)}{more} {one} not loaded "
+        f"variables have no value here, and {', '.join(shown)}{more} {verb} not loaded "
         f"automatically: choose one with --var-file"
     )
     yield Notice("unresolved", first.path, first.line, message)

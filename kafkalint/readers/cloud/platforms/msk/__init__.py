@@ -24,8 +24,8 @@ TYPES = frozenset(
 
 
 def clusters(stack: Stack) -> Iterable[Cluster]:
-    """The clusters of `stack`, and one for resources whose cluster is defined elsewhere."""
+    """Return the MSK clusters, plus one for resources of an external cluster."""
     resources = list(stack.of_type(*_CLUSTERS))
     alone = len(resources) == 1
-    described = [_CLUSTERS[each.type].cluster(stack, each, alone) for each in resources]
+    described = [_CLUSTERS[resource.type].cluster(stack, resource, alone) for resource in resources]
     return [*described, *attached.cluster(stack, described)]

@@ -1,4 +1,4 @@
-"""Separate resources of an MSK cluster: topics, secrets, policies…"""
+"""Resources attached to an MSK cluster, such as topics, secrets and policies."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ class Parts(NamedTuple):
 
     @property
     def access(self) -> dict[str, Any]:
-        """What `Managed` says of it."""
+        """The access-related fields of `Managed`."""
         return {
             "grants": self.grants,
             "credentials": self.credentials,
@@ -54,33 +54,40 @@ class Parts(NamedTuple):
 
 
 def to(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
-    """The parts of `cluster`, or of one that is defined elsewhere if it is None.
+    """Collect the resources attached to `cluster`, or to an external cluster if it is None.
 
     If it is the only cluster (`alone`), it also gets the parts of unknown clusters.
     """
     alone = alone or cluster is None
     belongs = [
-        each
-        for each in stack.of_type("aws_msk_topic", *_SECRETS, "aws_msk_cluster_policy")
-        if cluster is None or belongs_to(each.value("cluster_arn"), cluster, alone)
+        resource
+        for resource in stack.of_type("aws_msk_topic", *_SECRETS, "aws_msk_cluster_policy")
+        if cluster is None or belongs_to(resource.value("cluster_arn"), cluster, alone)
     ]
     connectors = [*stack.of_type("aws_mskconnect_connector")] if alone else []
-    own = [each for each in belongs if each.type == "aws_msk_cluster_policy"]
+    cluster_policies = [
+        resource for resource in belongs if resource.type == "aws_msk_cluster_policy"
+    ]
     policies = [*stack.of_type(*_policies.WITH_POLICY)] if alone else []
     granted = [
-        (grant, each) for each in (*own, *policies) for grant in _policies.grants(stack, each)
+        (grant, policy)
+        for policy in (*cluster_policies, *policies)
+        for grant in _policies.grants(stack, policy)
     ]
-    associations = [each for each in belongs if each.type in _SECRETS]
+    associations = [resource for resource in belongs if resource.type in _SECRETS]
     associated, reason = _secrets(stack, associations)
-    rivals = _rivals(stack, associations)
+    rivals = _conflicting_associations(stack, associations)
     users = [*_users(stack, associated, alone)]
     return Parts(
         tuple(
-            _kafka.topic(each, *map(each.value, _TOPIC))
-            for each in belongs
-            if each.type == "aws_msk_topic"
+            _kafka.topic(topic, *map(topic.value, _TOPIC))
+            for topic in belongs
+            if topic.type == "aws_msk_topic"
         ),
-        tuple(_credential(stack, each, rivals.get(each.address, absent())) for each in associated),
+        tuple(
+            _credential(stack, secret, rivals.get(secret.address, absent()))
+            for secret in associated
+        ),
         reason or stack.partial,
         tuple(grant for grant, _ in granted),
         tuple(map(_connector, connectors)),
@@ -88,14 +95,14 @@ def to(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
         (
             *belongs,
             *connectors,
-            *dict.fromkeys(policy for _, policy in granted if policy not in own),
+            *dict.fromkeys(policy for _, policy in granted if policy not in cluster_policies),
             *(version for _, version in users),
         ),
     )
 
 
 def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource], str]:
-    """The associated SCRAM secrets, and the reason why there may be more."""
+    """Return the associated SCRAM secrets, and the reason why there may be more."""
     secrets: list[Resource] = []
     reason = ""
     for association in associations:
@@ -110,18 +117,22 @@ def _secrets(stack: Stack, associations: list[Resource]) -> tuple[list[Resource]
     return secrets, reason
 
 
-def _rivals(stack: Stack, associations: Sequence[Resource]) -> dict[str, Value[str]]:
-    """By the address of a secret, an association that takes it out of the cluster's list again.
+def _conflicting_associations(
+    stack: Stack, associations: Sequence[Resource]
+) -> dict[str, Value[str]]:
+    """Map each secret's address to another association that removes it from the cluster.
 
-    Each one sets the whole list, but for those of single secrets.
+    Every association replaces the whole list, except single-secret associations.
     """
     rivals = {}
-    for one, other in permutations([each for each in associations if not each.uncertain], 2):
+    for one, other in permutations(
+        [association for association in associations if not association.uncertain], 2
+    ):
         if other.type != _SECRETS[0]:
             continue
         mine, theirs = one.value("cluster_arn"), other.value("cluster_arn")
         if (mine.data, mine.reason) == (theirs.data, theirs.reason):
-            kept = {each.address for each in _secrets(stack, [other])[0]}
+            kept = {secret.address for secret in _secrets(stack, [other])[0]}
             for secret in _secrets(stack, [one])[0] if kept else ():
                 if secret.address not in kept:
                     rivals[secret.address] = known(other.address, one.anchor, other.anchor)
@@ -131,7 +142,7 @@ def _rivals(stack: Stack, associations: Sequence[Resource]) -> dict[str, Value[s
 def _users(
     stack: Stack, associated: list[Resource], alone: bool
 ) -> Iterator[tuple[RelatedService, Resource]]:
-    """Users whose passwords are in the files, in secrets that are or may be associated."""
+    """Yield the SCRAM users with a password in a secret that is or may be associated."""
     for version in stack.of_type("aws_secretsmanager_secret_version", "aws_secretsmanager_secret"):
         secret: Resource | None = version
         if version.type.endswith("_version"):
@@ -153,7 +164,7 @@ def _label(secret: Resource) -> Value[Any]:
 
 
 def _is_scram(secret: Resource) -> bool:
-    """Whether its name has the prefix that MSK requires, even if the rest is unknown."""
+    """Return whether the secret's name, even if partly unknown, has MSK's required prefix."""
     value = _label(secret)
     return isinstance(value.data, str) and value.data.startswith(_PREFIX)
 
@@ -163,7 +174,7 @@ def _credential(stack: Stack, secret: Resource, rival: Value[str]) -> Credential
     if label.is_unknown and isinstance(label.data, str):
         begins = label.data.partition("${")[0]
         if begins.startswith(_PREFIX) or not _PREFIX.startswith(begins):
-            label = known(str(label.data), *label.origins)  # what matters of it is
+            label = known(str(label.data), *label.origins)  # Only the prefix matters.
     return Credential(
         str(label.or_else(secret.address)),
         secret.anchor,
@@ -197,7 +208,7 @@ def _connector(resource: Resource) -> Connector:
 
 
 def delivered(resource: Resource, *path: str) -> Value[bool]:
-    """Whether logs are delivered to at least one destination."""
+    """Return whether logs are delivered to at least one destination."""
     places = ("cloudwatch_logs", "firehose", "s3")
     return any_of([switch(resource.value(*path, place, "enabled")) for place in places])
 
@@ -221,7 +232,7 @@ def enforces_storage_size(cluster: Resource) -> bool:
 
 
 def autoscaling(stack: Stack, cluster: Resource, size: Value[int], alone: bool) -> Value[bool]:
-    """Whether broker storage grows automatically beyond `size` bytes."""
+    """Return whether broker storage grows automatically beyond `size` bytes."""
     for target in stack.of_type("aws_appautoscaling_target"):
         dimension = target.value("scalable_dimension")
         if dimension.or_else(_DIMENSION) != _DIMENSION:
@@ -260,9 +271,9 @@ def _has_scaling_policy(stack: Stack, cluster: Resource, target: Resource) -> Va
 
 
 def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
-    """One cluster for topics, policies, secrets and connectors whose cluster is defined elsewhere.
+    """Yield a placeholder cluster for resources that belong to no cluster in the stack.
 
-    Where several are here, what names none of them belongs to one that is not.
+    If the stack has several clusters, it holds the users and grants that none of them has.
     """
     if len(described) == 1:
         return
@@ -270,11 +281,13 @@ def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
     title = "an MSK cluster that is described elsewhere"
     if described:
         title = "what these MSK clusters share"
-        taken = {user.anchor for each in described for user in each.related_services}
+        taken = {
+            user.anchor for known_cluster in described for user in known_cluster.related_services
+        }
         users = tuple(user for user in parts.users if user.anchor not in taken)
-        managed = [each.managed for each in described if each.managed]
-        covered = {(grant.name, grant.anchor) for each in managed for grant in each.grants}
-        grants = tuple(each for each in parts.grants if (each.name, each.anchor) not in covered)
+        managed = [known_cluster.managed for known_cluster in described if known_cluster.managed]
+        covered = {(grant.name, grant.anchor) for service in managed for grant in service.grants}
+        grants = tuple(grant for grant in parts.grants if (grant.name, grant.anchor) not in covered)
         parts = Parts(users=users, grants=grants, resources=parts.resources)
     configurations = () if described else [*stack.of_type("aws_msk_configuration")]
     nodes = tuple(configuration.refused(configurations))

@@ -16,10 +16,11 @@ from kafkalint.readers.cloud.typed_arguments import integer
 
 
 class Configuration(NamedTuple):
-    """`own` is whether the cluster has its own configuration, `resource` is that configuration.
+    """The effective broker settings of an MSK cluster.
 
-    `written` are the settings in it, even if the platform ignores them. `pinned_revision` is the
-    number of its revision where that is written out.
+    `own` is whether the cluster has a custom configuration, and `resource` defines it.
+    `written` holds its settings, even those that MSK ignores. `pinned_revision` is the revision
+    number if it is hard-coded.
     """
 
     settings: dict[str, Value[str]]
@@ -37,7 +38,7 @@ def read(
     zones: Value[int],
     is_tiered: Value[bool],
 ) -> Configuration:
-    """The settings of the brokers of `cluster`, including MSK's defaults."""
+    """Return the settings of the brokers of `cluster`, including MSK's defaults."""
     blocks = cluster.value("configuration_info")
     arn = cluster.value("configuration_info", "arn")
     if blocks.is_absent or (blocks.is_known and blocks.data == ()):
@@ -50,7 +51,7 @@ def read(
         fixed = platforms.fixed_settings(platform, *arn.origins[:1])
         return Configuration(fixed, f"the MSK configuration is {state}", own)
     text = resource.value("server_properties")
-    written, partial = _written(text)
+    written, partial = _parse_properties(text)
     places = dict.fromkeys((*(text.origins[:1] or (resource.anchor,)), *resource.related))
     settings = {
         key: value
@@ -59,17 +60,17 @@ def read(
     }
     settings |= {key: value for key, value in written.items() if key not in platform.fixed}
     revision = integer(cluster.value("configuration_info", "revision"))
-    # What runs already has a number, and an ARN instead of a reference.
+    # A deployed cluster always has a revision number, but an ARN instead of a reference.
     is_pinned = revision.is_known and isinstance(arn.data, Reference)
     pinned = revision if is_pinned else absent()
     return Configuration(settings, partial, own, resource, written, pinned)
 
 
 def refused(configurations: Iterable[Resource]) -> Iterator[Node]:
-    """The brokers elsewhere that configurations are for which MSK does not take."""
+    """Yield a placeholder node for each configuration with keys that MSK rejects."""
     accepted = platforms.described("msk").keys
     for resource in configurations:
-        settings, _ = _written(resource.value("server_properties"))
+        settings, _ = _parse_properties(resource.value("server_properties"))
         if any(key not in accepted for key in settings):
             name, reason = f"configuration {resource.address}", "the cluster is elsewhere"
             yield Node(
@@ -84,8 +85,8 @@ def refused(configurations: Iterable[Resource]) -> Iterator[Node]:
             )
 
 
-def _written(text: Value[str]) -> Settings:
-    """The settings; for a text in Base64, which MSK rejects, only `platforms.ENCODED`."""
+def _parse_properties(text: Value[str]) -> Settings:
+    """Parse server properties; Base64, which MSK rejects, gives only `platforms.ENCODED`."""
     if text.is_known and _is_base64(str(text.data)):
         origins = tuple(origin._replace(logical=platforms.ENCODED) for origin in text.origins)
         rejected = {platforms.ENCODED: Value("", origins)}
@@ -94,7 +95,7 @@ def _written(text: Value[str]) -> Settings:
 
 
 def _is_base64(text: str) -> bool:
-    """Whether it is properties in Base64: the AWS clients encode the text themselves."""
+    """Return whether the text is Base64-encoded properties, which AWS clients encode again."""
     try:
         plain = base64.b64decode("".join(text.split()), validate=True).decode()
     except ValueError:

@@ -29,13 +29,13 @@ class Access(NamedTuple):
 
 
 def access(cluster: Resource) -> Access:
-    """The access settings of a provisioned cluster, with MSK's defaults."""
+    """Return the access settings of a provisioned cluster, with MSK's defaults."""
     transit = ("encryption_info", "encryption_in_transit")
     public = ("broker_node_group_info", "connectivity_info", "public_access", "type")
     return Access(
         or_default(text(cluster.value(*transit, "client_broker")), "TLS", cluster),
         or_default(boolean(cluster.value(*transit, "in_cluster")), True, cluster),
-        _kinds(cluster),
+        _authentication_methods(cluster),
         or_default(text(cluster.value(*public)), "DISABLED", cluster).map(
             lambda kind: kind != "DISABLED"
         ),
@@ -43,7 +43,7 @@ def access(cluster: Resource) -> Access:
 
 
 def or_default(value: Value[Any], data: Any, cluster: Resource, key: str = "") -> Value[Any]:
-    """The value, or MSK's default where it is not set; `key` is named with that default."""
+    """Return the value, or the MSK default `data` if unset; `key` appears in the reason."""
     if not value.is_absent:
         return value
     shown = (f"{key}=" if key else "") + (
@@ -52,8 +52,8 @@ def or_default(value: Value[Any], data: Any, cluster: Resource, key: str = "") -
     return _kafka.by_platform(data, f"MSK defaults to {shown}", *(value.origins or cluster.places))
 
 
-def _kinds(cluster: Resource) -> dict[str, Value[bool]]:
-    """What clients log in with; without any kind all of them are let in."""
+def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
+    """Return which authentication methods are enabled; with none, MSK accepts all clients."""
     path = ("client_authentication", "sasl")
     kinds = {kind: switch(cluster.value(*path, kind)) for kind in ("iam", "scram")}
     certificates = boolean(cluster.value("client_authentication", "tls", "enabled"))
@@ -64,19 +64,19 @@ def _kinds(cluster: Resource) -> dict[str, Value[bool]]:
         if listed is None:
             certificates = unknown(authorities.reason, *authorities.origins)
     kinds["mtls"] = certificates
-    everybody = boolean(cluster.value("client_authentication", "unauthenticated"))
-    if everybody.is_absent:
+    anonymous = boolean(cluster.value("client_authentication", "unauthenticated"))
+    if anonymous.is_absent:
         others = any_of(list(kinds.values()))
-        everybody = others.map(lambda _: False)
+        anonymous = others.map(lambda _: False)
         if others.is_known and not others.data:
             place = cluster.value("client_authentication").origins or cluster.places
             reason = "without client_authentication, MSK accepts all clients"
-            everybody = _kafka.by_platform(True, reason, *place)
-    return {**kinds, "unauthenticated": everybody}
+            anonymous = _kafka.by_platform(True, reason, *place)
+    return {**kinds, "unauthenticated": anonymous}
 
 
 def opened(node: Node, allowed: Access) -> Iterator[Listener]:
-    """The client listeners of a broker, and its inter-broker listener."""
+    """Yield the client listeners of a broker, and its inter-broker listener."""
     plain = allowed.client_broker.map(lambda kind: kind != "TLS")
     secure = allowed.client_broker.map(lambda kind: kind != "PLAINTEXT")
     yield from _listener(node, "CLIENT", 9092, "PLAINTEXT", plain)
@@ -97,33 +97,33 @@ def opened(node: Node, allowed: Access) -> Iterator[Listener]:
 def _listener(
     node: Node, name: str, port: int, protocol: str, on: Value[bool]
 ) -> Iterator[Listener]:
-    """The listener, unless `on` is known to be false."""
+    """Yield the listener, unless `on` is known to be false."""
     if on.or_else(True):
         value = on.with_data(None if on.is_unknown else protocol)
         yield _kafka.listener(node, name, known(port, *on.origins), value)
 
 
 def settings(allowed: Access) -> dict[str, Value[str]]:
-    """The listeners' settings under Kafka's own keys."""
+    """Return the listeners' settings under Kafka's own keys."""
     client_auth = _client_auth(allowed)
-    own = {}
+    result = {}
     for suffix in ("", "_public"):
-        own[f"listener.name.client_secure{suffix}.ssl.client.auth"] = client_auth
+        result[f"listener.name.client_secure{suffix}.ssl.client.auth"] = client_auth
         for name, mechanism in _MECHANISMS.items():
             key = f"listener.name.{name}{suffix}.sasl.enabled.mechanisms"
-            own[key] = _kafka.by_platform(mechanism, "MSK sets it")
+            result[key] = _kafka.by_platform(mechanism, "MSK sets it")
     for name in ("replication", "replication_secure"):
         key = f"listener.name.{name}.ssl.client.auth"
-        own[key] = _kafka.by_platform("required", "MSK sets it")
-    return own
+        result[key] = _kafka.by_platform("required", "MSK sets it")
+    return result
 
 
 def _client_auth(allowed: Access) -> Value[str]:
-    mutual, anybody = allowed.kinds["mtls"], allowed.kinds["unauthenticated"]
-    for each in (anybody, mutual):
-        if each.is_unknown:
-            return unknown(each.reason, *each.origins)
-        if each.data:
-            word = "none" if each is anybody else "required"
-            return Value(word, each.origins, Provenance.PLATFORM, each.reason)
+    mutual, anonymous = allowed.kinds["mtls"], allowed.kinds["unauthenticated"]
+    for method in (anonymous, mutual):
+        if method.is_unknown:
+            return unknown(method.reason, *method.origins)
+        if method.data:
+            word = "none" if method is anonymous else "required"
+            return Value(word, method.origins, Provenance.PLATFORM, method.reason)
     return Value("none", mutual.origins, Provenance.PLATFORM)

@@ -22,7 +22,7 @@ _ANY = known(0), known(65535)
 def zones(
     stack: Stack, cluster: Resource, brokers: Value[int], *path: str
 ) -> Value[tuple[str, ...]]:
-    """The zone of each client subnet, in order.
+    """Return the zone of each client subnet, in order.
 
     MSK needs one subnet per zone, so a subnet with an unknown zone counts as a zone of its own.
     """
@@ -34,7 +34,7 @@ def zones(
 
 
 def _from_broker_count(brokers: Value[int], listed: Value[Any]) -> Value[tuple[str, ...]]:
-    """Two or three zones, whichever divides the number of brokers; unknown if both do."""
+    """Infer two or three zones from the broker count; unknown unless exactly one divides it."""
     number = brokers.or_else(0)
     counts = [count for count in (2, 3) if number and number % count == 0]
     if len(counts) != 1:
@@ -59,7 +59,7 @@ def _zone(stack: Stack, item: Value[Any], number: int) -> str:
 
 
 def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
-    """Inbound rules for address ranges in the cluster's security groups."""
+    """Yield the inbound CIDR rules of the cluster's security groups."""
     groups = [
         group
         for item in items(cluster.value(*path)) or ()
@@ -71,7 +71,7 @@ def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
 def of_groups(
     stack: Stack, groups: Iterable[Resource], zookeeper: Value[bool]
 ) -> Iterator[Ingress]:
-    """Inbound rules for address ranges in security groups, of which ZooKeeper may have the same."""
+    """Yield the inbound CIDR rules of security groups; `zookeeper` is whether it shares them."""
     for group in groups:
         for number, block in enumerate(group.blocks("ingress"), 1):
             if block.is_known:
@@ -83,9 +83,9 @@ def of_groups(
 
 
 def open_ports(stack: Stack, cluster: Resource, *path: str) -> Value[tuple[tuple[int, int], ...]]:
-    """The ports that its security groups open; unknown where nothing here opens one.
+    """Return the port ranges that the cluster's security groups open; unknown without rules.
 
-    Terraform removes what is not among the `ingress` blocks of a group, if there are any.
+    If a group has inline `ingress` blocks, Terraform removes all its other rules.
     """
     ranges: list[tuple[int, int]] = []
     origins: list[Origin] = []
@@ -107,7 +107,7 @@ def open_ports(stack: Stack, cluster: Resource, *path: str) -> Value[tuple[tuple
 
 
 def _rules(stack: Stack, group: Resource) -> Iterator[Resource]:
-    """The inbound rules of a security group that are resources of their own."""
+    """Yield the standalone inbound rule resources of a security group."""
     for rule in stack.of_type(*_RULES):
         is_inbound = rule.value("type").or_else("ingress") == "ingress"
         if is_inbound and refers_to(rule.value("security_group_id"), group):
@@ -115,7 +115,7 @@ def _rules(stack: Stack, group: Resource) -> Iterator[Resource]:
 
 
 def _has_zookeeper(cluster: Resource) -> Value[bool]:
-    """Whether its ZooKeeper nodes use the brokers' security groups, as they do by default.
+    """Return whether the cluster has ZooKeeper nodes, which share its groups by default.
 
     https://docs.aws.amazon.com/msk/latest/developerguide/zookeeper-security-group.html
     """

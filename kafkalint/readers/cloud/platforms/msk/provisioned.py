@@ -19,17 +19,17 @@ from kafkalint.readers.cloud.typed_arguments import integer, paths, switch, text
 
 _GROUP = "broker_node_group_info"
 _VOLUME = (_GROUP, "storage_info", "ebs_storage_info")
-_FIXED = (
+_IMMUTABLE_PATHS = (
     (_GROUP, "client_subnets"),
     (_GROUP, "security_groups"),
     ("encryption_info", "encryption_at_rest_kms_key_arn"),
 )
-_MOST_NODES = 30
+_MAX_NODES = 30
 """Above this number, one node represents all brokers of a zone."""
 
 
 def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
-    """The cluster that `resource` defines; `alone` if it is the only one of its stack."""
+    """Return the cluster that `resource` defines; `alone` if it is the only one of its stack."""
     instance = text(resource.value(_GROUP, "instance_type"))
     service = "msk-express" if str(instance.or_else("")).startswith("express.") else "msk"
     platform = platforms.described(service)
@@ -76,7 +76,7 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         bootstrap_references=attached.bootstrap_references(stack, resource),
         tiered_storage=known(False, resource.anchor) if tiered.is_absent else tiered,
         deletion_protection=_kafka.protection(resource),
-        fixed=dict(_fixed(resource)),
+        fixed=dict(_immutable_arguments(resource)),
         overridden_settings={
             key: value for key, value in chosen.written.items() if key in platform.fixed
         },
@@ -94,7 +94,7 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         ),
         declared_topics=parts.topics,
         related_services=parts.users,
-        unknown_nodes_reason="" if brokers.is_known else _why(brokers),
+        unknown_nodes_reason="" if brokers.is_known else _unknown_reason(brokers),
         files=paths(filter(None, (resource, *parts.resources, chosen.resource))),
         **_alarms.of(stack, name, resource, alone),
         managed=managed,
@@ -102,21 +102,21 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
     )
 
 
-def _fixed(resource: Resource) -> Iterator[tuple[str, tuple[str, ...]]]:
-    """What AWS cannot change: Terraform and CloudFormation then delete the cluster."""
-    for path in _FIXED:
+def _immutable_arguments(resource: Resource) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield the immutable arguments; changing one replaces the cluster."""
+    for path in _IMMUTABLE_PATHS:
         value = resource.value(*path)
         items = value.data if isinstance(value.data, tuple) else (value,)
         if not value.is_unknown:
-            yield path[-1], tuple(_written(item) for item in items if not item.is_absent)
+            yield path[-1], tuple(_comparable_text(item) for item in items if not item.is_absent)
 
 
-def _written(value: Value[Any]) -> str:
+def _comparable_text(value: Value[Any]) -> str:
     is_elsewhere = value.is_unknown or isinstance(value.data, Reference)
     return f"${value.reason or value.data}" if is_elsewhere else str(value.data)
 
 
-def _why(value: Value[Any]) -> str:
+def _unknown_reason(value: Value[Any]) -> str:
     return value.reason or "the number of brokers is not known"
 
 
@@ -128,7 +128,7 @@ def _nodes(
     chosen: msk_configuration.Configuration,
     allowed: Access,
 ) -> Iterator[Node]:
-    """One node per broker, distributed over the zones; one per zone if there are too many."""
+    """Yield one node per broker, spread over the zones, or one per zone in a large cluster."""
     number, names = brokers.or_else(0), zones.or_else(()) or ()
     written = text(resource.value("kafka_version"))  # "3.7.x.kraft"
     version = written.map(versions.minor)
@@ -161,19 +161,19 @@ def _nodes(
 
 
 def _copies(brokers: Value[int], number: int, zones: int) -> list[Value[int]]:
-    """The number of brokers that each node represents."""
+    """Return the number of brokers that each node represents."""
     if not brokers.is_known:
-        return [unknown(_why(brokers), *brokers.origins)] * max(zones, 1)
+        return [unknown(_unknown_reason(brokers), *brokers.origins)] * max(zones, 1)
     if number < 1:
         return [unknown("MSK runs no cluster without brokers", *brokers.origins)] * max(zones, 1)
-    if number <= _MOST_NODES or not zones:
-        return [known(1, *brokers.origins)] * min(number, _MOST_NODES)
+    if number <= _MAX_NODES or not zones:
+        return [known(1, *brokers.origins)] * min(number, _MAX_NODES)
     spread = [number // zones + (index < number % zones) for index in range(zones)]
     return [known(part, *brokers.origins) for part in spread]
 
 
 def _key(resource: Resource) -> Value[str]:
-    """The customer managed key, or a reference to one."""
+    """Return the customer managed key, or a reference to one."""
     value = resource.value("encryption_info", "encryption_at_rest_kms_key_arn")
     if value.is_known and isinstance(value.data, Reference):
         return value.with_data(value.data.address)

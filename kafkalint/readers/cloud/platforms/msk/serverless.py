@@ -16,7 +16,7 @@ _REASON = "MSK Serverless has no other"
 
 
 def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
-    """The cluster that `resource` defines; `alone` if it is the only one of its stack."""
+    """Return the cluster that `resource` defines; `alone` if it is the only one of its stack."""
     platform = platforms.described(_SERVICE)
     parts = attached.to(stack, resource, alone)
     iam = boolean(resource.value("client_authentication", "sasl", "iam"))

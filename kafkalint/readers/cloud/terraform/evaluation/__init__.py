@@ -1,1 +1,1 @@
-"""What expressions come to: three-valued, bounded, and with the places that decided it."""
+"""Bounded evaluation of Terraform expressions, with unknown values and origin tracking."""

@@ -1,6 +1,7 @@
-"""Expressions to values.
+"""Evaluation of Terraform expressions.
 
-What Terraform refuses raises EvaluationError, what is not known is unknown.
+Expressions that Terraform rejects raise EvaluationError; unknown inputs give unknown
+values.
 """
 
 from __future__ import annotations
@@ -20,9 +21,9 @@ from kafkalint.syntax.hcl import tree
 
 
 def evaluate(expression: tree.Expression, scope: Scope) -> Value[Any]:
-    """The value of an expression.
+    """Evaluate an expression.
 
-    Raises EvaluationError where nothing runs with it, BudgetExceeded where it takes too much.
+    Raises EvaluationError if it is invalid and BudgetExceeded if it is too expensive.
     """
     budget = scope.world.budget
     budget.spend()
@@ -32,7 +33,7 @@ def evaluate(expression: tree.Expression, scope: Scope) -> Value[Any]:
         raise BudgetExceeded("is nested too deeply")
     try:
         value = _BY_TYPE[type(expression)](expression, scope)
-        if type(expression) in _BUILDS:
+        if type(expression) in _COLLECTION_BUILDERS:
             budget.spend(budget.weigh(value) // 16)
         return value
     except tf.NotKnown as stopped:
@@ -42,7 +43,7 @@ def evaluate(expression: tree.Expression, scope: Scope) -> Value[Any]:
 
 
 def evaluate_or_unknown(expression: tree.Expression, scope: Scope) -> Value[Any]:
-    """The same, where what nothing runs with is unknown. Raises BudgetExceeded."""
+    """Evaluate an expression, returning unknown if it is invalid. Raises BudgetExceeded."""
     try:
         return evaluate(expression, scope)
     except tf.EvaluationError as failure:
@@ -129,7 +130,7 @@ def _splat(expression: tree.Splat, scope: Scope) -> Value[Any]:
     items = of.data if isinstance(of.data, tuple) else (of,) if of.data is not None else ()
     scope.world.budget.spend(len(items))
     return tf.known_from(
-        tuple(evaluate(expression.each, scope.with_(**{"*": one})) for one in items), of
+        tuple(evaluate(expression.each, scope.with_(**{"*": item})) for item in items), of
     )
 
 
@@ -176,18 +177,18 @@ def _for(expression: tree.For, scope: Scope) -> Value[Any]:
 
 
 def loop(head: tree.Loop, collection: Value[Any], scope: Scope) -> list[Scope]:
-    """A scope for each item of a known collection. Raises EvaluationError where it is none."""
+    """Return a scope per item of a known collection. Raises EvaluationError for other types."""
     data = collection.data
     if isinstance(data, dict):
         pairs = [(tf.known_from(key, data[key]), data[key]) for key in sorted(data)]
     elif isinstance(data, tf.Set):
-        pairs = [(one, one) for one in data]
+        pairs = [(item, item) for item in data]
     else:
-        pairs = [(Value(number), one) for number, one in enumerate(tf.to_list(data))]
+        pairs = [(Value(number), item) for number, item in enumerate(tf.to_list(data))]
     scope.world.budget.spend(len(pairs))
     if head.key:
-        return [scope.with_(**{head.key: key, head.item: one}) for key, one in pairs]
-    return [scope.with_(**{head.item: one}) for _, one in pairs]
+        return [scope.with_(**{head.key: key, head.item: item}) for key, item in pairs]
+    return [scope.with_(**{head.item: item}) for _, item in pairs]
 
 
 # Operators.
@@ -204,7 +205,7 @@ def _unary(expression: tree.Unary, scope: Scope) -> Value[Any]:
 def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
     sign = expression.operator
     if sign in ("&&", "||"):
-        return _decided(expression, scope, decisive=sign == "||")
+        return _logical(expression, scope, decisive=sign == "||")
     left, right = evaluate(expression.left, scope), evaluate(expression.right, scope)
     budget = scope.world.budget
     budget.spend((budget.weigh(left) + budget.weigh(right)) // 4)
@@ -218,7 +219,7 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
     tf.require_known(left, right)
     one, other = tf.to_number(left.data), tf.to_number(right.data)
     is_exact = isinstance(one, int) and isinstance(other, int) and sign not in ("/", "%")
-    if max(abs(one), abs(other)) > (1e100 if is_exact else 2**53):  # where fractions have gaps
+    if max(abs(one), abs(other)) > (1e100 if is_exact else 2**53):  # float precision
         raise tf.EvaluationError("a number that is too large")
     if sign in ("/", "%") and not other:
         raise tf.EvaluationError("a division by zero")
@@ -226,8 +227,8 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
     return tf.known_from(tf.tidy(result) if isinstance(result, float) else result, left, right)
 
 
-def _decided(expression: tree.Binary, scope: Scope, decisive: bool) -> Value[Any]:
-    """`&&` and `||`: one side may decide, and what the other one is does not matter then."""
+def _logical(expression: tree.Binary, scope: Scope, decisive: bool) -> Value[Any]:
+    """Evaluate logical AND or OR; an operand equal to `decisive` settles the result."""
     sides = []
     for side in (expression.left, expression.right):
         value = evaluate(side, scope)
@@ -279,7 +280,7 @@ _COMPUTE: dict[str, Callable[[Any, Any], Any]] = {
     "/": _divide,
     "%": math.fmod,
 }
-_BUILDS = frozenset({tree.List, tree.Object, tree.For, tree.Splat, tree.Conditional})
+_COLLECTION_BUILDERS = frozenset({tree.List, tree.Object, tree.For, tree.Splat, tree.Conditional})
 _BY_TYPE: dict[type, Callable[[Any, Scope], Value[Any]]] = {
     tree.Literal: _literal,
     tree.Name: _name,

@@ -1,4 +1,4 @@
-"""What names stand for where an expression is evaluated, and what evaluating may cost."""
+"""Name resolution and cost limits for expression evaluation."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ MAX_WEIGHT = 100_000
 
 
 class Budget(budget.Budget):
-    """What is left of the work that one root module may take."""
+    """The remaining evaluation budget of one root module."""
 
     __slots__ = ("_weights", "depth")
 
@@ -27,10 +27,10 @@ class Budget(budget.Budget):
         self._weights: dict[int, tuple[object, int]] = {}
 
     def weigh(self, value: Value[Any]) -> int:
-        """How many values there are inside `value`, those that it holds twice counted twice.
+        """Count the values nested in `value`, counting shared ones at every occurrence.
 
-        A few lines of locals can refer to each other until they are too large to traverse.
-        Raises BudgetExceeded for more than anything honest.
+        A few locals that refer to each other can grow too large to traverse. Raises BudgetExceeded
+        above MAX_WEIGHT.
         """
         data = value.data
         if not isinstance(data, (tuple, dict)):
@@ -39,12 +39,12 @@ class Budget(budget.Budget):
         while stack:
             here = stack[-1]
             inner = here.values() if isinstance(here, dict) else here
-            held = [one.data for one in inner if isinstance(one.data, (tuple, dict))]
-            unweighed = [one for one in held if id(one) not in self._weights]
+            held = [item.data for item in inner if isinstance(item.data, (tuple, dict))]
+            unweighed = [child for child in held if id(child) not in self._weights]
             if unweighed:
                 stack += unweighed
                 continue
-            weight = len(here) + sum(self._weights[id(one)][1] for one in held)
+            weight = len(here) + sum(self._weights[id(child)][1] for child in held)
             if weight > MAX_WEIGHT:
                 raise BudgetExceeded("expands to too many values")
             self._weights[id(here)] = (here, weight)  # kept, or another may get its id
@@ -53,42 +53,42 @@ class Budget(budget.Budget):
 
 
 class Surroundings:
-    """What there is beyond an expression: names, files, resources. Here there are none."""
+    """The names, files and resources available to expressions; empty in this base class."""
 
     def __init__(self, budget: Budget | None = None) -> None:
         self.budget = budget or Budget()
 
     def name(self, root: str, name: str) -> Value[Any]:
-        """`var.name`, `local.name`, `module.name`, `path.name`, `terraform.name`, `type.name`."""
+        """Resolve `root.name`, such as `var.x`, `local.x`, `module.x` or a resource."""
         raise EvaluationError(f"{root}.{name} cannot be used here")
 
     def data(self, type_: str, name: str) -> Value[Any]:
-        """`data.type.name`"""
+        """Resolve the data source `data.<type_>.<name>`."""
         raise EvaluationError(f"data.{type_}.{name} cannot be used here")
 
     def attribute(self, reference: Reference, name: str) -> Value[Any]:
-        """`name` of the resource or module that a reference to the whole of it stands for."""
+        """Return an attribute of the referenced resource or module."""
         raise EvaluationError(f"{name} cannot be used here")
 
     def function(self, name: str, arguments: Sequence[Value[Any]]) -> Value[Any] | None:
-        """What a function returns that Terraform does not have; None where that is unknown."""
+        """Call a function that is not built into Terraform; return None if unsupported."""
 
     def file(self, path: str) -> Text | None:
-        """A file that a function names; None where there is none, or where it is not ours."""
+        """Return a file's text, or None if it is missing or outside the workspace."""
 
     def files(self, folder: str) -> list[str] | None:
-        """The names of the files in `folder`; None where it is not ours."""
+        """Return the file names in a directory, or None if it is outside the workspace."""
 
     def conceal(self, value: Value[Any]) -> None:
-        """Never show the texts in `value`, whatever becomes of them."""
+        """Register the strings in `value` for redaction."""
 
     def secrets_in(self, texts: Iterable[str]) -> list[str]:
-        """The secrets that `texts` hold, whole."""
+        """Return the registered secrets that occur in `texts`."""
         return []
 
 
 class Scope:
-    """Surroundings, and the names that `for`, `dynamic`, `count` and `each` add to them."""
+    """An evaluation context plus the names bound by `for`, `dynamic`, `count` and `each`."""
 
     __slots__ = ("names", "world")
 
@@ -99,5 +99,5 @@ class Scope:
         self.names = dict(names or {})
 
     def with_(self, **names: Value[Any]) -> Scope:
-        """The same with more names."""
+        """Return a copy of the scope with additional names."""
         return Scope(self.world, {**self.names, **names})

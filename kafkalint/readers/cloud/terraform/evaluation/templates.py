@@ -1,6 +1,6 @@
-"""Templates to text that remembers where its lines stand.
+"""Rendering of string templates, with the origin of each line.
 
-What is not known stays in it as a placeholder, so that the lines around it are known.
+Unknown values become placeholders, so that the surrounding lines stay known.
 """
 
 from __future__ import annotations
@@ -16,23 +16,23 @@ from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
 from kafkalint.syntax.hcl import tree
 
 TextPart = tuple[Value[Any], str]
-"""A value in a text, and what stands for it where it is not known; "" for literal text."""
+"""A value and the placeholder to use if it is unknown; "" for literal text."""
 
 
 def render(template: tree.Template, scope: Scope) -> Value[Any]:
-    """The text of a template. Raises EvaluationError and BudgetExceeded."""
+    """Render a string template. Raises EvaluationError and BudgetExceeded."""
     return text_of(_parts(template.parts, scope), scope, template.origin)
 
 
 def text_of(parts: Iterable[TextPart], scope: Scope, *around: Origin) -> Value[Any]:
-    """One text of several parts, pointing to where they come from, but not to places `around`."""
+    """Concatenate parts, keeping only their origins that lie outside `around`."""
     text = assembled(parts, around, *(around or (Origin(""),)))
     scope.world.budget.write(len(text.data or ""))
     return text.at(text.origins[len(around) :][: tf.MAX_ORIGINS])
 
 
 def part(value: Value[Any], placeholder: str = "") -> TextPart:
-    """A value to be filled into a text. Raises EvaluationError for one that is no text."""
+    """Prepare a value for interpolation. Raises EvaluationError unless it is a scalar."""
     undecided = tf.unknown_inside(value)
     if undecided is None:
         return value.with_data(tf.to_text(value.data)), placeholder or "?"
@@ -40,7 +40,7 @@ def part(value: Value[Any], placeholder: str = "") -> TextPart:
 
 
 def placeholder_of(value: Value[Any]) -> str:
-    """What stands in a text for an unknown value that no expression of ours names."""
+    """Return a `${...}` placeholder from the first word of an unknown value's reason."""
     words = "".join(c if c.isalnum() or c in "._-" else " " for c in value.reason).split()
     return "${" + (words[0] if words else "unknown") + "}"
 

@@ -1,4 +1,4 @@
-"""Type constraints of variables: what a value becomes by being given to one."""
+"""Parsing of variable type constraints and conversion of values to them."""
 
 from __future__ import annotations
 
@@ -33,23 +33,23 @@ class Type(NamedTuple):
 
 ANYTHING, STRING, NUMBER, BOOL = (Type(kind) for kind in ("any", "string", "number", "bool"))
 _SIMPLE = {"string": STRING, "number": NUMBER, "bool": BOOL}
-_OF_ONE = frozenset({"list", "set", "map"})
+_COLLECTION_KINDS = frozenset({"list", "set", "map"})
 
 
 def read(expression: tree.Expression | None) -> Type:
-    """The type that an expression names; any where it is none that there is."""
+    """Parse a type constraint, falling back to `any` if it is invalid."""
     if isinstance(expression, tree.Literal) and isinstance(expression.value, str):
-        try:  # `type = "map"`, as it was written once
+        try:  # legacy syntax: `type = "map"`
             expression = hcl.read_expression(Text("", expression.value))
         except InputError:
             return ANYTHING
     if isinstance(expression, tree.Name):
-        is_bare = expression.name in _OF_ONE
+        is_bare = expression.name in _COLLECTION_KINDS
         return Type(expression.name, ANYTHING) if is_bare else _simple(expression.name)
     if not isinstance(expression, tree.Call) or not expression.arguments:
         return ANYTHING
     argument = expression.arguments[0]
-    if expression.name in _OF_ONE:
+    if expression.name in _COLLECTION_KINDS:
         return Type(expression.name, read(argument))
     if expression.name == "object" and isinstance(argument, tree.Object):
         return Type("object", fields=_fields(argument))
@@ -77,9 +77,9 @@ def _fields(declaration: tree.Object) -> dict[str, Field]:
 
 
 def convert(value: Value[Any], to: Type) -> Value[Any]:
-    """The value as that type.
+    """Convert a value to a type.
 
-    Raises EvaluationError where it is none, NotKnown where a set may have fewer items.
+    Raises EvaluationError on a type mismatch, and NotKnown if a set has unknown items.
     """
     data = value.data
     if not value.is_known or data is None or to.kind == "any" or isinstance(data, Reference):

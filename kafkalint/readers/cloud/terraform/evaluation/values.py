@@ -1,7 +1,7 @@
-"""The data of the language: its types, how they turn into each other, and when they are equal.
+"""Terraform's data types, conversions and equality.
 
-Data is text, int and float, bool, None (null), a tuple of Values (a `Set` where it is one), a
-dict of Values, or a `Reference` to what exists only once it is made.
+Data is a str, int, float, bool, None (null), tuple or `Set` of Values, dict of Values, or a
+`Reference` to an attribute that is known only after apply.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ _KINDS = {
 
 
 class EvaluationError(Exception):
-    """An expression that nothing runs with, as Terraform would refuse it: `try` goes on."""
+    """An expression that Terraform would reject; `try` catches this error."""
 
 
 class NotKnown(Exception):
-    """What is evaluated needs a value that is not known, and so is not known either."""
+    """Evaluation stopped because a required value is unknown."""
 
     def __init__(self, value: Value[Any]) -> None:
         super().__init__(value.reason)
@@ -48,23 +48,23 @@ class Set(tuple[Value[Any], ...]):
 
 
 def known_from(data: Any, *values: Value[Any]) -> Value[Any]:
-    """Known data that came of `values`."""
+    """Return a known value that inherits the origins and sensitivity of `values`."""
     return Value(data, places(values), sensitive=any(value.sensitive for value in values))
 
 
 def unknown_from(reason: str, *values: Value[Any], data: Any = None) -> Value[Any]:
-    """Unknown, because of what `values` are."""
+    """Return an unknown value that inherits the origins and sensitivity of `values`."""
     hide = any(value.sensitive for value in values)
     return Value(data, places(values), Provenance.UNKNOWN, reason, hide)
 
 
 def places(values: Iterable[Value[Any]]) -> tuple[Origin, ...]:
-    """The first origins of all `values`."""
+    """Return the combined origins of `values`, at most MAX_ORIGINS."""
     return all_origins(values)[:MAX_ORIGINS]
 
 
 def find_unknown(*values: Value[Any]) -> Value[Any] | None:
-    """The first of `values` that is unknown or not made yet, as an unknown value."""
+    """Return the first unknown, absent or reference value as an unknown, or None."""
     for value in values:
         if isinstance(value.data, Reference):
             return unknown_from(known_later(value.data), value)
@@ -74,45 +74,45 @@ def find_unknown(*values: Value[Any]) -> Value[Any] | None:
 
 
 def require_known(*values: Value[Any]) -> None:
-    """Raises NotKnown for the first of `values` whose data cannot be worked with."""
+    """Raise NotKnown if any value is unknown, absent or a reference."""
     unknown = find_unknown(*values)
     if unknown is not None:
         raise NotKnown(unknown_from(unknown.reason, unknown))
 
 
 def unknown_inside(value: Value[Any]) -> Value[Any] | None:
-    """The first unknown anywhere inside a value."""
-    return next((held for each in inside(value) if (held := find_unknown(each)) is not None), None)
+    """Return the first unknown anywhere inside a value."""
+    return next((held for part in inside(value) if (held := find_unknown(part)) is not None), None)
 
 
 def known_later(reference: Reference) -> str:
-    """Why the value of a reference is not known yet: a resource is made, data are looked up."""
+    """Return the reason why a resource or data source attribute is not known yet."""
     is_data = reference.address.startswith("data.") or ".data." in reference.address
     return f"{reference} is {'read when Terraform runs' if is_data else 'known after apply'}"
 
 
 def is_any_instance(reference: Reference) -> bool:
-    """Whether it is one of an unknown number of instances: `aws_subnet.private[*]`."""
+    """Return whether a reference has an unknown instance key, as in `aws_subnet.private[*]`."""
     return reference.address.endswith(ANY_INSTANCE) and not reference.attribute
 
 
 def are_zones(data: Any) -> bool:
-    """Whether these are a region's zones: their names are unknown, but each has a number."""
+    """Return whether `data` refers to a region's list of zones, which can be indexed."""
     return isinstance(data, Reference) and data.attribute in ("names", "zone_ids")
 
 
 def zone(of: Value[Any], number: int) -> Value[Any]:
-    """One of these zones."""
+    """Return a reference to the availability zone at an index of a zone list."""
     return known_from(Reference(of.data.address, f"{of.data.attribute}[{number}]"), of)
 
 
 def kind(data: Any) -> str:
-    """The name of the type of some data, for messages."""
+    """Return the name of the type of some data, for messages."""
     return _KINDS.get(type(data), "string" if isinstance(data, str) else "list")
 
 
 def to_text(data: Any) -> str:
-    """Raises EvaluationError for what is no string, number or boolean."""
+    """Convert a string, number or boolean to a string, or raise EvaluationError."""
     if isinstance(data, bool):
         return "true" if data else "false"
     if isinstance(data, (int, float)):
@@ -123,7 +123,7 @@ def to_text(data: Any) -> str:
 
 
 def number_text(number: int | float) -> str:
-    """A number as templates write it: never with an exponent."""
+    """Format a number as Terraform templates do, without an exponent."""
     if isinstance(number, int):
         return str(number)
     text = repr(number)
@@ -133,7 +133,7 @@ def number_text(number: int | float) -> str:
 
 
 def to_number(data: Any) -> int | float:
-    """Raises EvaluationError for a value that is not a number."""
+    """Convert data to a number, or raise EvaluationError."""
     if isinstance(data, str):
         if _NUMBER.fullmatch(data) is None:
             raise EvaluationError("expected a number, got other text")
@@ -144,7 +144,7 @@ def to_number(data: Any) -> int | float:
 
 
 def to_whole(data: Any) -> int:
-    """Raises EvaluationError for what is no whole number."""
+    """Convert data to an integer, or raise EvaluationError."""
     number = to_number(data)
     if isinstance(number, float):
         raise EvaluationError("expected a whole number")
@@ -152,9 +152,9 @@ def to_whole(data: Any) -> int:
 
 
 def tidy(number: float) -> int | float:
-    """A result of arithmetic, without what binary fractions add to it.
+    """Round away floating-point noise, returning an int for a whole number.
 
-    Raises EvaluationError for a value that is not a number at all.
+    Raises EvaluationError for NaN and infinity.
     """
     if number != number or number in (float("inf"), float("-inf")):
         raise EvaluationError("a number that is too large")
@@ -164,7 +164,7 @@ def tidy(number: float) -> int | float:
 
 
 def to_bool(data: Any) -> bool:
-    """Raises EvaluationError for what is no boolean."""
+    """Convert data to a boolean, or raise EvaluationError."""
     if isinstance(data, bool):
         return data
     if isinstance(data, str) and data in ("true", "1", "false", "0"):
@@ -173,21 +173,21 @@ def to_bool(data: Any) -> bool:
 
 
 def to_list(data: Any) -> tuple[Value[Any], ...]:
-    """The items of a list, set or tuple. Raises EvaluationError for what is none."""
+    """Return the items of a list, set or tuple, or raise EvaluationError."""
     if isinstance(data, tuple):
         return data
     raise EvaluationError(f"expected a list, got a {kind(data)}")
 
 
 def to_map(data: Any) -> dict[str, Value[Any]]:
-    """The entries of a map or object. Raises EvaluationError for what is none."""
+    """Return the entries of a map or object, or raise EvaluationError."""
     if isinstance(data, dict):
         return data
     raise EvaluationError(f"expected a map, got a {kind(data)}")
 
 
 def unified(values: Iterable[Value[Any]]) -> list[Value[Any]]:
-    """Values of different simple types as text, as lists, sets and maps need them."""
+    """Convert scalars of mixed types to strings, as lists, sets and maps require."""
     items = list(values)
     kinds = {kind(item.data) for item in items if item.is_known} - {"null"}
     if len(kinds) > 1 and kinds <= {"string", "number", "bool"}:
@@ -196,7 +196,7 @@ def unified(values: Iterable[Value[Any]]) -> list[Value[Any]]:
 
 
 def as_set(values: Iterable[Value[Any]]) -> Value[Any]:
-    """A set of `values`. Raises NotKnown where two of them may be the same."""
+    """Return a set of `values`. Raises NotKnown where two of them may be the same."""
     items = distinct(values)
     if not any(isinstance(item.data, (tuple, dict)) for item in items):
         are_numbers = all(kind(item.data) == "number" for item in items)
@@ -205,31 +205,32 @@ def as_set(values: Iterable[Value[Any]]) -> Value[Any]:
 
 
 def distinct(values: Iterable[Value[Any]]) -> list[Value[Any]]:
-    """Each of `values` once, the first of equals. Raises NotKnown where one is unknown."""
+    """Remove duplicates, keeping the first. Raises NotKnown if a value is unknown."""
     items = unified(values)
     for item in items:
         if item.is_unknown:
             raise NotKnown(unknown_from(item.reason, item))
     unique: dict[object, Value[Any]] = {}
     for item in items:
-        unique.setdefault(_mark(item), item)
+        unique.setdefault(_hash_key(item), item)
     return list(unique.values())
 
 
-def _mark(value: Value[Any]) -> object:
-    """Something hashable that equal values share."""
+def _hash_key(value: Value[Any]) -> object:
     data = value.data
     if isinstance(data, tuple):
-        return ("list", *map(_mark, data))
+        return ("list", *map(_hash_key, data))
     if isinstance(data, dict):
-        return ("map", *((key, _mark(data[key])) for key in sorted(data)))
+        return ("map", *((key, _hash_key(data[key])) for key in sorted(data)))
     return (kind(data), data)
 
 
 def equal(one: Value[Any], other: Value[Any]) -> bool | None:
-    """Whether two values are the same; None where that cannot be known."""
+    """Return whether two values are the same; None where that cannot be known."""
     left, right = one.data, other.data
-    if (_is_nothing(one) and _is_something(right)) or (_is_something(left) and _is_nothing(other)):
+    if (_is_null_or_empty(one) and _is_never_empty(right)) or (
+        _is_never_empty(left) and _is_null_or_empty(other)
+    ):
         return False
     if not one.is_known or not other.is_known:
         return None
@@ -252,13 +253,12 @@ def equal(one: Value[Any], other: Value[Any]) -> bool | None:
     return False if False in answers else None if None in answers else True
 
 
-def _is_nothing(value: Value[Any]) -> bool:
-    """Null or empty text."""
+def _is_null_or_empty(value: Value[Any]) -> bool:
     return value.is_known and (value.data is None or value.data == "")
 
 
-def _is_something(data: Any) -> bool:
-    """Neither null nor empty, whatever it will be: an ARN, text with something around it."""
+def _is_never_empty(data: Any) -> bool:
+    """Return whether `data` is a reference or has literal text besides placeholders."""
     return isinstance(data, Reference) or (
         isinstance(data, str) and bool(_PLACEHOLDER.sub("", data))
     )

@@ -1,4 +1,4 @@
-"""What Terraform and OpenTofu say in JSON: plans, states, and streams of a plan's events."""
+"""Reader for the JSON plans and states of Terraform and OpenTofu."""
 
 from __future__ import annotations
 
@@ -9,12 +9,15 @@ NAME = "terraform-json"
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may be a plan or a state that has to do with Kafka, or a plan's own file."""
+    """Return whether a file may be a Kafka-related plan or state, or is a binary plan."""
     return may_be_terraform(path, content) or is_plan_file(content)
 
 
 def refusal(content: bytes) -> tuple[str, str]:
-    """What to say of a plan's own file, which only Terraform reads; it may not concern Kafka."""
+    """Return the notice kind and message for a binary plan, or empty strings.
+
+    The plan counts as skipped because it may be unrelated to Kafka.
+    """
     return ("skipped", PLAN_FILE) if is_plan_file(content) else ("", "")
 
 

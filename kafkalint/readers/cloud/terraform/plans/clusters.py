@@ -1,4 +1,4 @@
-"""From plans and states to clusters."""
+"""Conversion of Terraform plans and states to clusters."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from kafkalint.syntax.text import Text
 
 
 class TerraformOutput(NamedTuple):
-    """What one file gave: "plan" or "state", its resources, and the configuration it covers."""
+    """A parsed "plan" or "state", with its stack and the source files that it supersedes."""
 
     kind: str
     stack: Stack
@@ -43,10 +43,9 @@ class TerraformOutput(NamedTuple):
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that the files describe, and what could not be read of them.
+    """Load clusters from plans and states, with notices for unreadable input.
 
-    A plan says what will be, and a state in the same folder what was: the plan is judged. It
-    knows more than the configuration that it was made of, and stands for that as well.
+    A plan supersedes a state in the same directory, and the configuration that it came from.
     """
     reading = Reading()
     outputs: list[TerraformOutput] = []
@@ -75,7 +74,7 @@ def _folder(read: TerraformOutput) -> str:
 
 
 def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> TerraformOutput | None:
-    """What one file says; what is wrong with it is added to `notices`."""
+    """Parse one plan or state file, appending errors to `notices`."""
     try:
         document = plans_and_states.read(text)
         if document is None or not document.resources:
@@ -88,14 +87,14 @@ def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> Terraf
 
 
 def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[Stack, set[str]]:
-    """The stack, and the paths of the configuration beside it that describes the same."""
+    """Return the document's stack and the paths of the matching source files."""
     path = text.path
     sources = SourceLines(workspace, posixpath.dirname(path))
     references = References(document.configuration, document.resources)
-    texts = parts(text, [each.values for each in document.resources])
+    texts = parts(text, [instance.values for instance in document.resources])
     resources = tuple(
-        _resource(each, document.partial, part, sources.block(each), references)
-        for each, part in zip(document.resources, texts, strict=True)
+        _resource(instance, document.partial, part, sources.block(instance), references)
+        for instance, part in zip(document.resources, texts, strict=True)
     )
     anchor = text.origin(1, 1, 1, 2)
     name = posixpath.basename(posixpath.dirname(path)) or posixpath.basename(path).split(".")[0]
@@ -104,52 +103,52 @@ def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[
 
 
 def _resource(
-    each: Described, partial: str, part: Text, block: Block | None, references: References
+    instance: Described, partial: str, part: Text, block: Block | None, references: References
 ) -> Resource:
     def origins_of(path: Path) -> tuple[Origin, ...]:
-        return (place(block, path, each.address),) if block is not None else ()
+        return (place(block, path, instance.address),) if block is not None else ()
 
     def later(value: Value[Any], path: Path) -> Value[Any]:
-        return references.later(each, path).at(origins_of(path) or value.origins)
+        return references.later(instance, path).at(origins_of(path) or value.origins)
 
-    held = arguments(part, each.address, origins_of)
-    for shape in each.hidden:
+    held = arguments(part, instance.address, origins_of)
+    for shape in instance.hidden:
         held = marked(held, shape, hidden)
-    held = marked(held, each.unknown, later)
-    if each.type == "aws_msk_cluster":
-        _take_back(each, held.data, references, block)
+    held = marked(held, instance.unknown, later)
+    if instance.type == "aws_msk_cluster":
+        _remove_aws_defaults(instance, held.data, references, block)
     if block is not None:
-        held = held.with_data(dict(_placed(held.data, block, each.address)))
-    own = part.origin(1, 1, 1, 2)._replace(logical=each.address)
+        held = held.with_data(dict(_locate_heredocs(held.data, block, instance.address)))
+    json_origin = part.origin(1, 1, 1, 2)._replace(logical=instance.address)
     return Resource(
-        type=each.type,
-        address=each.address,
-        anchor=origins_of(())[0] if block is not None else own,
+        type=instance.type,
+        address=instance.address,
+        anchor=origins_of(())[0] if block is not None else json_origin,
         arguments=held.data,
         partial=partial,
-        related=(own,) if block is not None else (),
+        related=(json_origin,) if block is not None else (),
         identities=identities(held.data),
         guards=dict(_guards(block)),
     )
 
 
-def _take_back(
-    each: Described, held: dict[str, Value[Any]], references: References, block: Block | None
+def _remove_aws_defaults(
+    instance: Described, held: dict[str, Value[Any]], references: References, block: Block | None
 ) -> None:
-    """Remove values that AWS supplied: the ARN of its own key is one like any.
+    """Remove the storage mode and encryption key if AWS supplied them.
 
-    Without the configuration a state does not say whose key it is.
+    An AWS managed key has an ordinary ARN, so its owner is unknown without the configuration.
     """
     mode, blocks = held.get("storage_mode"), held.get("encryption_info")
     is_default = mode is not None and mode.data == "LOCAL"
-    if is_default and not references.expression(each, ("storage_mode",)):
-        del held["storage_mode"]  # brokers that must not be given one have it, too
+    if is_default and not references.expression(instance, ("storage_mode",)):
+        del held["storage_mode"]  # AWS reports it even for brokers that forbid setting it.
     path = ("encryption_info", "encryption_at_rest_kms_key_arn")
     for inside in blocks.data if blocks is not None and isinstance(blocks.data, tuple) else ():
         key = inside.data.get(path[1]) if isinstance(inside.data, dict) else None
         if key is None or not isinstance(key.data, str):
             continue
-        written = references.expression(each, path)
+        written = references.expression(instance, path)
         if written is None and block is not None:
             written = is_written(block, path)
         if written is False:
@@ -159,10 +158,10 @@ def _take_back(
             inside.data[path[1]] = unknown(reason, *key.origins)
 
 
-def _placed(
+def _locate_heredocs(
     held: dict[str, Value[Any]], block: Block, address: str
 ) -> Iterator[tuple[str, Value[Any]]]:
-    """Texts of several lines at the lines of the heredocs that they were written as."""
+    """Yield the arguments with multi-line strings located at their source heredocs."""
     for name, value in held.items():
         if isinstance(value.data, Written):
             at = lines(block, (name,), len(value.data.splitlines()), address)
@@ -172,7 +171,7 @@ def _placed(
 
 
 def _guards(block: Block | None) -> Iterator[tuple[str, Value[bool]]]:
-    """`prevent_destroy` is in no plan and no state: only the configuration says it."""
+    """Yield `prevent_destroy` from the source block, since plans and states omit it."""
     if block is None:
         yield "prevent_destroy", unknown("plans and states do not show it")
         return

@@ -1,4 +1,4 @@
-"""The attributes of one resource as Values: where they stand, and what of them is not known."""
+"""Conversion of a planned resource's attributes to Values with origins."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 Path = tuple[str | int, ...]
-"""Names of blocks and attributes, and the numbers of blocks among those of their name."""
+"""An attribute path of names and block indexes."""
 Place = Callable[[Path], tuple[Origin, ...]]
-"""The places in Terraform's own source for the attribute at a path."""
+"""A function that returns the Terraform source locations of an attribute path."""
 HIDDEN = "sensitive: Terraform does not show it"
 _ZERO_IS_UNSET = frozenset({"datapoints_to_alarm", "period", "volume_throughput"})
 
 
 def arguments(text: Text, address: str, place: Place) -> Value[Any]:
-    """All attributes of the object in `text`; null means not set."""
+    """Return all attributes of the object in `text`; null means not set."""
     return _value(json.read(text), (), (), address, place)
 
 
 def _value(
     node: Node, path: Path, origins: tuple[Origin, ...], address: str, place: Place
 ) -> Value[Any]:
-    own = (Origin(node.path, node.span, logical_path(address, path)),)
+    node_origins = (Origin(node.path, node.span, logical_path(address, path)),)
     if isinstance(node, Mapping):
         members = {}
         for entry in node:
@@ -37,7 +37,7 @@ def _value(
             value = _value(entry.value, at, (*place(at), written_at), address, place)
             if value.data is not None:
                 members[entry.key.text] = value
-        return Value(members, origins or place(path) or own)
+        return Value(members, origins or place(path) or node_origins)
     if isinstance(node, Sequence):
         items = []
         for index, item in enumerate(node.items):
@@ -57,7 +57,7 @@ def _value(
 def marked(
     value: Value[Any], shape: Any, change: Callable[[Value[Any], Path], Value[Any]], path: Path = ()
 ) -> Value[Any]:
-    """The value with a change of every part for which `shape` holds true."""
+    """Apply `change` to every part of the value where the parallel structure `shape` is true."""
     if shape is True:
         return change(value, path)
     data = value.data
@@ -83,10 +83,10 @@ def marked(
 
 
 def hidden(value: Value[Any], _: Path) -> Value[Any]:
-    """What stands for a sensitive value."""
+    """Return the unknown value that replaces a sensitive attribute."""
     return Value(None, value.origins, Provenance.UNKNOWN, HIDDEN, True)
 
 
 def logical_path(address: str, path: Path) -> str:
-    """The attribute at a path as Terraform writes it: "aws_x.this.ingress[0].from_port"."""
+    """Format an attribute path as Terraform does: "aws_x.this.ingress[0].from_port"."""
     return address + "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path)

@@ -1,4 +1,4 @@
-"""What plans and states say of resources, before anything is made of it.
+"""Parsing of the resource instances in Terraform plans and states.
 
 Plans and shown states: https://developer.hashicorp.com/terraform/internals/json-format
 State files (`terraform.tfstate`) are of format 4, which is that of Terraform 0.12 and later.
@@ -27,10 +27,10 @@ _STREAM = (
 
 
 class Described(NamedTuple):
-    """One instance of a resource; `key` is its index, `values` are its attributes.
+    """A resource instance; `key` is its index and `values` are its attributes.
 
-    `unknown` has the shape of the values, with true for what is known only after apply. So have
-    `hidden`, for what must not be shown.
+    `unknown` mirrors `values`, with true for attributes that are known only after apply. Each
+    mask in `hidden` marks sensitive attributes in the same way.
     """
 
     address: str
@@ -54,7 +54,7 @@ class Described(NamedTuple):
 
 
 class Document(NamedTuple):
-    """What a plan or state says; `configuration` is that of the root module, where it is there."""
+    """A parsed plan or state, with the root module's `configuration` if included."""
 
     kind: str  # "plan", "state"
     resources: list[Described]
@@ -63,24 +63,24 @@ class Document(NamedTuple):
 
 
 def read(text: Text) -> Document | None:
-    """A plan or state; None for other JSON. Raises SyntaxProblem and UnreadableError."""
+    """Parse a plan or state; None for other JSON. Raises SyntaxProblem and UnreadableError."""
     if '{"@level"' in text.content[:20]:  # and each line is a document
         raise UnreadableError(_STREAM, path=text.path, line=1)
     top = load(text)
     if "format_version" in top:
-        return _shown(top)
+        return _parse_show_output(top)
     version = top.get("version")
     if not isinstance(version, int) or not {"resources", "modules"} & top.keys():
         return None
     if version != 4:
         message = _OLD_STATE if version < 4 else _NEW_STATE
         raise UnreadableError(message.format(version), path=text.path, line=1)
-    instances = (each for item in listed(top.get("resources")) for each in _instances(item))
+    instances = (instance for item in listed(top.get("resources")) for instance in _instances(item))
     return Document("state", [*instances])
 
 
 def _is_wanted(data: Any) -> bool:
-    """Whether a resource can matter to a Kafka cluster."""
+    """Return whether a resource can matter to a Kafka cluster."""
     if not isinstance(data, dict) or data.get("deposed_key"):
         return False
     kind, known = str(data.get("type")), json_table("cloud", "terraform.json")
@@ -89,22 +89,24 @@ def _is_wanted(data: Any) -> bool:
     return kind.startswith(tuple(known["prefixes"])) or kind in known["types"]
 
 
-def _shown(top: dict[str, Any]) -> Document:
+def _parse_show_output(top: dict[str, Any]) -> Document:
     changes = {
         data.get("address"): data["change"]
         for data in listed(top.get("resource_changes"))
         if _is_wanted(data) and isinstance(data.get("change"), dict)
     }
     resources = []
-    for each in _of_module(inside(top.get("planned_values", top.get("values")), "root_module")):
-        change = changes.get(each.address, {})
-        hidden = (*each.hidden, change.get("after_sensitive"))
-        resources.append(each._replace(unknown=change.get("after_unknown"), hidden=hidden))
-    planned = {each.address for each in resources}
+    for instance in _module_instances(
+        inside(top.get("planned_values", top.get("values")), "root_module")
+    ):
+        change = changes.get(instance.address, {})
+        hidden = (*instance.hidden, change.get("after_sensitive"))
+        resources.append(instance._replace(unknown=change.get("after_unknown"), hidden=hidden))
+    planned = {resource.address for resource in resources}
     resources += [
-        each
-        for each in _of_module(inside(top, "prior_state", "values", "root_module"))
-        if each.mode == "data" and each.address not in planned
+        resource
+        for resource in _module_instances(inside(top, "prior_state", "values", "root_module"))
+        if resource.mode == "data" and resource.address not in planned
     ]
     return Document(
         "state" if "values" in top else "plan",
@@ -114,15 +116,15 @@ def _shown(top: dict[str, Any]) -> Document:
     )
 
 
-def _of_module(module: Any) -> Iterator[Described]:
-    """The resources of a module and of those within it."""
+def _module_instances(module: Any) -> Iterator[Described]:
+    """Yield the resources of a module and of those within it."""
     waiting = [module]
     for here in waiting:  # grows while it runs
         waiting += listed(inside(here, "child_modules"))
         for data in listed(inside(here, "resources")):
             if _is_wanted(data) and isinstance(data.get("values"), dict):
                 address, mode, kind, name = (
-                    str(data.get(each, "")) for each in ("address", "mode", "type", "name")
+                    str(data.get(key, "")) for key in ("address", "mode", "type", "name")
                 )
                 hidden = (data.get("sensitive_values"),)
                 yield Described(
@@ -131,25 +133,26 @@ def _of_module(module: Any) -> Iterator[Described]:
 
 
 def _instances(resource: Any) -> Iterator[Described]:
-    """Every instance of a resource of a state file."""
+    """Yield every instance of a resource of a state file."""
     if not _is_wanted(resource):
         return
-    mode, kind, name = (str(resource.get(each, "")) for each in ("mode", "type", "name"))
+    mode, kind, name = (str(resource.get(field, "")) for field in ("mode", "type", "name"))
     prefix = f"{resource['module']}." if resource.get("module") else ""
     for data in listed(resource.get("instances")):
         values = inside(data, "attributes")
         if isinstance(values, dict) and "deposed" not in data:
             index = data.get("index_key")
             key = f"[{json.dumps(index, ensure_ascii=False)}]" if index is not None else ""
-            instance = Described("", mode, kind, name, index, values, hidden=(_shape(data),))
+            instance = Described(
+                "", mode, kind, name, index, values, hidden=(_sensitive_mask(data),)
+            )
             yield instance._replace(address=f"{prefix}{instance.local}{key}")
 
 
-def _shape(instance: dict[str, Any]) -> dict[Any, Any]:
-    """What is sensitive in an instance, in the shape of its values; lists go by index.
+def _sensitive_mask(instance: dict[str, Any]) -> dict[Any, Any]:
+    """Return a mask of an instance's sensitive attributes, with lists keyed by index.
 
-    A step that is no name and no number, as into a set, takes all from there on: hiding too
-    much shows nothing.
+    A path step that is neither a name nor an index, as into a set, masks the whole subtree.
     """
     shape: dict[Any, Any] = {}
     paths = instance.get("sensitive_attributes")

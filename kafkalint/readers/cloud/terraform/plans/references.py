@@ -1,8 +1,8 @@
-"""What an attribute refers to that is known only after apply, by the plan's configuration.
+"""Resolution of known-after-apply attributes to references, using a plan's configuration.
 
-The configuration lists what each expression refers to, and not what it makes of it. So a single
-resource is taken for the value, and several for a list; where anything else has a part in it
-(a variable that the caller computes, a condition, a local value) it stays unknown.
+A plan lists the references of each expression but not its operations. One resource is taken
+as the value and several as a list. An attribute that also depends on a computed variable, a
+condition or a local stays unknown.
 """
 
 from __future__ import annotations
@@ -35,10 +35,10 @@ class References:
             self.instances.setdefault((resource.module, resource.local), []).append(resource)
 
     def later(self, of: Described, path: Path) -> Value[Any]:
-        """What stands for the attribute at `path` of a resource that is known after apply.
+        """Resolve a known-after-apply attribute to the resources that it refers to.
 
-        Absent where it is not configured: what it will be is the provider's default. Unknown
-        where that cannot be determined.
+        The result is absent if the attribute is not configured, so that the provider's default
+        applies, and unknown if it cannot be resolved.
         """
         expression = self.expression(of, path)
         if expression is False:
@@ -46,7 +46,7 @@ class References:
         return self._resolve(expression, of.module, of.key) or unknown(AFTER_APPLY)
 
     def expression(self, of: Described, path: Path) -> Any:
-        """What the configuration says of an attribute; False for nothing, None for unknown."""
+        """Return an attribute's configured expression, False if unset, or None if unknown."""
         resources = inside(self._module(of.module), "resources")
         here = None
         for resource in resources if isinstance(resources, list) else ():
@@ -67,9 +67,12 @@ class References:
         return here
 
     def declares(self, kind: str, attribute: str, data: str) -> bool:
-        """Whether a resource of a type is here whose attribute is `data`."""
-        everything = (each for instances in self.instances.values() for each in instances)
-        return any(each.type == kind and each.values.get(attribute) == data for each in everything)
+        """Return whether a resource of type `kind` has `attribute` equal to `data`."""
+        everything = (instance for instances in self.instances.values() for instance in instances)
+        return any(
+            instance.type == kind and instance.values.get(attribute) == data
+            for instance in everything
+        )
 
     def _resolve(
         self, expression: Any, module: str, index: str | int | None = None, depth: int = 0
@@ -82,16 +85,16 @@ class References:
         for name in references:
             if name in ("count.index", "each.key") and len(references) > 1:
                 continue
-            resolved = self._one(name, module, index, depth + 1)
+            resolved = self._resolve_name(name, module, index, depth + 1)
             if resolved is None:
                 return None
             values.append(resolved)
         if len(values) < 2:
             return values[0] if values else None
-        lists = (each.data if isinstance(each.data, tuple) else (each,) for each in values)
+        lists = (value.data if isinstance(value.data, tuple) else (value,) for value in values)
         return Value(tuple(item for items in lists for item in items))
 
-    def _one(
+    def _resolve_name(
         self, name: str, module: str, index: str | int | None, depth: int
     ) -> Value[Any] | None:
         head, _, rest = name.partition(".")
@@ -108,19 +111,19 @@ class References:
         if match is None:
             return None
         local, key, attribute = match.groups()
-        there = self.instances.get((module, local), [])
+        matching = self.instances.get((module, local), [])
         if key is not None:
-            there = [instance for instance in there if str(instance.key) == key]
-        elif attribute is None and index is not None and len(there) > 1:
-            there = [instance for instance in there if instance.key == index] or there
-        values = tuple(Value(Reference(each.address, attribute or "id")) for each in there)
-        is_list = attribute is None and key is None and (len(there) > 1 or index is None)
-        if is_list and there and there[0].key is not None:
+            matching = [instance for instance in matching if str(instance.key) == key]
+        elif attribute is None and index is not None and len(matching) > 1:
+            matching = [instance for instance in matching if instance.key == index] or matching
+        values = tuple(Value(Reference(target.address, attribute or "id")) for target in matching)
+        is_list = attribute is None and key is None and (len(matching) > 1 or index is None)
+        if is_list and matching and matching[0].key is not None:
             return Value(values)
         return values[0] if len(values) == 1 else None
 
     def _module(self, address: str) -> Any:
-        """The configuration of the module at an address."""
+        """Return the configuration of the module at an address."""
         here = self.configuration
         for name in calls_of(address):
             here = inside(here, "module_calls", name, "module")
@@ -128,12 +131,12 @@ class References:
 
 
 def calls_of(address: str) -> list[str]:
-    """The names of the calls that lead to a module: "module.a[0].module.b" is a, b."""
+    """Return the names of the calls that lead to a module: "module.a[0].module.b" is a, b."""
     return _STEP.sub("", address).split(".")[1::2]
 
 
 def _longest(names: list[str]) -> list[str]:
-    """The references without those that only begin others: Terraform lists both."""
+    """Drop references that are prefixes of others; Terraform lists both."""
     return [
         name
         for name in dict.fromkeys(names)

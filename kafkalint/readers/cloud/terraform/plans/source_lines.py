@@ -1,4 +1,4 @@
-"""Where a resource of a plan or a state stands in the configuration beside it."""
+"""Mapping of plan and state resources to their Terraform source locations."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from kafkalint.syntax.hcl.tree import Attribute, Block
 
 
 class SourceLines:
-    """The configuration in and below `folder`, opened when something of it is asked for."""
+    """The lazily loaded Terraform configuration in and below a directory."""
 
     def __init__(self, workspace: Workspace, folder: str) -> None:
         self.loader = ModuleLoader(workspace)
         self.folder = folder
         self.files: set[str] = set()
-        """Those of the modules that describe the same."""
+        """The files of the modules in which a resource was found."""
 
     def block(self, of: Described) -> Block | None:
-        """The block that declares a resource, None where it is not here."""
+        """Return the block that declares a resource, None where it is not here."""
         module = self.loader.load(self.folder)
         for name in calls_of(of.module):
             call = module.calls.get(name)
@@ -38,7 +38,7 @@ class SourceLines:
 
 
 def find(block: Block, path: Path) -> list[Block | Attribute]:
-    """The blocks that lead to the attribute at `path`, and it at last, as far as they are here."""
+    """Return the chain of blocks and the attribute along `path`, as far as they exist."""
     chain: list[Block | Attribute] = [block]
     body = block.body
     for index, name in enumerate(path):
@@ -62,21 +62,21 @@ def find(block: Block, path: Path) -> list[Block | Attribute]:
 
 
 def is_written(block: Block, path: Path) -> bool | None:
-    """Whether a block says anything of the attribute at `path`; None where a block of it may."""
+    """Return whether the attribute at `path` is set, or None if a dynamic block may set it."""
     chain = find(block, path)
     if isinstance(chain[-1], Attribute):
         return True
-    is_dynamic = any(isinstance(each, Block) and each.type == "dynamic" for each in chain)
+    is_dynamic = any(isinstance(step, Block) and step.type == "dynamic" for step in chain)
     return None if is_dynamic else False
 
 
 def place(block: Block, path: Path, address: str) -> Origin:
-    """Where the attribute at `path` is written; the closest block where it is in none."""
+    """Return the origin of the attribute at `path`, or of the closest enclosing block."""
     return find(block, path)[-1].origin._replace(logical=logical_path(address, path))
 
 
 def lines(block: Block, path: Path, count: int, address: str) -> tuple[Origin, ...]:
-    """The line of each of `count` lines of a heredoc, () where it is none or has others."""
+    """Return the origin of each line of a heredoc, or () unless it has `count` lines."""
     attribute = find(block, path)[-1]
     if not isinstance(attribute, Attribute) or not attribute.value.source.startswith("<<"):
         return ()

@@ -19,10 +19,10 @@ from kafkalint.readers.cloud.terraform.evaluation.type_constraints import (
     convert,
 )
 
-MOST = 1024
-"""The items that range gives at most."""
-ZONES_EVERYWHERE = 3
-"""Zones that a region has at least, as far as anyone deploys brokers there."""
+MAX_RANGE_ITEMS = 1024
+"""The maximum length of a `range` result."""
+MIN_ZONES_PER_REGION = 3
+"""The minimum number of zones assumed for a region that hosts brokers."""
 
 
 def _range(*limits: Any) -> list[int | float]:
@@ -30,8 +30,10 @@ def _range(*limits: Any) -> list[int | float]:
     start, end, *steps = numbers if len(numbers) > 1 else (0, *numbers)
     step = steps[0] if steps else 1 if end >= start else -1
     count = math.ceil((end - start) / step) if step else -1
-    if not 0 <= count <= MOST:
-        raise tf.EvaluationError(f"range has no result, or one of more than {MOST} items")
+    if not 0 <= count <= MAX_RANGE_ITEMS:
+        raise tf.EvaluationError(
+            f"range has no result, or one of more than {MAX_RANGE_ITEMS} items"
+        )
     return [tf.tidy(start + number * step) for number in range(count)]
 
 
@@ -55,8 +57,8 @@ def _length(of: Value[Any]) -> int:
 
 def _merge(*maps: Value[Any]) -> dict[str, Value[Any]]:
     merged: dict[str, Value[Any]] = {}
-    for one in maps:
-        merged |= tf.to_map(one.data) if one.data is not None else {}
+    for mapping in maps:
+        merged |= tf.to_map(mapping.data) if mapping.data is not None else {}
     return dict(sorted(merged.items()))
 
 
@@ -97,7 +99,7 @@ def _one(of: Value[Any]) -> Value[Any] | None:
 def _element(scope: Scope, of: Value[Any], index: Value[Any]) -> Value[Any]:
     tf.require_known(index)
     number = tf.to_whole(index.data)
-    if tf.are_zones(of.data) and 0 <= number < ZONES_EVERYWHERE:
+    if tf.are_zones(of.data) and 0 <= number < MIN_ZONES_PER_REGION:
         return tf.zone(of, number)
     tf.require_known(of)
     items = tf.to_list(of.data)
@@ -135,7 +137,7 @@ def _contains(scope: Scope, of: Value[Any], wanted: Value[Any]) -> Any:
 
 
 def _coalesce(scope: Scope, *values: Value[Any]) -> Value[Any]:
-    """The first value that is neither null nor empty, whether text or a list."""
+    """Return the first value that is neither null nor empty, whether text or a list."""
     for value in values:
         if value.is_unknown or value.data not in (None, "", ()):
             return value
@@ -165,7 +167,7 @@ DATA = {
 }
 KNOWN = {
     "compact": _compact,
-    "concat": lambda *lists: [item for one in lists for item in tf.to_list(one.data)],
+    "concat": lambda *lists: [item for sequence in lists for item in tf.to_list(sequence.data)],
     "distinct": lambda of: tf.distinct(tf.to_list(of.data)),
     "flatten": _flatten,
     "keys": lambda of: sorted(tf.to_map(of.data)),

@@ -1,6 +1,6 @@
-"""Functions of text: format, join, regular expressions, documents in texts, and files.
+"""Terraform's string, regular expression, encoding and file functions.
 
-What they do to text of several lines keeps the places of the lines where it can.
+Multi-line results keep the origins of their lines where possible.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from kafkalint.syntax import hcl, yaml
 from kafkalint.syntax import json as json_nodes
 from kafkalint.syntax.text import Lines, Text
 
-NOT_OURS = "does not exist or is outside the checked folder"
+_UNAVAILABLE = "does not exist or is outside the checked folder"
 _GROUP = regex(r"\$(?:(\w+)|\{(\w+)\}|(\$))")
 _LINE = regex(r"^[^\r\n]*", re.MULTILINE)
 _VERB = regex(r"%(?:%|([-+# 0]*)(?:\[(\d{1,3})\])?(\d{0,4})((?:\.\d{0,4})?)([a-zA-Z]))")
@@ -38,13 +38,13 @@ def _join(scope: Scope, separator: Value[Any], *lists: Value[Any]) -> Value[Any]
     tf.require_known(separator, *lists)
     between = Value(tf.to_text(separator.data)), ""
     parts: list[templates.TextPart] = []
-    for item in (item for one in lists for item in tf.to_list(one.data)):
+    for item in (item for sequence in lists for item in tf.to_list(sequence.data)):
         parts += [between, templates.part(item)] if parts else [templates.part(item)]
     return templates.text_of(parts, scope)
 
 
 def _format(scope: Scope, template: Value[Any], *values: Value[Any]) -> Value[Any]:
-    """The verbs of Go's fmt, most of which are Python's."""
+    """Evaluate `format`, mapping Go's fmt verbs to Python's."""
     tf.require_known(template)
     text = tf.to_text(template.data)
 
@@ -60,7 +60,7 @@ def _format(scope: Scope, template: Value[Any], *values: Value[Any]) -> Value[An
             used = int(number) if number else used + 1
             value = values[used - 1]
             if tf.unknown_inside(value) is None:
-                value = value.with_data(_shown(f"%{flags}{width}{precision}", verb, value))
+                value = value.with_data(_format_verb(f"%{flags}{width}{precision}", verb, value))
             yield templates.part(value)
         if used < len(values) and "[" not in text:
             raise tf.EvaluationError("format has more values than verbs")
@@ -69,7 +69,7 @@ def _format(scope: Scope, template: Value[Any], *values: Value[Any]) -> Value[An
     return templates.text_of(parts(), scope)
 
 
-def _shown(how: str, verb: str, value: Value[Any]) -> str:
+def _format_verb(how: str, verb: str, value: Value[Any]) -> str:
     if verb in "dxXofeE":
         number = tf.to_number(value.data)
         return f"{how}{verb}" % (number if verb in "feE" else int(number))
@@ -93,7 +93,7 @@ def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
 
 
 def _compiled(pattern: str, text: str) -> re.Pattern[str]:
-    """Raises NotKnown for one that may take long, or mean something else here."""
+    """Compile a pattern; raise NotKnown if it may be slow or behave differently from Go."""
     try:
         admitted = admit(pattern)
     except PatternError:
@@ -104,7 +104,7 @@ def _compiled(pattern: str, text: str) -> re.Pattern[str]:
 
 
 def _matched(match: re.Match[str]) -> Any:
-    """What one match gives: its groups by name, its groups, or its text."""
+    """Return the named groups of a match, or else its groups, or else its text."""
     return match.groupdict() or [*match.groups()] or match[0]
 
 
@@ -115,8 +115,8 @@ def _regex(pattern: str, text: str) -> Any:
     return _matched(match)
 
 
-def _one(changed: str, letter: str) -> str:
-    """The changed letter; Terraform makes no two of one."""
+def _single_letter(changed: str, letter: str) -> str:
+    """Return the case-mapped letter unless it became several, which Terraform never does."""
     return changed if len(changed) == 1 else letter
 
 
@@ -151,7 +151,7 @@ def _replace(scope: Scope, text: Value[Any], wanted: Value[Any], other: Value[An
 
 
 def jsonencode(scope: Scope, value: Value[Any]) -> Value[Any]:
-    """The text, with a placeholder for all that is unknown. It is YAML, too."""
+    """Serialize a value as JSON (also valid YAML), with placeholders for unknown parts."""
     undecided = tf.unknown_inside(value)
     if undecided is value:
         raise tf.NotKnown(value)
@@ -194,15 +194,15 @@ def _yamldecode(text: Value[Any]) -> Value[Any]:
     return document(documents[0].root if documents else None, text)
 
 
-# Files in the tree that is judged, and names of files.
+# Filesystem functions.
 
 
 def _read(path: Value[Any], scope: Scope) -> Text:
-    """The file. Raises NotKnown where it is not ours."""
+    """Return a file's text; raise NotKnown if it is missing or outside the workspace."""
     tf.require_known(path)
     text = scope.world.file(tf.to_text(path.data))
     if text is None:
-        raise tf.NotKnown(tf.unknown_from(f"{path.data} {NOT_OURS}", path))
+        raise tf.NotKnown(tf.unknown_from(f"{path.data} {_UNAVAILABLE}", path))
     return text
 
 
@@ -230,7 +230,7 @@ def _fileset(scope: Scope, folder: Value[Any], pattern: Value[Any]) -> Value[Any
     wanted = tf.to_text(pattern.data).removeprefix("**/")  # of files directly in the folder
     files = scope.world.files(tf.to_text(folder.data))
     if files is None or "{" in wanted:
-        return tf.unknown_from(f"{folder.data} {NOT_OURS}", folder, pattern)
+        return tf.unknown_from(f"{folder.data} {_UNAVAILABLE}", folder, pattern)
     matching = sorted(name for name in files if fnmatchcase(name, wanted))
     return tf.known_from(tf.Set(tf.known_from(name, folder) for name in matching), folder, pattern)
 
@@ -239,12 +239,12 @@ TEXTS = {
     "base64encode": lambda text: base64.b64encode(text.encode()).decode(),
     "basename": lambda path: posixpath.basename(path.rstrip("/")) or ("/" if path else "."),
     "dirname": lambda path: posixpath.normpath(posixpath.dirname(path) or "."),
-    "lower": lambda text: "".join(_one(letter.lower(), letter) for letter in text),
+    "lower": lambda text: "".join(_single_letter(letter.lower(), letter) for letter in text),
     "regex": _regex,
     "regexall": _regexall,
     "split": lambda separator, text: text.split(separator) if separator else [*text],
     "startswith": str.startswith,
-    "upper": lambda text: "".join(_one(letter.upper(), letter) for letter in text),
+    "upper": lambda text: "".join(_single_letter(letter.upper(), letter) for letter in text),
 }
 KNOWN = {"jsondecode": _jsondecode, "yamldecode": _yamldecode}
 ANY = {
