@@ -45,7 +45,7 @@ def test_an_empty_report_fits_the_schema(validator: Draft202012Validator) -> Non
 @pytest.mark.parametrize(
     "fact",
     [
-        "nodes.node_roles.kafka_version",
+        "nodes.roles.kafka_version",
         "availability.running_losses.losses",
         "availability.remedies.remedies",
     ],
