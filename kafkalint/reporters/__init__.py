@@ -54,7 +54,7 @@ class Reporter(Protocol):
 
 def names() -> list[str]:
     """The formats there are, without importing any."""
-    return submodules.names(__path__)
+    return [name for name in submodules.names(__path__) if name != "redaction"]
 
 
 def load(name: str) -> Reporter:

@@ -295,7 +295,7 @@ class _Sources(Mapping[str, str]):
         self._source = source
 
     def __getitem__(self, path: str) -> str:
-        return self.source(path, self._texts[path])
+        return self._source(path, self._texts[path])
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._texts)
