@@ -1,9 +1,9 @@
-"""Derived facts: what follows from the model, each a typed function with a name.
+"""Registry of facts and subjects, which rules use to query the model.
 
 A fact is a function of one entity, marked with `@fact`; rules read it as a field:
-`broker_count(cluster)` is `cluster.broker_count`. It is worked out once for each entity.
+`broker_count(cluster)` is `cluster.broker_count`. It is computed once for each entity.
 A subject is a function from a cluster to the entities of one kind, marked with `@subject`;
-rules name that kind in `for:`. Both are found by being in a module of this package.
+rules name that kind in `for:`. `load` discovers both in the modules of this package.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from kafkalint.model import Cluster, Entity
 
 F = TypeVar("F", bound=Callable[[Any], Any])
 
-_NOTHING = object()
+_MISSING = object()
 
 FACTS: dict[str, dict[str, Callable[[Any], Any]]] = {}
 """Class name ("Cluster") to fact name to the function."""
@@ -27,7 +27,7 @@ FACTS: dict[str, dict[str, Callable[[Any], Any]]] = {}
 SUBJECTS: dict[str, Callable[[Cluster], Iterable[Entity]]] = {}
 """Subject kind ("listener") to the function that lists them."""
 
-_WRITTEN = {
+_FIELD_SUBJECTS = {
     "acl": ("Acl", "acls", "ACLs in the files, or of the running cluster."),
     "alert": ("Alert", "alerts", "Every alarm and alerting rule that watches the cluster."),
     "connector": ("Connector", "managed.connectors", "MSK Connect connectors of the cluster."),
@@ -41,31 +41,31 @@ _WRITTEN = {
     "related-service": ("RelatedService", "related_services", "Services next to the Kafka nodes."),
     "resource": ("DeclaredResource", "resources", "Kubernetes resources and Helm releases."),
 }
-"""Subjects that are a field of the cluster: their class, the field and what they are."""
+"""Subjects that are fields of the cluster: class name, attribute path and description."""
 
 
 def fact(function: F) -> F:
-    """Make `function` a fact of the class that its only parameter is annotated with.
+    """Register `function` as a fact of the class that annotates its only parameter.
 
     Its return annotation is its type in rules: `Value[int]`, `Value[tuple[str, ...]]`,
     an entity, an optional entity or a tuple of entities. A value may raise Undecided, nothing else.
     """
     owner = str(next(iter(function.__annotations__.values())))
     name = function.__name__
-    FACTS.setdefault(owner, {})[name] = remembered = _remembered(function, name)
-    return remembered
+    FACTS.setdefault(owner, {})[name] = memoized = _memoize(function, name)
+    return memoized
 
 
 def once(function: F) -> F:
-    """Work out once for each entity what `function` says of it; rules do not see it."""
-    return _remembered(function, f"{function.__module__}.{function.__name__}")
+    """Cache the result of `function` per entity, without exposing it to rules."""
+    return _memoize(function, f"{function.__module__}.{function.__name__}")
 
 
-def _remembered(function: F, key: str) -> F:
-    def remembered(entity: Any) -> Any:
+def _memoize(function: F, key: str) -> F:
+    def memoized(entity: Any) -> Any:
         memo = entity.memo
-        value = memo.get(key, _NOTHING)
-        if value is _NOTHING:
+        value = memo.get(key, _MISSING)
+        if value is _MISSING:
             try:
                 value = function(entity)
             except Undecided as undecided:
@@ -73,15 +73,15 @@ def _remembered(function: F, key: str) -> F:
             memo[key] = value
         return value
 
-    remembered.__name__ = function.__name__
-    remembered.__doc__ = function.__doc__
-    remembered.__annotations__ = function.__annotations__
-    remembered.__wrapped__ = function  # type: ignore[attr-defined]
-    return remembered  # type: ignore[return-value]
+    memoized.__name__ = function.__name__
+    memoized.__doc__ = function.__doc__
+    memoized.__annotations__ = function.__annotations__
+    memoized.__wrapped__ = function  # type: ignore[attr-defined]
+    return memoized  # type: ignore[return-value]
 
 
 def subject(kind: str) -> Callable[[F], F]:
-    """Make a function the lister of the subjects called `kind`."""
+    """Register a function that lists the subjects of the given kind."""
 
     def register(function: F) -> F:
         SUBJECTS[kind] = function
@@ -90,7 +90,7 @@ def subject(kind: str) -> Callable[[F], F]:
     return register
 
 
-def _written(owner: str, field: str, meaning: str) -> Callable[[Cluster], Iterable[Entity]]:
+def _field_lister(owner: str, field: str, meaning: str) -> Callable[[Cluster], Iterable[Entity]]:
     def listed(cluster: Cluster) -> Iterable[Entity]:
         part: Any = cluster
         for name in field.split("."):
@@ -101,19 +101,23 @@ def _written(owner: str, field: str, meaning: str) -> Callable[[Cluster], Iterab
     return listed
 
 
-SUBJECTS.update({kind: _written(*described) for kind, described in _WRITTEN.items()})
+SUBJECTS.update({kind: _field_lister(*described) for kind, described in _FIELD_SUBJECTS.items()})
 
 
 @cache
 def load() -> None:
     """Import every module below this package, so that all facts and subjects are known."""
-    for package in submodules.names(__path__):
-        for name in submodules.names([f"{folder}/{package}" for folder in __path__]):
-            importlib.import_module(f"{__name__}.{package}.{name}")
+    _import_submodules(__name__)
+
+
+def _import_submodules(name: str) -> None:
+    module = importlib.import_module(name)
+    for child in submodules.names(getattr(module, "__path__", ())):
+        _import_submodules(f"{name}.{child}")
 
 
 def find(owner: type, name: str) -> Callable[[Any], Any] | None:
-    """The fact `name` of things of the class `owner`; None where there is none."""
+    """Return the fact `name` of the class `owner` or its bases, or None."""
     load()
     for base in owner.__mro__:
         known = FACTS.get(base.__name__)
@@ -123,12 +127,12 @@ def find(owner: type, name: str) -> Callable[[Any], Any] | None:
 
 
 def is_kind(kind: str) -> bool:
-    """Whether rules can be for subjects of this kind."""
+    """Return whether rules can be for subjects of this kind."""
     load()
     return kind in SUBJECTS
 
 
 def subjects(kind: str, cluster: Cluster) -> Iterable[Entity]:
-    """What there is of a kind in `cluster`, one for which `is_kind` holds."""
+    """Return the cluster's subjects of a kind, which must satisfy `is_kind`."""
     load()
     return SUBJECTS[kind](cluster)

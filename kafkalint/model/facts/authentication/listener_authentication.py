@@ -17,32 +17,32 @@ _KEY = "ssl.client.auth"
 
 @fact
 def requires_authentication(listener: Listener) -> Value[bool]:
-    """Whether clients must authenticate, with SASL or with a certificate."""
+    """Return whether clients must authenticate, with SASL or with a certificate."""
     sasl = uses_sasl(listener)
     return sasl if sasl.need() else client_auth(listener).map(lambda text: text == "required")
 
 
 @fact
 def ignores_client_auth(node: Node) -> Value[bool]:
-    """Whether ssl.client.auth is set, but there are only SASL_SSL listeners, which ignore it."""
-    value, protocols = effective(node, _KEY), [each.protocol for each in listeners(node)]
+    """Return whether ssl.client.auth is set but ignored, as all TLS listeners use SASL_SSL."""
+    value, protocols = effective(node, _KEY), [listener.protocol for listener in listeners(node)]
     is_on = is_set(node, _KEY) and str(value.get()).lower() in ("required", "requested")
     if not is_on or any(protocol.or_else("") == "SSL" for protocol in protocols):
         return known(False, node.anchor)
-    sasl = [each for each in listeners(node) if each.protocol.need() == "SASL_SSL"]
-    reading = [each for each in sasl if f"{each.prefix}{_KEY}" in node.settings]
+    sasl = [listener for listener in listeners(node) if listener.protocol.need() == "SASL_SSL"]
+    reading = [listener for listener in sasl if f"{listener.prefix}{_KEY}" in node.settings]
     return known(bool(sasl) and not reading, *value.origins)
 
 
 @fact
 def accepts_anonymous_clients(node: Node) -> Value[bool]:
-    """Whether at least one listener accepts clients without credentials, as User:ANONYMOUS."""
-    return negate(all_of([requires_authentication(each) for each in listeners(node)]))
+    """Return whether any listener accepts clients without credentials, as User:ANONYMOUS."""
+    return negate(all_of([requires_authentication(listener) for listener in listeners(node)]))
 
 
 @fact
 def authenticates_clients(cluster: Cluster) -> Value[bool]:
-    """Whether every client listener requires authentication."""
+    """Return whether every client listener requires authentication."""
     required = [
         requires_authentication(listener)
         for node in cluster.nodes

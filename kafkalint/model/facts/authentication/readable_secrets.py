@@ -31,7 +31,7 @@ _PUBLIC = ("certificate.chain", "truststore.certificates")
 _IN_OPTIONS = regex(r"-D[\w.]*(?i:password|secret)=(\"[^\"]*\"|'[^']*'|\S+)")
 _IN_COMMAND = regex(r"\bpassword\s?=\s?\\?[\"']?([^\s\"'\\;,\])}$`<]+)")
 _FOR_KAFKA = regex(r"(?:^|_)KAFKA_")
-_BY_NAME = ("init", "client", "rest-proxy")  # whose variables only their names explain
+_BY_NAME = ("init", "client", "rest-proxy")  # roles whose variables are matched by name
 _JAAS_FILE = "the JAAS file"
 _STORE = regex(r"(?i)keystore|truststore|(?:key|certificate).password")
 _LIST = regex(r"[,;\s]+")
@@ -39,82 +39,88 @@ _LIST = regex(r"[,;\s]+")
 
 @subject("secret")
 def readable_secrets(cluster: Cluster) -> Iterable[Secret]:
-    """Secrets in clear text, and the default passwords of images."""
+    """Yield the secrets in clear text, and the default passwords of images."""
     for node in cluster.nodes:
-        yield from _of_node(node)
+        yield from _node_secrets(node)
     for related_service in cluster.related_services:
-        yield from _of_related_service(related_service)
+        yield from _service_secrets(related_service)
 
 
-def _of_node(node: Node) -> Iterator[Secret]:
-    """Secrets of a node: in variables, settings, JAAS files and commands."""
+def _node_secrets(node: Node) -> Iterator[Secret]:
+    """Yield the secrets of a node: in variables, settings, JAAS files and commands."""
     variables = node.container.variables if node.container else ()
     seen: set[Origin] = set()
     for variable in variables:
-        if _may_hold(variable.name) or is_sensitive(variable.key):
+        if _may_hold_secret(variable.name) or is_sensitive(variable.key):
             seen.update(variable.value.origins)
-            yield from _read(node, variable.name, variable.key or variable.name, variable.value)
+            yield from _value_secrets(
+                node, variable.name, variable.key or variable.name, variable.value
+            )
     in_settings = [
         secret
         for key, value in node.settings.items()
         if is_sensitive(key) and not seen.intersection(value.origins)
-        for secret in _read(node, key, key, value)
+        for secret in _value_secrets(node, key, key, value)
     ]
     of_image = [secret for secret in in_settings if secret.value.is_default]
     yield from (secret for secret in in_settings if secret not in of_image[1:])
     modules = chain.from_iterable(jaas.sections(node.jaas.or_else("")).values())
-    parts = chain.from_iterable(_in_module(module.options) for module in modules)
+    parts = chain.from_iterable(_login_module_secrets(module.options) for module in modules)
     text = known(node.jaas.or_else(""), *node.jaas.origins)  # not of the settings themselves
-    yield from _in_text(node, _JAAS_FILE, text, parts)
-    yield from _of_commands(node)
+    yield from _text_secrets(node, _JAAS_FILE, text, parts)
+    yield from _command_secrets(node)
 
 
-def _of_commands(owner: Node | RelatedService) -> Iterator[Secret]:
-    """Passwords in a command (`password="…"`), which writes a JAAS file or creates a user."""
+def _command_secrets(owner: Node | RelatedService) -> Iterator[Secret]:
+    """Yield the passwords (`password="…"`) in a container's entrypoint and command."""
     for name in ("entrypoint", "command") if owner.container else ():
         value: Value[str] = getattr(owner.container, name)
         passwords = _IN_COMMAND.findall(value.or_else(""))
-        yield from _in_text(owner, f"the {name}", value, [("", each) for each in passwords])
+        yield from _text_secrets(
+            owner, f"the {name}", value, [("", password) for password in passwords]
+        )
 
 
-def _in_text(
+def _text_secrets(
     owner: Node | RelatedService, name: str, text: Value[str], parts: Iterable[tuple[str, str]]
 ) -> Iterator[Secret]:
-    """The secrets in a text, which is then never shown."""
+    """Yield the secrets in a text, and mark the whole text as sensitive."""
     secrets = tuple(dict.fromkeys(part for part in parts if _is_secret(part[1])))
     if secrets:
         yield Secret(name, text.origins[0], owner=owner, value=text.as_secret(), parts=secrets)
 
 
-def _of_related_service(related_service: RelatedService) -> Iterator[Secret]:
-    """Secrets of a related service, which it needs to connect to the cluster."""
+def _service_secrets(related_service: RelatedService) -> Iterator[Secret]:
+    """Yield the secrets of a related service, which it needs to connect to the cluster."""
     variables = related_service.container.variables if related_service.container else ()
     names = {variable.value.origins: variable.name for variable in variables}
     for key, value in related_service.settings.items():
         if is_sensitive(key):
-            yield from _read(related_service, names.get(value.origins, key), key, value)
+            yield from _value_secrets(related_service, names.get(value.origins, key), key, value)
     if related_service.role == "init":
-        yield from _of_commands(related_service)
+        yield from _command_secrets(related_service)
     read = {value.origins for value in related_service.settings.values()}
     for variable in variables if related_service.role in _BY_NAME else ():
         name, value = variable.name, variable.value
-        if _FOR_KAFKA.search(name) and _may_hold(name) and value.origins not in read:
-            yield from _read(related_service, name, name, value)
+        if _FOR_KAFKA.search(name) and _may_hold_secret(name) and value.origins not in read:
+            yield from _value_secrets(related_service, name, name, value)
 
 
-def _may_hold(variable: str) -> bool:
+def _may_hold_secret(variable: str) -> bool:
     return is_sensitive(variable) or variable.endswith("_OPTS")
 
 
-def _read(owner: Node | RelatedService, name: str, key: str, value: Value[str]) -> Iterator[Secret]:
-    """The secret in `value`, unless it is a placeholder.
+def _value_secrets(
+    owner: Node | RelatedService, name: str, key: str, value: Value[str]
+) -> Iterator[Secret]:
+    """Yield the secret in `value`, unless it is a placeholder.
 
-    One that is supplied from elsewhere is where it belongs, unless anyone can guess it.
+    An externally supplied secret is included only if it is easy to guess.
     """
     if not value.is_known:
         return
     parts = tuple(part for part in _parts(key, value.data) if _is_secret(part[1]))
-    if value.provenance is Provenance.SUPPLIED and not any(map(_is_guessed, parts)):
+    if value.provenance is Provenance.SUPPLIED and not any(map(_is_guessable, parts)):
         return
     if parts:
         place = value.origins[0] if value.origins else owner.anchor
@@ -122,11 +128,11 @@ def _read(owner: Node | RelatedService, name: str, key: str, value: Value[str]) 
 
 
 def _parts(key: str, text: str) -> Iterator[tuple[str, str]]:
-    """Users and their secrets in `text`, the value of the setting `key`."""
+    """Yield the users and their secrets in `text`, the value of the setting `key`."""
     lowered = key.lower().replace("_", ".")
     if lowered.endswith("jaas.config"):
         for module in jaas.modules(text):
-            yield from _in_module(module.options)
+            yield from _login_module_secrets(module.options)
     elif lowered.endswith("opts"):
         for match in _IN_OPTIONS.finditer(text):
             yield "", match[1].strip("\"'")
@@ -139,7 +145,7 @@ def _parts(key: str, text: str) -> Iterator[tuple[str, str]]:
         yield "", text
 
 
-def _in_module(options: dict[str, str]) -> Iterator[tuple[str, str]]:
+def _login_module_secrets(options: dict[str, str]) -> Iterator[tuple[str, str]]:
     for option, secret in options.items():
         if option.startswith("user_"):
             yield option.removeprefix("user_"), secret
@@ -156,31 +162,31 @@ def _is_secret(text: str) -> bool:
 
 @fact
 def is_written(secret: Secret) -> Value[bool]:
-    """Whether it is set in the configuration itself, not by an image or in a separate file."""
+    """Return whether the secret is in the configuration, not in an image or a separate file."""
     return known(secret.value.provenance is Provenance.EXPLICIT, *secret.value.origins)
 
 
-def _is_guessed(part: tuple[str, str]) -> bool:
+def _is_guessable(part: tuple[str, str]) -> bool:
     user, password = part
     return password.lower() in _WELL_KNOWN or (bool(user) and password in (user, f"{user}-secret"))
 
 
 @fact
 def is_well_known(secret: Secret) -> Value[bool]:
-    """Whether it is a well-known password, or can be guessed from the user name."""
-    guessed, value = any(map(_is_guessed, secret.parts)), secret.value
+    """Return whether the secret is a well-known password, or can be guessed from the user name."""
+    guessed, value = any(map(_is_guessable, secret.parts)), secret.value
     return Value(guessed, value.origins, value.provenance, value.reason)
 
 
 @fact
 def protects_store(secret: Secret) -> bool:
-    """Whether it is the password of a keystore, a truststore or a private key."""
+    """Return whether the secret is the password of a keystore, a truststore or a private key."""
     return bool(_STORE.search(secret.name))
 
 
 @fact
 def variable(secret: Secret) -> Value[str]:
-    """The environment variable that holds it; absent if it is set elsewhere."""
+    """Return the environment variable that holds it; absent if it is set elsewhere."""
     owner = secret.owner
     container = owner.container if isinstance(owner, Node | RelatedService) else None
     is_variable = container and any(entry.name == secret.name for entry in container.variables)
@@ -189,5 +195,5 @@ def variable(secret: Secret) -> Value[str]:
 
 @fact
 def variable_reference(secret: Secret) -> Value[str]:
-    """The Compose syntax that takes its variable from the environment."""
+    """Return the Compose syntax that takes its variable from the environment."""
     return variable(secret).map(lambda name: f"${{{name}}}")

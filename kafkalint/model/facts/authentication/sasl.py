@@ -26,14 +26,14 @@ _OPTION = regex(r"""=\s*("[^"]*"|'[^']*'|\$\{[^}]*\}|\{\{.*?\}\})""")
 
 @fact
 def mechanisms(listener: Listener) -> Value[tuple[str, ...]]:
-    """The enabled SASL mechanisms, even if the listener does not use SASL."""
+    """Return the enabled SASL mechanisms, even if the listener does not use SASL."""
     return effective_for(listener, "sasl.enabled.mechanisms").map(
         lambda names: tuple(str(name) for name in names if name)
     )
 
 
 def login(listener: Listener, mechanism: str) -> Value[tuple[LoginModule, ...]]:
-    """The login modules of one mechanism; absent if none are configured.
+    """Return the login modules of one mechanism; absent if none are configured.
 
     They are in `sasl.jaas.config` or in the JAAS file, for the listener or for all (KafkaServer).
     """
@@ -56,7 +56,7 @@ def login(listener: Listener, mechanism: str) -> Value[tuple[LoginModule, ...]]:
 
 
 def jaas_file(node: Node) -> Value[str]:
-    """The text of the JAAS file that Java's options name; absent if they name none."""
+    """Return the text of the JAAS file that Java's options name; absent if they name none."""
     container = node.container
     if not node.jaas.is_absent:
         return node.jaas
@@ -71,7 +71,7 @@ def jaas_file(node: Node) -> Value[str]:
 
 @fact
 def lists_users_in_jaas(listener: Listener) -> Value[bool]:
-    """Whether its JAAS configuration lists the users and passwords of PLAIN."""
+    """Return whether the listener's JAAS configuration lists the users and passwords of PLAIN."""
     modules = login(listener, "PLAIN")
     if effective_for(listener, HANDLER, "PLAIN").get() or modules.is_absent:
         return known(False, *modules.origins)

@@ -56,8 +56,8 @@ class NodePlan:
     """The changes of one node in each phase of the migration.
 
     Attributes:
-        moves: Those of the node's own listeners.
-        quorum_moves: Those of all controller listeners, which every node connects to.
+        moves: The migrations of the node's listeners.
+        quorum_moves: The migrations of all controller listeners, which every node connects to.
     """
 
     node: Node
@@ -100,7 +100,7 @@ class NodePlan:
 
     @property
     def is_adding(self) -> bool:
-        """Whether it has yet to learn of a successor."""
+        """Whether the node's configuration still lacks a successor listener."""
         return bool(self._new_protocols())
 
     @property
@@ -134,10 +134,12 @@ class NodePlan:
     @property
     def hosts_argument(self) -> str:
         """The subjectAltName extension with every name under which the node is reached."""
-        hosts = [_host(own) for own in listeners(self.node) if not own.is_controller.data]
-        for own in listeners(self.node):
-            if own.is_controller.data:
-                hosts += self._controller_hosts(own)
+        hosts = [
+            _host(listener) for listener in listeners(self.node) if not listener.is_controller.data
+        ]
+        for candidate in listeners(self.node):
+            if candidate.is_controller.data:
+                hosts += self._controller_hosts(candidate)
         names = (
             f"{'IP' if re.fullmatch(r'[0-9.]+|.*:.*', host) else 'DNS'}:{host}" for host in hosts
         )
@@ -190,17 +192,17 @@ class NodePlan:
         """Return the principals with which it connects to other nodes after the migration."""
         moved = {move.old.name for move in self.moves}
         principals = []
-        for own in listeners(self.node):
-            if own.is_inter_broker.data:
+        for listener in listeners(self.node):
+            if listener.is_inter_broker.data:
                 current = authorizer.broker_principal(self.node).or_else("User:<broker-principal>")
-                principals.append(f"User:{_NODE_USER}" if own.name in moved else str(current))
-            elif own.is_controller.data:
-                store = str(effective_for(own, "ssl.keystore.location").or_else(""))
-                is_issued = self.needs_keystore and own.name in moved
-                is_issued |= own.name.endswith("TLS") and f"/{_NODE_USER}.keystore" in store
+                principals.append(f"User:{_NODE_USER}" if listener.name in moved else str(current))
+            elif listener.is_controller.data:
+                store = str(effective_for(listener, "ssl.keystore.location").or_else(""))
+                is_issued = self.needs_keystore and listener.name in moved
+                is_issued |= listener.name.endswith("TLS") and f"/{_NODE_USER}.keystore" in store
                 if is_issued:
                     principals.append(f"User:CN={_NODE_USER}")
-                elif not any(move.old is own and move.existing for move in self.moves):
+                elif not any(move.old is listener and move.existing for move in self.moves):
                     principals.append("User:<controller-principal>")
         if self.quorum_moves and self.needs_keystore:
             principals.append(f"User:CN={_NODE_USER}")
@@ -254,10 +256,12 @@ class NodePlan:
         if entries := self._entries(_ADVERTISED):
             return endpoints(",".join(entries))
         return tuple(  # from advertised.host.name, before Kafka 3.0
-            Endpoint(own.name, _host(own), str(own.advertised_port.or_else("<port>")))
-            for own in listeners(self.node)
-            if (own.advertised_host.data, own.advertised_port.data)
-            != (own.host.data, own.port.data)
+            Endpoint(
+                listener.name, _host(listener), str(listener.advertised_port.or_else("<port>"))
+            )
+            for listener in listeners(self.node)
+            if (listener.advertised_host.data, listener.advertised_port.data)
+            != (listener.host.data, listener.port.data)
         )
 
     def _with_successors(self, points: tuple[Endpoint, ...]) -> list[str]:
@@ -427,7 +431,7 @@ def security_plan(cluster: Cluster) -> SecurityPlan | None:
         by_node[move.old.node].append(move)
     quorum = tuple(move for move in planned if move.is_controller)
     return SecurityPlan(
-        {node: NodePlan(node, tuple(own), quorum) for node, own in by_node.items()},
+        {node: NodePlan(node, tuple(node_moves), quorum) for node, node_moves in by_node.items()},
         planned,
         is_known,
         any(unencrypted_controller_listeners(node).or_else(()) for node in nodes),
@@ -436,7 +440,10 @@ def security_plan(cluster: Cluster) -> SecurityPlan | None:
 
 @fact
 def secured_settings(node: Node) -> str:
-    """Its listener settings with TLS and authentication, as lines; "" if they are unknown."""
+    """Return the node's listener settings with TLS and authentication, as lines.
+
+    The result is "" if they are unknown.
+    """
     plan = security_plan(node.cluster)
     if plan is None or node not in plan.nodes or not plan.nodes[node].moves:
         return ""
@@ -446,7 +453,7 @@ def secured_settings(node: Node) -> str:
 
 @fact
 def authorizer_settings(cluster: Cluster) -> str:
-    """The settings that enforce ACLs once its listeners are secure, as lines."""
+    """Return the settings that enforce ACLs once its listeners are secure, as lines."""
     nodes = (node for node in cluster.nodes if node.software == "kafka")
     classes = (authorizer.suitable_authorizer(node).or_else("") for node in nodes)
     plan = security_plan(cluster)
@@ -468,8 +475,12 @@ def _shows_listeners(node: Node) -> bool:
         and bool(endpoints(lists[0].data))
         and all(
             value.is_known
-            for own in listeners(node)
-            for value in (requires_authentication(own), own.is_controller, own.is_inter_broker)
+            for listener in listeners(node)
+            for value in (
+                requires_authentication(listener),
+                listener.is_controller,
+                listener.is_inter_broker,
+            )
         )
     )
 

@@ -38,7 +38,7 @@ _REPLICATORS_AND_MONITORS = regex(
     r"(?i)mirror|mm2|replic|connect|export|monitor|metric|lag|burrow|audit|cruise|backup|"
     r"kafka-?ui|akhq|kafdrop|kowl|console|schema-?registry|lens|conduktor"
 )
-_TOGETHER = ("strimzi", "kafka", "confluent-cloud")
+_PLATFORMS_WITH_GROUPED_ACLS = ("strimzi", "kafka", "confluent-cloud")
 """Platforms whose files keep the ACLs of a principal together; Aiven has none for groups."""
 _READING = frozenset({"read", "describe", "describe_configs"})
 _IPV4 = regex(r"(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$")
@@ -53,20 +53,20 @@ class Principal(Part):
 
 @subject("principal")
 def principals(cluster: Cluster) -> Iterable[Principal]:
-    """Principals with ACLs that allow something, sorted by name and without User:*."""
+    """Yield the principals with ACLs that allow something, sorted by name and without User:*."""
     by_name: dict[str, list[Acl]] = {}
     for acl in cluster.acls:
         name, permission = acl.principal.or_else(_EVERY_CLIENT), acl.permission.or_else("allow")
         if name != _EVERY_CLIENT and permission == "allow":
             by_name.setdefault(name, []).append(acl)
-    for name, own in sorted(by_name.items()):
-        principal = Principal(name, own[0].anchor, acls=tuple(own))
+    for name, acls in sorted(by_name.items()):
+        principal = Principal(name, acls[0].anchor, acls=tuple(acls))
         yield principal.attach(cluster)
 
 
 @fact
 def is_for_all_resources(acl: Acl) -> Value[bool]:
-    """Whether it covers all resources of its type: `*`, a one-letter prefix, or the cluster."""
+    """Return whether the ACL's resource is `*`, a one-letter prefix, or the cluster."""
     kind, name, pattern = acl.resource_type.need(), acl.resource_name.need(), acl.pattern
     short = pattern.or_else("literal") == "prefixed" and len(name) < 2
     is_whole = name == "*" or short or kind == "cluster"
@@ -75,7 +75,7 @@ def is_for_all_resources(acl: Acl) -> Value[bool]:
 
 @fact
 def is_overbroad(acl: Acl) -> Value[bool]:
-    """Whether it allows more than one service needs: all operations, or access to all resources.
+    """Return whether the ACL allows all operations, or access to all resources.
 
     Administrators may do everything; replicators and monitors may read everything.
     """
@@ -94,7 +94,7 @@ def is_overbroad(acl: Acl) -> Value[bool]:
 
 @fact
 def host_works(acl: Acl) -> Value[bool]:
-    """Whether its host can match a client: `*` or an IP address in Java's notation."""
+    """Return whether the ACL's host can match a client: `*` or an IP address in Java's notation."""
     if acl.host.is_absent:
         return known(True, *acl.host.origins)
     return acl.host.map(
@@ -104,7 +104,7 @@ def host_works(acl: Acl) -> Value[bool]:
 
 @fact
 def is_named_by_acl(topic: Topic) -> Value[bool]:
-    """Whether an ACL allows access to this topic: by its name, a prefix, or `*`."""
+    """Return whether an ACL allows access to this topic: by its name, a prefix, or `*`."""
     acls, unclear = _topic_acls(topic.cluster)
     names = [("literal", "*"), ("literal", topic.name)]
     names += [("prefixed", topic.name[:length]) for length in range(len(topic.name[:249]) + 1)]
@@ -115,7 +115,7 @@ def is_named_by_acl(topic: Topic) -> Value[bool]:
     if unclear is not None:
         return unknown(unclear.resource_name.reason or "not set", unclear.anchor)
     if topic.cluster.unknown_acls_reason:
-        meant = _without_topic(topic.cluster)
+        meant = _unmatched_acl_origins(topic.cluster)
         if not meant:
             return unknown(topic.cluster.unknown_acls_reason, topic.anchor)
         return known(False, topic.anchor, *meant)
@@ -123,8 +123,8 @@ def is_named_by_acl(topic: Topic) -> Value[bool]:
 
 
 @once
-def _without_topic(cluster: Cluster) -> tuple[Origin, ...]:
-    """ACLs in files that cover none of the topics there: they may be misspelt."""
+def _unmatched_acl_origins(cluster: Cluster) -> tuple[Origin, ...]:
+    """Return the locations of ACLs that match no declared topic and may be misspelled."""
     names = sorted(topic.name for topic in cluster.declared_topics if not topic.unnamed)
     return tuple(
         next(iter(acl.resource_name.origins), acl.anchor)
@@ -134,7 +134,7 @@ def _without_topic(cluster: Cluster) -> tuple[Origin, ...]:
 
 
 def _covers(pattern: str, name: str, topics: Sequence[str]) -> bool:
-    """Whether it stands for one of `topics`, which are sorted."""
+    """Return whether an ACL pattern matches one of the sorted `topics`."""
     at = bisect_left(topics, name)
     first = topics[at] if at < len(topics) else ""
     return first.startswith(name) if pattern == "prefixed" else first == name
@@ -142,7 +142,7 @@ def _covers(pattern: str, name: str, topics: Sequence[str]) -> bool:
 
 @once
 def _topic_acls(cluster: Cluster) -> tuple[dict[tuple[str, str], Acl], Acl | None]:
-    """ACLs that allow access to topics by pattern type and name, and one for unknown topics."""
+    """Return the allowing topic ACLs by pattern and name, and one ACL with an unknown name."""
     acls: dict[tuple[str, str], Acl] = {}
     unclear = None
     for acl in cluster.acls:
@@ -158,19 +158,19 @@ def _topic_acls(cluster: Cluster) -> tuple[dict[tuple[str, str], Acl], Acl | Non
 
 @fact
 def reads_topics(principal: Principal) -> Value[bool]:
-    """Whether an ACL allows it to read a topic."""
+    """Return whether an ACL allows it to read a topic."""
     return any_of([_may_read(acl, "topic") for acl in principal.acls])
 
 
 @fact
 def is_replicator_or_monitor(principal: Principal) -> bool:
-    """Whether its name is that of a mirror, exporter or console, which may read without a group."""
+    """Return whether the name suggests a mirror, exporter or console, which needs no group."""
     return bool(_REPLICATORS_AND_MONITORS.search(principal.name))
 
 
 @fact
 def reads_groups(principal: Principal) -> Value[bool]:
-    """Whether an ACL, of its own or of User:*, allows it to read a consumer group."""
+    """Return whether an ACL, of its own or of User:*, allows it to read a consumer group."""
     cluster = principal.cluster
     for name in (principal.name, _EVERY_CLIENT):
         if reader := _group_readers(cluster).get(name):
@@ -178,7 +178,9 @@ def reads_groups(principal: Principal) -> Value[bool]:
     any_of([_may_read(acl, "group") for acl in principal.acls]).need()
     # With "All" on a topic, it may be a producer.
     is_consumer = any(acl.operation.or_else("") == "read" for acl in principal.acls)
-    is_clear = cluster.platform in _TOGETHER and all(acl.principal.is_known for acl in cluster.acls)
+    is_clear = cluster.platform in _PLATFORMS_WITH_GROUPED_ACLS and all(
+        acl.principal.is_known for acl in cluster.acls
+    )
     if cluster.unknown_acls_reason and not (is_clear and is_consumer):
         return unknown(cluster.unknown_acls_reason, principal.anchor)
     reading = [acl.anchor for acl in principal.acls if _may_read(acl, "topic").or_else(False)]
@@ -187,7 +189,7 @@ def reads_groups(principal: Principal) -> Value[bool]:
 
 @fact
 def only_describes_topics(principal: Principal) -> Value[bool]:
-    """Whether it may read a consumer group, and see topics, but neither read nor write one."""
+    """Return whether the principal may read a group, but only describe topics."""
     by_principal = _topic_operations(principal.cluster)
     operations = {**by_principal[principal.name], **by_principal[_EVERY_CLIENT]}
     is_consumer = principal.name in _group_readers(principal.cluster)
@@ -197,7 +199,7 @@ def only_describes_topics(principal: Principal) -> Value[bool]:
 
 @once
 def _topic_operations(cluster: Cluster) -> defaultdict[str, dict[str, Acl]]:
-    """Operations on topics that ACLs name, by principal, each with one of them."""
+    """Return a sample topic ACL for each principal and operation."""
     operations: defaultdict[str, dict[str, Acl]] = defaultdict(dict)
     for acl in cluster.acls:
         if acl.resource_type.or_else("topic") in ("topic", "any"):
@@ -208,7 +210,7 @@ def _topic_operations(cluster: Cluster) -> defaultdict[str, dict[str, Acl]]:
 
 @once
 def _group_readers(cluster: Cluster) -> dict[str, Acl]:
-    """Principals that may read a consumer group, each with an ACL that allows it."""
+    """Return the principals that may read a consumer group, each with an ACL that allows it."""
     readers: dict[str, Acl] = {}
     for acl in cluster.acls:
         if _may_read(acl, "group").or_else(False) and acl.principal.is_known:
@@ -228,14 +230,14 @@ def _may_read(acl: Acl, kind: str) -> Value[bool]:
 
 @fact
 def has_credentials(principal: Principal) -> Value[bool]:
-    """Whether it can log in, with SCRAM credentials or by another mechanism."""
+    """Return whether the principal can authenticate, with SCRAM or another mechanism."""
     kind, _, name = principal.name.partition(":")
     running = principal.cluster.running
     if kind != "User" or name in ("*", "ANONYMOUS") or "=" in name or running is None:
         return known(True, principal.anchor)
     if name in running.scram_users.need():
         return known(True, principal.anchor)
-    other = _other_logins(principal.cluster)
+    other = _has_non_scram_authentication(principal.cluster)
     if other.or_else(True):
         reason = other.reason or "the user may log in with another mechanism than SCRAM"
         raise Undecided(reason, principal.anchor)
@@ -243,8 +245,8 @@ def has_credentials(principal: Principal) -> Value[bool]:
 
 
 @once
-def _other_logins(cluster: Cluster) -> Value[bool]:
-    """Whether clients can authenticate with another mechanism than SCRAM."""
+def _has_non_scram_authentication(cluster: Cluster) -> Value[bool]:
+    """Return whether clients can authenticate with another mechanism than SCRAM."""
     return any_of(
         mechanisms(listener).map(lambda names: not all(n.startswith("SCRAM") for n in names))
         if listener.protocol.or_else("").startswith("SASL")
@@ -257,7 +259,7 @@ def _other_logins(cluster: Cluster) -> Value[bool]:
 
 @fact
 def resource_pattern(acl: Acl) -> Value[str]:
-    """The name of its resource, followed by `*` if it is a prefix."""
+    """Return the name of the ACL's resource, followed by `*` if it is a prefix."""
     if acl.resource_type.or_else("") == "cluster":
         return known(CLUSTER_RESOURCE, acl.anchor)
     suffix = "*" if acl.pattern.or_else("literal") == "prefixed" else ""
@@ -266,7 +268,7 @@ def resource_pattern(acl: Acl) -> Value[str]:
 
 @fact
 def removal(acl: Acl) -> Value[str]:
-    """The command that removes just this ACL; absent unless the cluster is running.
+    """Return the command that removes just this ACL; absent unless the cluster is running.
 
     kafka-acls.sh trims names, and takes "match" and "any" for patterns of several ACLs.
     """
@@ -290,12 +292,12 @@ def removal(acl: Acl) -> Value[str]:
 
 @fact
 def removals(principal: Principal) -> tuple[str, ...]:
-    """The commands that remove all ACLs that allow the principal something."""
+    """Return the commands that remove all ACLs that allow the principal something."""
     return tuple(filter(None, (removal(acl).or_else("") for acl in principal.acls)))
 
 
 def grants_everything_to_all(acl: Acl) -> bool:
-    """Return whether it certainly allows every user all operations on all topics."""
+    """Return whether the ACL certainly allows every user all operations on all topics."""
     words = (acl.principal, acl.permission, acl.operation, acl.resource_type)
     is_wildcard = [word.or_else("") for word in words] == ["User:*", "allow", "all", "topic"]
     return is_wildcard and bool(is_for_all_resources(acl).or_else(False))

@@ -36,7 +36,7 @@ _EVERYONE = "allow.everyone.if.no.acl.found"
 
 @fact
 def authorizer(node: Node) -> Value[str]:
-    """authorizer.class.name; "" if there is none and every client has full access.
+    """Return authorizer.class.name; "" if there is none and every client has full access.
 
     Managed clusters always have the platform's own authorizer.
     """
@@ -50,7 +50,7 @@ def authorizer(node: Node) -> Value[str]:
 
 @fact
 def shows_authorizer(node: Node) -> bool:
-    """Whether its settings show if it has an authorizer."""
+    """Return whether the node's settings show if it has an authorizer."""
     return (
         node.software == "kafka"
         and node.cluster.managed is None
@@ -60,13 +60,13 @@ def shows_authorizer(node: Node) -> bool:
 
 @fact
 def has_authorizer(node: Node) -> Value[bool]:
-    """Whether it has an authorizer."""
+    """Return whether the node has an authorizer."""
     return authorizer(node).map(bool)
 
 
 @fact
 def is_authorizing(cluster: Cluster) -> Value[bool]:
-    """Whether at least one of its nodes has an authorizer."""
+    """Return whether at least one of its nodes has an authorizer."""
     kafka = [node for node in cluster.nodes if node.software == "kafka"]
     written = any_of([has_authorizer(node) for node in kafka])
     if not kafka and cluster.acls:
@@ -79,34 +79,34 @@ def is_authorizing(cluster: Cluster) -> Value[bool]:
 
 @fact
 def sets_allow_everyone(node: Node) -> bool:
-    """Whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access."""
+    """Return whether allow.everyone.if.no.acl.found is set; by default, Kafka denies access."""
     return is_set(node, _EVERYONE)
 
 
 @fact
 def allows_everyone(node: Node) -> Value[bool]:
-    """Whether resources without ACLs are open to every client (allow.everyone.if.no.acl.found)."""
+    """Return whether allow.everyone.if.no.acl.found opens resources without ACLs to all."""
     text = text_of(node, _EVERYONE)
     return known(text.get() is not None and text.data.lower() == "true", *text.origins)
 
 
 @fact
 def super_users(node: Node) -> Value[tuple[str, ...]]:
-    """The entries of super.users, split at `;` as Kafka does; unknown ones make it unknown."""
+    """Return the entries of super.users, split at `;`; unknown if any entry is unknown."""
     text = text_of(node, "super.users")
     users = [user for part in (text.get() or "").split(";") if (user := part.strip())]
     return known(tuple(users), *text.origins)
 
 
 def separated(user: str) -> list[str]:
-    """The principals in one entry of super.users, which commas may have joined."""
+    """Return the principals in one entry of super.users, which commas may have joined."""
     starts = [0, *(match.start() for match in _COMMA.finditer(user)), len(user)]
     return [user[start:end].strip(", ") for start, end in pairwise(starts)]
 
 
 @fact
 def has_anonymous_super_user(node: Node) -> Value[bool]:
-    """Whether User:ANONYMOUS is a super user."""
+    """Return whether User:ANONYMOUS is a super user."""
     return super_users(node).map(lambda users: ANONYMOUS in users)
 
 
@@ -121,7 +121,7 @@ def serves_anonymous_super_user(node: Node) -> Value[bool]:
 
 @fact
 def denies_anonymous(node: Node) -> Value[bool]:
-    """Whether an authorizer denies clients without credentials what no ACL allows."""
+    """Return whether an authorizer denies clients without credentials what no ACL allows."""
     open_to_all = any_of([allows_everyone(node), has_anonymous_super_user(node)])
     authorizing = has_authorizer(node)
     return negate(open_to_all) if authorizing.or_else(False) else authorizing
@@ -129,14 +129,14 @@ def denies_anonymous(node: Node) -> Value[bool]:
 
 @fact
 def enforces_acls(node: Node) -> Value[bool]:
-    """Whether one of Kafka's own authorizers denies everything that no ACL allows."""
+    """Return whether one of Kafka's own authorizers denies everything that no ACL allows."""
     own = authorizer(node).map(lambda name: name in (STANDARD, ACL, SIMPLE))
     return negate(allows_everyone(node)) if own.or_else(False) else own
 
 
 @fact
 def broker_principal(node: Node) -> Value[str]:
-    """The principal with which the broker connects to others, "User:admin"."""
+    """Return the principal with which the broker connects to others, "User:admin"."""
     if is_set(node, "principal.builder.class"):
         builder = node.settings["principal.builder.class"]
         return unknown("the principal depends on principal.builder.class", *builder.origins)
@@ -148,7 +148,7 @@ def broker_principal(node: Node) -> Value[str]:
 
 @once
 def controller_principal(listener: Listener) -> Value[str]:
-    """The principal that nodes have on a controller listener."""
+    """Return the principal that nodes have on a controller listener."""
     return _principal(listener, "sasl.mechanism.controller.protocol")
 
 
@@ -164,7 +164,7 @@ def _principal(listener: Listener, key: str) -> Value[str]:
         text = f"with {mechanism.data}, the principal is known only after login"
         raise Undecided(mechanism.reason or text, *mechanism.origins)
     modules = login(listener, str(mechanism.data))
-    names = [each.options.get("username", "") for each in modules.or_else(()) or ()]
+    names = [module.options.get("username", "") for module in modules.or_else(()) or ()]
     name = next(filter(None, names), "")
     if not name or placeholder(name):
         raise Undecided(modules.reason or "the broker's user name is not known", *modules.origins)
@@ -173,7 +173,7 @@ def _principal(listener: Listener, key: str) -> Value[str]:
 
 @fact
 def suitable_authorizer(node: Node) -> Value[str]:
-    """The class of Kafka's own authorizer for the node's mode and version."""
+    """Return the class of Kafka's own authorizer for the node's mode and version."""
     is_old = not versions.at_least(node.version, "2.4").or_else(True)
     name = STANDARD if is_kraft(node).need() else SIMPLE if is_old else ACL
     return known(name, node.anchor)
@@ -181,13 +181,13 @@ def suitable_authorizer(node: Node) -> Value[str]:
 
 @fact
 def brokers_are_anonymous(cluster: Cluster) -> bool:
-    """Whether brokers may be User:ANONYMOUS to each other or to the controllers."""
+    """Return whether brokers may be User:ANONYMOUS to each other or to the controllers."""
     nodes = [node for node in cluster.nodes if node.software == "kafka"]
     return bool(any_of([_accepts_anonymous_brokers(node) for node in nodes]).or_else(True))
 
 
 def _accepts_anonymous_brokers(node: Node) -> Value[bool]:
-    """Whether a listener for brokers, the node's or its controllers', asks for no credentials."""
+    """Return whether an inter-broker or controller listener requires no credentials."""
     internal = [
         listener
         for listener in listeners(node)
@@ -207,9 +207,9 @@ def _accepts_anonymous_brokers(node: Node) -> Value[bool]:
 
 @fact
 def corrected_super_users(node: Node) -> Value[str]:
-    """super.users with valid entries, separated by semicolons, and without User:ANONYMOUS.
+    """Return super.users with valid entries, separated by semicolons, and without User:ANONYMOUS.
 
-    Absent where that would lock out the brokers, or where people have to decide who stays.
+    Absent if that would lock out the brokers, or if there are too many super users.
     """
     parts = [part for user in super_users(node).need() for part in separated(user)]
     whole = dict.fromkeys(part if ":" in part else f"User:{part}" for part in parts)
@@ -222,5 +222,5 @@ def corrected_super_users(node: Node) -> Value[str]:
 
 @fact
 def authorizer_class(cluster: Cluster) -> Value[str]:
-    """The class of Kafka's own authorizer for the mode and version of the brokers."""
+    """Return the class of Kafka's own authorizer for the mode and version of the brokers."""
     return next(map(suitable_authorizer, brokers(cluster)), absent(cluster.anchor))

@@ -1,1 +1,1 @@
-"""What a cluster survives: the loss of a broker, a machine, a zone."""
+"""Tolerance of a cluster to broker, host and zone failures."""

@@ -10,22 +10,22 @@ from collections.abc import Sequence
 
 
 def writes_continue(rf: int, m: int, lost: int) -> bool:
-    """Whether acks=all writes are accepted after the loss of `lost` replicas."""
+    """Return whether acks=all writes are accepted after the loss of `lost` replicas."""
     return rf - lost >= min(m, rf)
 
 
 def reads_continue(rf: int, lost: int) -> bool:
-    """Whether a replica is left to lead the partition."""
+    """Return whether a replica is left to lead the partition."""
     return rf - lost >= 1
 
 
 def is_durable(rf: int, m: int, unclean: bool) -> bool:
-    """Whether acknowledged records survive the loss of any one disk."""
+    """Return whether acknowledged records survive the loss of any one disk."""
     return min(m, rf) >= 2 and not unclean
 
 
 def worst_zone(rf: int, brokers_by_zone: Sequence[int]) -> int:
-    """The highest number of replicas that rack-aware placement puts into one zone.
+    """Return the highest number of replicas that rack-aware placement puts into one zone.
 
     Replicas go one by one to the zone that has the fewest and still has a broker to spare.
     Raises ValueError where there are fewer brokers than replicas.
@@ -41,16 +41,16 @@ def worst_zone(rf: int, brokers_by_zone: Sequence[int]) -> int:
 
 
 def majority(voters: int) -> int:
-    """Number of votes that a quorum of `voters` needs."""
+    """Return the number of votes that a quorum of `voters` needs."""
     return voters // 2 + 1
 
 
 def quorum_continues(voters: int, lost: int) -> bool:
-    """Whether a majority is left after the loss of `lost` voters."""
+    """Return whether a majority is left after the loss of `lost` voters."""
     return voters - lost >= majority(voters)
 
 
 def quorum_survives_each(votes_by_domain: Sequence[int]) -> bool:
-    """Whether the quorum survives the loss of any one failure domain."""
+    """Return whether the quorum survives the loss of any one failure domain."""
     total = sum(votes_by_domain)
     return all(quorum_continues(total, votes) for votes in votes_by_domain)

@@ -46,7 +46,7 @@ from kafkalint.syntax.placeholders import placeholder
 
 @fact
 def is_writable(topic: Topic) -> Value[bool]:
-    """Whether acks=all writes can succeed: before Kafka 3.7, not with min.insync.replicas > RF."""
+    """Return whether acks=all writes can succeed; before Kafka 3.7, min ISR must not exceed RF."""
     rf, m = replication_factor(topic), min_isr(topic)
     fits = derive(lambda replicas, least: replicas >= least, rf, m)
     if fits.or_else(False) or not fits.is_known:
@@ -59,7 +59,7 @@ def is_writable(topic: Topic) -> Value[bool]:
 
 @fact
 def writes_survive_broker_loss(topic: Topic) -> Value[bool]:
-    """Whether acks=all writes continue while any one broker is down."""
+    """Return whether acks=all writes continue while any one broker is down."""
     return derive(
         lambda rf, m: failure.writes_continue(rf, m, 1),
         replication_factor(topic),
@@ -69,20 +69,20 @@ def writes_survive_broker_loss(topic: Topic) -> Value[bool]:
 
 @fact
 def reads_survive_broker_loss(topic: Topic) -> Value[bool]:
-    """Whether every partition keeps a leader while any one broker is down."""
+    """Return whether every partition keeps a leader while any one broker is down."""
     return replication_factor(topic).map(lambda rf: failure.reads_continue(rf, 1))
 
 
 @fact
 def is_durable(topic: Topic) -> Value[bool]:
-    """Whether acknowledged records survive the loss of any one disk."""
+    """Return whether acknowledged records survive the loss of any one disk."""
     return derive(
         failure.is_durable, replication_factor(topic), min_isr(topic), unclean_election(topic)
     )
 
 
 def _broker_loss_cause(topic: Topic) -> Value[str]:
-    """Why the topic does not survive the loss of one broker; "" if it does."""
+    """Return why the topic does not survive the loss of one broker; "" if it does."""
     return derive(_cause, replication_factor(topic), min_isr(topic), unclean_election(topic))
 
 
@@ -101,7 +101,7 @@ def _cause(rf: int, m: int, unclean: bool) -> str:
 
 @fact
 def survives_broker_loss(cluster: Cluster) -> Value[bool]:
-    """Whether writes to all topics and the quorum continue while any one broker is down."""
+    """Return whether writes to all topics and the quorum continue while any one broker is down."""
     parts = [writes_survive_broker_loss(topic) for topic in used_topics(cluster)]
     parts += unseen_topics(cluster)
     votes = quorum_of_brokers(cluster)
@@ -111,13 +111,13 @@ def survives_broker_loss(cluster: Cluster) -> Value[bool]:
 
 
 def unseen_topics(cluster: Cluster) -> list[Value[bool]]:
-    """An unknown value if a running cluster did not show all its topics."""
+    """Return an unknown value if a running cluster did not show all its topics."""
     reason = cluster.unknown_topics_reason
     return [unknown(reason, cluster.anchor)] if reason else []
 
 
 def quorum_of_brokers(cluster: Cluster) -> Quorum | None:
-    """The quorum if brokers are also controllers, so that it loses a vote with a broker."""
+    """Return the quorum if brokers are also controllers, so that it loses a vote with a broker."""
     if any(is_combined(node).or_else(False) for node in brokers(cluster)):
         return quorum(cluster)
     return None
@@ -125,51 +125,53 @@ def quorum_of_brokers(cluster: Cluster) -> Quorum | None:
 
 @fact
 def survives_voter_loss(quorum: Quorum) -> Value[bool]:
-    """Whether a majority is left when any one voter is down."""
+    """Return whether a majority is left when any one voter is down."""
     return quorum.size.map(lambda voters: failure.quorum_continues(voters, 1))
 
 
 @fact
 def writes_survive_zone_loss(topic: Topic) -> Value[bool]:
-    """Whether acks=all writes continue while any one zone is down; unknown if zones are."""
+    """Return whether acks=all writes continue while any one zone is down; unknown if zones are."""
     return derive(
         lambda held, m: all(failure.writes_continue(rf, m, lost) for rf, lost in held),
-        _held_by_one_zone(topic),
+        _zone_concentration(topic),
         min_isr(topic),
     )
 
 
 @fact
 def spreads_over_zones(topic: Topic) -> Value[bool]:
-    """Whether no zone holds a majority of a partition's replicas, if there are several."""
-    return _held_by_one_zone(topic).map(
+    """Return whether no zone holds a majority of a partition's replicas, if there are several."""
+    return _zone_concentration(topic).map(
         lambda held: all(rf == 1 or lost < failure.majority(rf) for rf, lost in held)
     )
 
 
 @fact
 def stays_replicated_after_zone_loss(topic: Topic) -> Value[bool]:
-    """Whether two replicas, and min.insync.replicas, are left when any one zone is down."""
+    """Return whether two replicas, and min.insync.replicas, are left when any one zone is down."""
     return derive(
         lambda held, least: all(rf - lost >= max(2, least) for rf, lost in held),
-        _held_by_one_zone(topic),
+        _zone_concentration(topic),
         min_isr(topic),
     )
 
 
 @fact
 def reads_survive_zone_loss(topic: Topic) -> Value[bool]:
-    """Whether every partition keeps a leader while any one zone is down."""
-    return _held_by_one_zone(topic).map(
+    """Return whether every partition keeps a leader while any one zone is down."""
+    return _zone_concentration(topic).map(
         lambda held: all(failure.reads_continue(rf, lost) for rf, lost in held)
     )
 
 
 @once
-def _held_by_one_zone(topic: Topic) -> Value[list[tuple[int, int]]]:
-    """The replicas of partitions and the most of them in one zone, as placed or as Kafka would."""
+def _zone_concentration(topic: Topic) -> Value[list[tuple[int, int]]]:
+    """Return the actual or predicted (replica count, most replicas in one zone) pairs."""
     if topic.placement.is_known:
-        return worst_rack(topic).map(lambda held: [(each.replicas, each.here) for each in held])
+        return worst_rack(topic).map(
+            lambda held: [(spread.replicas, spread.here) for spread in held]
+        )
     zones, replicas = room_by_zone(topic.cluster), replication_factor(topic)
     sizes, rf = list(zones.need().values()), replicas.need()
     if sum(sizes) < rf:
@@ -179,10 +181,13 @@ def _held_by_one_zone(topic: Topic) -> Value[list[tuple[int, int]]]:
 
 @fact
 def votes_by_zone(quorum: Quorum) -> Value[dict[str, int]]:
-    """Number of voters by zone; unknown unless every voter is described and has a rack."""
+    """Return the number of voters by zone.
+
+    The result is unknown unless every voter is described and has a rack.
+    """
     named = [zone_of_host(quorum.cluster, voter.host) for voter in quorum.voters]
     if named and len(named) == quorum.size.or_else(0) and None not in named:
-        return known(dict(Counter(filter(None, named))), *(each.origin for each in quorum.voters))
+        return known(dict(Counter(filter(None, named))), *(voter.origin for voter in quorum.voters))
     members = _voting_nodes(quorum)
     if not members:
         return unknown("not every voter is described here", quorum.anchor)
@@ -203,7 +208,7 @@ def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:
 
 @fact
 def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
-    """Number of voters by machine; one host with several ports is one machine."""
+    """Return the number of voters by machine; one host with several ports is one machine."""
     for node in controllers(quorum.cluster) if quorum.kind == "kraft-running" else ():
         node.host.need()  # the address of a voter may belong to a tunnel
     hosts = Counter(voter.host.lower() for voter in quorum.voters)
@@ -215,7 +220,7 @@ def votes_by_host(quorum: Quorum) -> Value[dict[str, int]]:
 
 @fact
 def survives_zone_loss(quorum: Quorum) -> Value[bool]:
-    """Whether a majority is left when any one zone is down; never true with two zones."""
+    """Return whether a majority is left when any one zone is down; never true with two zones."""
     if are_spread(_voting_nodes(quorum)):
         return quorum.size.map(lambda voters: failure.quorum_continues(voters, -(-voters // 3)))
     confined = possible_zones(_voting_nodes(quorum))
@@ -244,7 +249,7 @@ class Outcome(NamedTuple):
 
 @fact
 def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
-    """The effects of all failures for reports, by failure and then by subject."""
+    """Return the effects of all failures for reports, by failure and then by subject."""
     result = []
     possible = {
         topic.name if topic.kind == "default" else f"topic {topic.name}": topic
@@ -273,13 +278,13 @@ def outcomes(cluster: Cluster) -> tuple[Outcome, ...]:
 
 
 def _lacks_brokers(topic: Topic) -> bool:
-    """Whether it needs more brokers than there are, so that Kafka never creates it."""
+    """Return whether it needs more brokers than there are, so that Kafka never creates it."""
     needed, present = replication_factor(topic).or_else(0), broker_count(topic.cluster).or_else(0)
     return topic.cluster.running is None and needed > present > 0
 
 
 def _zone_loss_cause(topic: Topic) -> str:
-    rf, lost = max(_held_by_one_zone(topic).data, key=lambda held: held[1] - held[0])
+    rf, lost = max(_zone_concentration(topic).data, key=lambda held: held[1] - held[0])
     zones = room_by_zone(topic.cluster).or_else({})
     there = len({*racks(topic.cluster).data.values()} if topic.placement.is_known else zones)
     return (

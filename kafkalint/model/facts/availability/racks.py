@@ -30,13 +30,13 @@ from kafkalint.model.facts.nodes.roles import (
 )
 from kafkalint.model.facts.settings.effective_settings import effective
 
-_ENOUGH = 1000
+_AMPLE_BROKERS = 1000
 """More brokers than any topic has replicas."""
 
 
 @fact
 def rack(node: Node) -> Value[str]:
-    """broker.rack, by which Kafka spreads replicas; absent if not set."""
+    """Return broker.rack, by which Kafka spreads replicas; absent if not set."""
     value = effective(node, "broker.rack")
     if value.is_known and not str(value.data).strip():
         return absent(*value.origins)
@@ -44,13 +44,13 @@ def rack(node: Node) -> Value[str]:
 
 
 def zone_of_host(cluster: Cluster, host: str) -> str | None:
-    """The zone of a machine as the user's configuration names it."""
+    """Return the zone that the user's configuration assigns to a host."""
     return next((cluster.zones[name] for name in cluster.zones if fnmatchcase(host, name)), None)
 
 
 @fact
 def allowed_zones(node: Node) -> Value[tuple[str, ...]]:
-    """The zones to which Kubernetes or Swarm confines it; absent if it can run in any."""
+    """Return the zones to which Kubernetes or Swarm confines it; absent if it can run in any."""
     for constraint in node.container.constraints if node.container else ():
         label, equals, name = constraint.or_else("").partition("==")
         if equals and is_zone_label(label.strip()):
@@ -60,7 +60,7 @@ def allowed_zones(node: Node) -> Value[tuple[str, ...]]:
 
 @fact
 def zone(node: Node) -> Value[str]:
-    """The zone of its machine, from the configuration, a placement constraint or broker.rack."""
+    """Return the node's zone, from the configuration, a placement constraint or broker.rack."""
     named = zone_of_host(node.cluster, node.host.data) if node.host.is_known else None
     if named is not None:
         return known(named, *node.host.origins)
@@ -81,7 +81,7 @@ def possible_zones(nodes: Sequence[Node]) -> Value[tuple[str, ...]]:
 
 @fact
 def lacks_rack(node: Node) -> Value[bool]:
-    """Whether Kafka does not know its zone, and so cannot place replicas by it."""
+    """Return whether the node has no broker.rack for Kafka to place replicas by."""
     value = rack(node)
     if "broker.rack" in node.supplied or node.zone_placement.rack_label.or_else(""):
         return known(False, *value.origins)
@@ -90,7 +90,10 @@ def lacks_rack(node: Node) -> Value[bool]:
 
 @fact
 def brokers_without_rack(cluster: Cluster) -> Value[int]:
-    """Number of described brokers that certainly have no rack; a managed platform sets it."""
+    """Return the number of described brokers that certainly have no rack.
+
+    A managed platform sets it.
+    """
     if cluster.managed is not None:
         return known(0, cluster.anchor)
     members = brokers(cluster)
@@ -101,7 +104,10 @@ def brokers_without_rack(cluster: Cluster) -> Value[int]:
 
 @fact
 def zone_sizes(cluster: Cluster) -> Value[dict[str, int]]:
-    """Number of brokers by zone; unknown unless every broker is described and has a rack."""
+    """Return the number of brokers by zone.
+
+    The result is unknown unless every broker is described and has a rack.
+    """
     members, managed = brokers(cluster), cluster.managed
     if managed is not None and managed.zones.is_absent:
         raise Undecided("the platform chooses the zones", *managed.zones.origins)
@@ -118,7 +124,9 @@ def zone_sizes(cluster: Cluster) -> Value[dict[str, int]]:
 
 @fact
 def zone_count(cluster: Cluster) -> Value[int]:
-    """Number of zones over which Kafka can place replicas; unknown if a broker's zone is.
+    """Return the number of zones over which Kafka can place replicas.
+
+    The result is unknown if a broker's zone is.
 
     Brokers that share a rack count as one zone, wherever they run.
     """
@@ -154,7 +162,7 @@ def reads_rack_from_zone(node: Node) -> bool:
 
 @fact
 def room_by_zone(cluster: Cluster) -> Value[dict[str, int]]:
-    """`zone_sizes`, or enough brokers in each zone if a platform or Kubernetes balances them."""
+    """Return the brokers available per zone; ample if a platform or Kubernetes balances them."""
     sizes, members = zone_sizes(cluster), brokers(cluster)
     zones = cluster.managed.zones if cluster.managed else absent()
     is_spread = are_spread(members) and all(map(reads_rack_from_zone, members))
@@ -162,12 +170,12 @@ def room_by_zone(cluster: Cluster) -> Value[dict[str, int]]:
         zones = known(3, cluster.anchor)
     if sizes.is_known or not zones.is_known:
         return sizes
-    return zones.map(lambda count: {str(number): _ENOUGH for number in range(count)})
+    return zones.map(lambda count: {str(number): _AMPLE_BROKERS for number in range(count)})
 
 
 @fact
 def host_count(cluster: Cluster) -> Value[int]:
-    """Number of machines that run brokers; a Compose project runs on one."""
+    """Return the number of machines that run brokers; a Compose project runs on one."""
     members = brokers(cluster)
     if not members:
         return absent(cluster.anchor)
@@ -184,13 +192,13 @@ def host_count(cluster: Cluster) -> Value[int]:
 
 @fact
 def is_on_one_machine(cluster: Cluster) -> bool:
-    """Whether all brokers are known to run on one machine."""
+    """Return whether all brokers are known to run on one machine."""
     return bool(host_count(cluster).or_else(0) == 1)
 
 
 @fact
 def needs_racks(cluster: Cluster) -> bool:
-    """Whether racks can matter: not for one broker, nor on one Docker host if none has a rack."""
+    """Return whether racks matter: false for one broker, or one Docker host without racks."""
     is_one_host = cluster.platform == "compose" and is_on_one_machine(cluster)
     without = brokers_without_rack(cluster).or_else(0)
     return not has_one_broker(cluster) and not (

@@ -33,7 +33,7 @@ _TEXTS = {
     "add-brokers": "add {brokers} for {topics}",
     "add-rack": "add a third rack for {topics}",
 }
-"""The kinds of remedies in the order of what they cost."""
+"""Message templates by kind of fix, cheapest first."""
 
 
 class Remedy(NamedTuple):
@@ -62,7 +62,7 @@ class _Plan(NamedTuple):
 
 @fact
 def remedies(cluster: Cluster) -> tuple[Remedy, ...]:
-    """The proposed changes, the cheapest first; empty if none is needed or possible."""
+    """Return the proposed changes, the cheapest first; empty if none is needed or possible."""
     if cluster.running is None or not brokers(cluster):
         return ()
     groups: dict[_Plan, list[tuple[Topic, int]]] = {}
@@ -81,11 +81,16 @@ def remedies(cluster: Cluster) -> tuple[Remedy, ...]:
         moves = sum(moves for _, moves in members)
         changes.append(Remedy(plan.kind, text, plan.survives, names, partitions, moves))
     order = list(_TEXTS)
-    return tuple(sorted(changes, key=lambda each: (order.index(each.kind), each.moves, each.text)))
+    return tuple(
+        sorted(changes, key=lambda change: (order.index(change.kind), change.moves, change.text))
+    )
 
 
 def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
-    """The cheapest change that works, with the replicas to copy; none if nothing has to change."""
+    """Yield the cheapest change that works, with the replicas to copy.
+
+    Empty if nothing has to change.
+    """
     least: int | None = min_isr(topic).or_else(None)
     counts = [len({*part.replicas} - {*part.removing}) for part in topic.placement.or_else(())]
     if least is None or not counts:
@@ -97,9 +102,11 @@ def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
     held = worst_rack(topic).or_else(()) if len(sizes) > 1 else ()
     rf, there = min(counts), len(brokers(topic.cluster))
     fails_broker = rf < 2 or not failure.writes_continue(rf, least, 1)
-    fails_rack = any(not failure.writes_continue(each.replicas, least, each.here) for each in held)
+    fails_rack = any(
+        not failure.writes_continue(spread.replicas, least, spread.here) for spread in held
+    )
     survives = ("broker",) * fails_broker + ("rack",) * fails_rack
-    worst, m = max((each.here for each in held), default=0), min(least, rf)
+    worst, m = max((spread.here for spread in held), default=0), min(least, rf)
 
     def works(replicas: int, enforced: int) -> bool:
         lost = max(failure.worst_zone(replicas, sizes), 1) if fails_rack else 1

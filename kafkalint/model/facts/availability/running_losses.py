@@ -78,8 +78,8 @@ class Now(NamedTuple):
     refusing: int
 
 
-class _Alike(NamedTuple):
-    """What decides the state of a partition, which is the same for many of them."""
+class _PartitionGroup(NamedTuple):
+    """The inputs that determine a partition's state, used to group equivalent partitions."""
 
     part: Partition
     least: int | None
@@ -90,53 +90,59 @@ class _Alike(NamedTuple):
 
 
 @once
-def _partitions(cluster: Cluster) -> dict[_Alike, Counter[str]]:
-    """All partitions: how many each topic has of those that are alike."""
-    partitions: dict[_Alike, Counter[str]] = {}
+def _partitions(cluster: Cluster) -> dict[_PartitionGroup, Counter[str]]:
+    """Group equivalent partitions and count each group's partitions by topic."""
+    partitions: dict[_PartitionGroup, Counter[str]] = {}
     for topic in cluster.declared_topics:
         least, unclean = min_isr(topic).or_else(None), unclean_election(topic).or_else(False)
         for part in topic.placement.or_else(()):
-            alike = _Alike(part._replace(id=0), least, unclean)
-            partitions.setdefault(alike, Counter())[topic.name] += 1
+            group = _PartitionGroup(part._replace(id=0), least, unclean)
+            partitions.setdefault(group, Counter())[topic.name] += 1
     return partitions
 
 
 @once
-def _now(cluster: Cluster) -> dict[int | None, Counter[str]]:
-    """The partitions of each topic by their state."""
+def _current_states(cluster: Cluster) -> dict[int | None, Counter[str]]:
+    """Return the partitions of each topic by their state."""
     now: dict[int | None, Counter[str]] = {end: Counter() for end in (FINE, REFUSES, OFFLINE, None)}
-    for alike, topics in _partitions(cluster).items():
-        now[alike.state()].update(topics)
+    for group, topics in _partitions(cluster).items():
+        now[group.state()].update(topics)
     return now
 
 
 @fact
 def unavailable_now(cluster: Cluster) -> Now:
-    """Partitions that are already offline or reject acks=all."""
-    return Now(_now(cluster)[OFFLINE].total(), _now(cluster)[REFUSES].total())
+    """Return the partitions that are already offline or reject acks=all."""
+    return Now(_current_states(cluster)[OFFLINE].total(), _current_states(cluster)[REFUSES].total())
 
 
 @fact
 def losses(cluster: Cluster) -> tuple[Loss, ...]:
-    """Losses of brokers, then machines, then racks; empty if the cluster is not running."""
+    """Return the losses of brokers, then machines, then racks.
+
+    The result is empty if the cluster is not running.
+    """
     if cluster.running is None or not brokers(cluster):
         return ()
-    at_broker: dict[int, list[_Alike]] = {}
-    for alike in _partitions(cluster):
-        for number in alike.part.replicas:
-            at_broker.setdefault(number, []).append(alike)
+    at_broker: dict[int, list[_PartitionGroup]] = {}
+    for group in _partitions(cluster):
+        for number in group.part.replicas:
+            at_broker.setdefault(number, []).append(group)
     sizes: Counter[str] = sum(_partitions(cluster).values(), Counter())
     return tuple(_loss(cluster, domain, at_broker, sizes) for domain in _domains(cluster))
 
 
 def _loss(
-    cluster: Cluster, domain: _Domain, at_broker: dict[int, list[_Alike]], sizes: Counter[str]
+    cluster: Cluster,
+    domain: _Domain,
+    at_broker: dict[int, list[_PartitionGroup]],
+    sizes: Counter[str],
 ) -> Loss:
-    ends = {end: Counter(topics) for end, topics in _now(cluster).items()}
+    ends = {end: Counter(topics) for end, topics in _current_states(cluster).items()}
     uncounted = 0
-    for alike in {each for number in domain.brokers for each in at_broker.get(number, ())}:
-        topics, end = _partitions(cluster)[alike], alike.state(domain.brokers)
-        ends[alike.state()].subtract(topics)
+    for group in {member for number in domain.brokers for member in at_broker.get(number, ())}:
+        topics, end = _partitions(cluster)[group], group.state(domain.brokers)
+        ends[group.state()].subtract(topics)
         ends[end].update(topics)
         uncounted += topics.total() if end is None else 0
     offline, refusing = +ends[OFFLINE], +ends[REFUSES]
@@ -159,7 +165,7 @@ def _loss(
 
 
 def state(part: Partition, least: int | None, unclean: bool, lost: frozenset[int]) -> int | None:
-    """FINE, REFUSES or OFFLINE after the loss of the brokers `lost`; None if `least` must decide.
+    """Return FINE, REFUSES or OFFLINE after losing the brokers `lost`, or None if unknown.
 
     `least` is min.insync.replicas, None if unknown.
     """
@@ -176,7 +182,7 @@ def state(part: Partition, least: int | None, unclean: bool, lost: frozenset[int
 
 
 def _domains(cluster: Cluster) -> Iterator[_Domain]:
-    """Failure domains, without machines or racks if that of any broker is unknown."""
+    """Yield the failure domains, without machines or racks if that of any broker is unknown."""
     members = {broker_id(node): node for node in brokers(cluster)}
     voters = cluster.running.members if cluster.running else ()
     votes = frozenset(member.id for member in voters if member.is_voter)
@@ -186,12 +192,14 @@ def _domains(cluster: Cluster) -> Iterator[_Domain]:
     others = {broker_id(node): node.host for node in controllers(cluster)}
     hosts = {number: node.host for number, node in members.items()}
     racks = {number: rack(node) for number, node in members.items()}
-    for kind, own, places in (("host", hosts, {**others, **hosts}), ("rack", racks, racks)):
-        if all(value.is_known for value in own.values()):
+    for kind, by_broker, places in (("host", hosts, {**others, **hosts}), ("rack", racks, racks)):
+        if all(value.is_known for value in by_broker.values()):
             named = {number: str(value.data) for number, value in places.items() if value.is_known}
-            for name in sorted({named[number] for number in own}):
+            for name in sorted({named[number] for number in by_broker}):
                 here = frozenset(number for number, place in named.items() if place == name)
-                yield _Domain(kind, name, here & own.keys(), here & votes, votes - named.keys())
+                yield _Domain(
+                    kind, name, here & by_broker.keys(), here & votes, votes - named.keys()
+                )
 
 
 def _quorum_left(cluster: Cluster, domain: _Domain) -> Value[bool]:

@@ -12,13 +12,13 @@ from kafkalint.syntax.placeholders import placeholder
 
 @fact
 def tier(cluster: Cluster) -> Value[str]:
-    """The type of the cluster: "basic", "standard", "dedicated"…"""
+    """Return the cluster type, such as "basic", "standard" or "dedicated"."""
     return of(cluster).tier
 
 
 @fact
 def has_readable_secret(credential: Credential) -> Value[bool]:
-    """Whether its secret is in the file in clear text."""
+    """Return whether the credential's secret is in the file in clear text."""
     secret = credential.secret
     if secret.is_known and secret.provenance is not Provenance.SUPPLIED:
         return secret.map(lambda text: bool(text.strip()) and placeholder(text) is None)

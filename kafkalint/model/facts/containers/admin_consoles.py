@@ -1,4 +1,4 @@
-"""Services beside a cluster that can change it: APIs and consoles, and whether they need a login.
+"""Administrative APIs and consoles of a cluster, and whether they require authentication.
 
 Defaults: docs.confluent.io (Connect 8083, Schema Registry 8081, REST Proxy 8082, ksqlDB 8088),
 the documentation of each console; none of those listed here requires a login by default.
@@ -30,15 +30,14 @@ _CONFIG = regex(r"\.(?:ya?ml|conf|properties|json|toml|jaas)\Z")
 def admin_interface_of(
     related_service: RelatedService, container: Container, number: Value[int]
 ) -> Value[str]:
-    """The related service's administrative interface on port `number`; "" if there is none without
-    login.
+    """Return the unauthenticated administrative interface on port `number`, or "" if none.
 
-    Unknown if a configuration file that is not read may require a login.
+    Unknown if a configuration file that is not parsed may require authentication.
     """
     interface = _interface(related_service, container, number)
     if not interface.or_else(""):
         return interface
-    login = _requires_login(container)
+    login = _requires_authentication(container)
     return interface if login.or_else(True) is False else login.map(lambda _: "")
 
 
@@ -61,7 +60,7 @@ def _interface(
     )
 
 
-def _requires_login(container: Container) -> Value[bool]:
+def _requires_authentication(container: Container) -> Value[bool]:
     for variable in container.variables:
         is_login = _LOGIN_VARIABLE.search(variable.name)
         if _CLIENT_VARIABLE.search(variable.name):
@@ -80,9 +79,9 @@ def _requires_login(container: Container) -> Value[bool]:
 
 @fact
 def docker_socket(node: Node) -> Value[str]:
-    """The path of the Docker socket in the container; absent if it is not mounted."""
+    """Return the path of the Docker socket in the container; absent if it is not mounted."""
     for mount in node.container.mounts if node.container else ():
-        target, source = (each.or_else("") or "" for each in (mount.target, mount.source))
+        target, source = (value.or_else("") or "" for value in (mount.target, mount.source))
         if target.endswith("docker.sock"):
             return known(target, mount.origin)
         folder = f"{source.rstrip('/')}/"

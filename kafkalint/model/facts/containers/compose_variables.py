@@ -9,28 +9,37 @@ from kafkalint.model import Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.containers.image_variables import EnvironmentVariable, family_of
 
-_OF_BROKERS = ("log.", "message.", "offsets.", "replica.", "socket.", "transaction.", "unclean.")
+_BROKER_KEY_PREFIXES = (
+    "log.",
+    "message.",
+    "offsets.",
+    "replica.",
+    "socket.",
+    "transaction.",
+    "unclean.",
+)
 _WITH_PASSWORD = regex(r"PASSWORD|SECRET|JAAS_CONFIG")
-_LOST = regex(r"\w\$\{\w{1,99}-\}")
+_UNSET_EXPANSION = regex(r"\w\$\{\w{1,99}-\}")
 
 
 @fact
 def loses_dollar(variable: EnvironmentVariable) -> bool:
-    """Whether Docker Compose takes a part of a password for a variable, which nothing sets."""
+    """Return whether Docker Compose expands part of a password as an unset variable."""
     text = variable.value.or_else("") or ""
-    return bool(_WITH_PASSWORD.search(variable.name) and _LOST.search(text))
+    return bool(_WITH_PASSWORD.search(variable.name) and _UNSET_EXPANSION.search(text))
 
 
 @fact
 def unpassed_settings(node: Node) -> Value[tuple[str, ...]]:
-    """Variables beside the project that its image would map to settings, if it got them.
+    """Return the project's variables for broker settings that are not passed to the container.
 
-    Only those that mean nothing to clients, which may read the file themselves.
+    Client settings are excluded, because clients may read the environment file themselves.
     """
     family, written = family_of(node), node.container.unpassed if node.container else {}
     meant = {
         name: value
         for name, value in written.items()
-        if family and (images.property_of(family, name, node.version) or "").startswith(_OF_BROKERS)
+        if family
+        and (images.property_of(family, name, node.version) or "").startswith(_BROKER_KEY_PREFIXES)
     }
     return known(tuple(meant), *all_origins(meant.values()), node.anchor)

@@ -24,11 +24,11 @@ from kafkalint.syntax.numbers import whole_number
 
 _PREFIX, _BITNAMI = "KAFKA_", "KAFKA_CFG_"
 _FIXED = ("spotify",)
-"""How images behave that only pass on certain variables."""
+"""Image behaviours that map only a fixed set of variables."""
 _LISTENER = "listener.name."
-_SIZE_OF_PRODUCERS = "KAFKA_CFG_MAX_REQUEST_SIZE"
-_LOCKS = regex(r"^(?:authorizer|super|allow|listener\.name)\.|\b(?:ssl|sasl)\.")
-"""What may lock clients or brokers out, or let others in, when it comes into force."""
+_PRODUCER_SIZE_VARIABLE = "KAFKA_CFG_MAX_REQUEST_SIZE"
+_SECURITY_KEY = regex(r"^(?:authorizer|super|allow|listener\.name)\.|\b(?:ssl|sasl)\.")
+"""Security settings, which may deny or grant access once they take effect."""
 _CONVENTIONAL = Family("", "broker")
 _ESSENTIAL = ("process.roles", "node.id", "controller.listener.names")
 
@@ -41,35 +41,40 @@ class EnvironmentVariable(Entity):
 
     @property
     def value(self) -> Value[str]:
+        """The value of the variable."""
         return self.variable.value
 
 
 @subject("variable")
 def all_variables(cluster: Cluster) -> Iterable[EnvironmentVariable]:
-    """Environment variables of all nodes' containers."""
-    return (each for node in cluster.nodes for each in environment_variables(node))
+    """Return the environment variables of all nodes' containers."""
+    return (variable for node in cluster.nodes for variable in environment_variables(node))
 
 
 @fact
 def environment_variables(node: Node) -> tuple[EnvironmentVariable, ...]:
-    """Environment variables of the node's container."""
+    """Return the environment variables of the node's container."""
     variables = node.container.variables if node.container else ()
     return tuple(
         EnvironmentVariable(
-            each.name, next(iter(each.value.origins), node.anchor), node=node, variable=each
+            variable.name,
+            next(iter(variable.value.origins), node.anchor),
+            node=node,
+            variable=variable,
         )
-        for each in variables
+        for variable in variables
     )
 
 
 def family_of(node: Node) -> Family | None:
+    """Return the node's image family if it is a known broker image, otherwise None."""
     family = image_family(node)
     return family if family is not None and family.role == "broker" and family.is_known else None
 
 
 @fact
 def looks_like_setting(variable: EnvironmentVariable) -> bool:
-    """Whether it looks like a Kafka setting in a form that not all images support."""
+    """Return whether it looks like a Kafka setting in a form that not all images support."""
     name, node, family = variable.name, variable.node, family_of(variable.node)
     if corrected_spelling(variable) is not None:
         return True
@@ -88,8 +93,8 @@ def looks_like_setting(variable: EnvironmentVariable) -> bool:
 
 
 def is_console_producer_limit(variable: EnvironmentVariable, family: Family) -> bool:
-    """Whether it raises the size of records for the image's own console producer alone."""
-    if variable.name != _SIZE_OF_PRODUCERS or family.behaviour != "bitnami":
+    """Return whether the variable raises the record size only for the console producer."""
+    if variable.name != _PRODUCER_SIZE_VARIABLE or family.behaviour != "bitnami":
         return False
     wanted = whole_number(str(variable.value.or_else("")))
     limit = effective(variable.node, "message.max.bytes")
@@ -97,7 +102,7 @@ def is_console_producer_limit(variable: EnvironmentVariable, family: Family) -> 
 
 
 def _without_prefix(name: str, node: Node, family: Family) -> str:
-    """The setting of a variable without the prefix, or the capitals, that its image asks for.
+    """Return the setting intended by a variable that lacks the required prefix or upper case.
 
     A command or a script of the user's may read such a variable, and a second one may set the key.
     LOG_DIR is where Kafka's start scripts write the server's own log.
@@ -115,7 +120,7 @@ def _without_prefix(name: str, node: Node, family: Family) -> str:
 
 
 def corrected_spelling(variable: EnvironmentVariable) -> str | None:
-    """The image's own name for a variable that it nearly has; None for all others."""
+    """Return the correct name of a misnamed variable, or None if it is not misnamed."""
     container, family = variable.node.container, image_family(variable.node)
     if family is None or not family.is_known or container is None or container.is_built:
         return None
@@ -123,14 +128,17 @@ def corrected_spelling(variable: EnvironmentVariable) -> str | None:
 
 
 def conventional_key(variable: EnvironmentVariable, family: Family) -> str:
-    """The key that this image, or else one by the common conventions, makes of the variable."""
+    """Return the key to which the image, or else the common convention, maps the variable."""
     families = (family, _CONVENTIONAL)
-    keys = (images.property_of(each, variable.name, variable.node.version) for each in families)
+    keys = (
+        images.property_of(candidate, variable.name, variable.node.version)
+        for candidate in families
+    )
     return next(filter(None, keys), "")
 
 
 def configuration_file_origins(node: Node, family: Family) -> tuple[Origin, ...]:
-    """The mount of the file, or the command that starts Kafka with it."""
+    """Return the location of the configuration file's mount, or else of the start command."""
     container = node.container
     for mount in container.mounts if container else ():
         target = mount.target.or_else("") or ""
@@ -142,7 +150,7 @@ def configuration_file_origins(node: Node, family: Family) -> tuple[Origin, ...]
 
 @fact
 def intended_key(variable: EnvironmentVariable) -> str:
-    """The setting that the variable was meant for; "" if the image maps it correctly."""
+    """Return the setting that the variable was meant for; "" if the image maps it correctly."""
     node, family, name = variable.node, family_of(variable.node), variable.name
     if family is not None and is_console_producer_limit(variable, family):
         return "message.max.bytes"
@@ -165,7 +173,7 @@ def intended_key(variable: EnvironmentVariable) -> str:
 
 @fact
 def correct_name(variable: EnvironmentVariable) -> str:
-    """The variable that sets the intended key; "" if the image has none."""
+    """Return the variable that sets the intended key; "" if the image has none."""
     if (right := corrected_spelling(variable)) is not None:
         return right
     family, key = family_of(variable.node), intended_key(variable)
@@ -175,28 +183,32 @@ def correct_name(variable: EnvironmentVariable) -> str:
 
 @fact
 def name_to_take(variable: EnvironmentVariable) -> str:
-    """The same, but "" where the setting would do harm, or has that variable already."""
+    """Return `correct_name`, or "" if renaming is unsafe or that variable already exists."""
     name, container = correct_name(variable), variable.node.container
-    names = {each.name for each in container.variables} if container else set()
-    is_lock = _LOCKS.search(intended_key(variable)) is not None
-    is_unsafe = is_lock or _stops_writes(variable) or COLON.match(variable.name)
+    names = {other.name for other in container.variables} if container else set()
+    affects_security = _SECURITY_KEY.search(intended_key(variable)) is not None
+    is_unsafe = affects_security or _stops_writes(variable) or COLON.match(variable.name)
     return "" if is_unsafe or name in names else name
 
 
 def _stops_writes(variable: EnvironmentVariable) -> bool:
-    """Whether it asks for more replicas in sync than topics then have."""
+    """Return whether the variable would raise min.insync.replicas above the replication factor."""
     if intended_key(variable) != "min.insync.replicas":
         return False
     factor = "default.replication.factor"
     others = all_variables(variable.node.cluster)
-    copies = [settings.parse(factor, each.value) for each in others if intended_key(each) == factor]
+    copies = [
+        settings.parse(factor, other.value) for other in others if intended_key(other) == factor
+    ]
     wanted = settings.parse("min.insync.replicas", variable.value).or_else(0)
-    return any(each.or_else(0) < wanted for each in copies or [effective(variable.node, factor)])
+    return any(
+        replicas.or_else(0) < wanted for replicas in copies or [effective(variable.node, factor)]
+    )
 
 
 @fact
 def is_harmless(variable: EnvironmentVariable) -> bool:
-    """Whether the intended setting has the same value anyway, or topics appear by themselves."""
+    """Return whether the intended value applies anyway, or intended topics are auto-created."""
     if variable.name == FOR_TOPICS:
         return bool(effective(variable.node, "auto.create.topics.enable").or_else(False))
     key = intended_key(variable)
@@ -208,13 +220,13 @@ def is_harmless(variable: EnvironmentVariable) -> bool:
 
 
 def is_kafka_setting(key: str, version: Value[str]) -> bool:
-    """Whether `key` exists in this version of Kafka, or in any supported one if it is unknown."""
+    """Return whether `key` exists in this Kafka version, or in any if the version is unknown."""
     possible = [version.data] if version.is_known else versions.known_from(versions.OLDEST)
-    return any(settings.definition(key, each) is not None for each in possible)
+    return any(settings.definition(key, release) is not None for release in possible)
 
 
 def _with_escapes(key: str, node: Node) -> str:
-    """`key` with the underscores and dashes of the listener's and the mechanism's name."""
+    """Return `key` with the underscores and dashes of the listener's and the mechanism's name."""
     if not key.startswith(_LISTENER):
         return key
     rest = re.sub(r"\.\.+", ".", key[len(_LISTENER) :])
@@ -226,14 +238,14 @@ def _with_escapes(key: str, node: Node) -> str:
         dotted = re.sub("[_-]+", ".", name)
         if dotted != name and rest.startswith(f"{dotted}."):
             behind, inside = rest[len(dotted) + 1 :], rest.partition(".")[2]
-            candidates = [f"{_LISTENER}{name}.{own}" for own in (behind, inside)]
+            candidates = [f"{_LISTENER}{name}.{suffix}" for suffix in (behind, inside)]
             return next(filter(settings.exists_in_any_version, candidates), candidates[0])
     return _LISTENER + rest
 
 
 @fact
 def missing_essentials(node: Node) -> Value[tuple[str, ...]]:
-    """Required settings that are missing because the image's default configuration is replaced."""
+    """Return the required settings lost by replacing the image's default configuration."""
     family = family_of(node)
     if family is None or not node.discards_defaults:
         return known((), node.anchor)
@@ -247,8 +259,10 @@ def missing_essentials(node: Node) -> Value[tuple[str, ...]]:
     if missing and present.isdisjoint(QUORUM_KEYS):
         missing.append(QUORUM_KEYS[0])
     variables = node.container.variables if node.container else ()
-    makes = [images.property_of(family, each.name, node.version) for each in variables]
-    written = all_origins(each.value for each, key in zip(variables, makes, strict=True) if key)
+    makes = [images.property_of(family, variable.name, node.version) for variable in variables]
+    written = all_origins(
+        variable.value for variable, key in zip(variables, makes, strict=True) if key
+    )
     return known(
         tuple(missing), *(written or configuration_file_origins(node, family) or [node.anchor])
     )
@@ -261,7 +275,7 @@ _OPTIONS = ("KAFKA_OPTS", "KAFKA_JMX_OPTS")
 
 
 def opened_port(variable: Variable) -> str:
-    """The port that each of Kafka's programs opens because of the variable; "" without one.
+    """Return the port that each of Kafka's programs opens because of the variable; "" if none.
 
     Source: kafka-run-class.sh, by which the broker and the tools start.
     """
@@ -274,12 +288,12 @@ def opened_port(variable: Variable) -> str:
 
 @fact
 def port_in_tools(variable: EnvironmentVariable) -> str:
-    """The broker's port that its variable makes the tools in its container open; "" if none."""
+    """Return the broker port that the variable also makes CLI tools bind, or "" if none."""
     return opened_port(variable.variable) if variable.node.software == "kafka" else ""
 
 
 @fact
 def port_for_broker_alone(variable: EnvironmentVariable) -> str:
-    """The variable from which the image gives JMX_PORT to the broker alone; "" without one."""
+    """Return the variable that sets JMX_PORT only for the broker, or "" if the image has none."""
     family = family_of(variable.node) if variable.name == "JMX_PORT" else None
     return "KAFKA_JMX_PORT" if family and "KAFKA_JMX_PORT" in family.own else ""

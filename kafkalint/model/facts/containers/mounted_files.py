@@ -18,7 +18,7 @@ class NamedMount(Entity):
 
 @subject("mount")
 def all_mounts(cluster: Cluster) -> Iterable[NamedMount]:
-    """Mounts of all containers."""
+    """Yield the mounts of all containers."""
     owners: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
     for owner in owners:
         container = owner.container
@@ -28,17 +28,17 @@ def all_mounts(cluster: Cluster) -> Iterable[NamedMount]:
 
 @fact
 def intended_source(mount: NamedMount) -> str:
-    """What nearly has the name of its source, which does not exist; "" without such a mistake."""
+    """Return the name of an existing file that resembles the missing source, or "" if none."""
     return posixpath.basename(mount.mount.neighbour)
 
 
 @fact
 def source_name(mount: NamedMount) -> str:
-    """The last part of the path on the host."""
+    """Return the last part of the path on the host."""
     return posixpath.basename(str(mount.mount.source.or_else("")))
 
 
 @fact
 def target_path(mount: NamedMount) -> str:
-    """Where it is mounted."""
+    """Return the mount path inside the container."""
     return str(mount.mount.target.or_else("") or "?")

@@ -1,4 +1,4 @@
-"""The ports on which programs beside the brokers answer: Connect, registries, consoles."""
+"""Listening ports of related services, such as Connect, registries and consoles."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _CONFIG = regex(r"conf|/etc/|\.(?:ya?ml|properties|json|toml|sh|jar)\Z")
 
 
 def usual_port(related_service: RelatedService) -> int | None:
-    """The default port of its API or console; None where that is not known."""
+    """Return the default port of the service's API or console; None if that is not known."""
     container = related_service.container
     image = container.image if isinstance(container, Container) else None
     family = images.recognise(image.repository) if image and image.repository else None
@@ -34,7 +34,7 @@ def usual_port(related_service: RelatedService) -> int | None:
 
 
 def listening_ports(related_service: RelatedService) -> set[int | None] | None:
-    """The ports in its settings; None if they are not known."""
+    """Return the ports in its settings; None if they are not known."""
     numbers: set[int | None] = set()
     for key in _KEYS:
         value = related_service.settings.get(key)
@@ -48,7 +48,7 @@ def listening_ports(related_service: RelatedService) -> set[int | None] | None:
 
 
 def answers_on(related_service: RelatedService, number: int) -> Value[bool]:
-    """Whether the program answers on a port of its container."""
+    """Return whether the program answers on a port of its container."""
     container, usual = related_service.container, usual_port(related_service)
     if not isinstance(container, Container) or container.is_built or usual is None:
         return unknown("the container's ports are not known", related_service.anchor)
@@ -74,5 +74,5 @@ def answers_on(related_service: RelatedService, number: int) -> Value[bool]:
 
 @lru_cache(maxsize=4096)
 def may_name_port(name: str) -> bool:
-    """Whether a variable or setting may hold a port to listen on."""
+    """Return whether a variable or setting may hold a port to listen on."""
     return any(part in name for part in _PORT_VARIABLES) and "ADVERTISED" not in name

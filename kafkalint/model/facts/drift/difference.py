@@ -41,13 +41,13 @@ class Difference(Entity):
 def difference(
     name: str, how: str, written: Value[Any], running: Value[Any], **more: str
 ) -> Difference:
-    """A difference, at the place that can be edited."""
-    place = _places(how, written, running)[0]
+    """Create a difference, located in the file if possible."""
+    place = _origins(how, written, running)[0]
     return Difference(name, place, how=how, written=written, running=running, **more)
 
 
 def only_written(name: str, entity: Entity, kind: str) -> Difference:
-    """A topic, an ACL or a node that the cluster does not have."""
+    """Create a difference for a topic, ACL or node that exists only in the files."""
     return difference(
         name,
         ONLY_WRITTEN,
@@ -59,7 +59,7 @@ def only_written(name: str, entity: Entity, kind: str) -> Difference:
 
 
 def only_running(name: str, entity: Entity, kind: str) -> Difference:
-    """A topic, an ACL or a node that no file describes."""
+    """Create a difference for a topic, ACL or node that exists only in the cluster."""
     return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), kind=kind)
 
 
@@ -73,27 +73,27 @@ def deployment_tool(written: Entity) -> str:
     return "stack" if cluster is not None and cluster.managed is not None else ""
 
 
-def _places(how: str, written: Value[Any], running: Value[Any]) -> tuple[Origin, ...]:
-    """The place in the file first, since it can be edited; else the place in the cluster."""
+def _origins(how: str, written: Value[Any], running: Value[Any]) -> tuple[Origin, ...]:
+    """Return the locations of a difference, the editable one in the file first."""
     return running.origins if how == ONLY_RUNNING else all_origins([written, running])
 
 
 @fact
 def is_consistent(difference: Difference) -> Value[bool]:
-    """False, with the places of both values."""
-    return known(False, *_places(difference.how, difference.written, difference.running))
+    """Return False, with the locations of both values."""
+    return known(False, *_origins(difference.how, difference.written, difference.running))
 
 
 @fact
 def running_value(difference: Difference) -> str:
-    """The value in the cluster, in parentheses; "" for a topic, broker or ACL."""
+    """Return the value in the cluster, in parentheses; "" for a topic, broker or ACL."""
     value = HIDDEN if difference.running.sensitive else difference.running.data
     return "" if value == _EXISTS else f" ({value})"
 
 
 @fact
 def alteration(difference: Difference) -> Value[str]:
-    """The command by which the cluster gets what the files say; absent if there is none to show."""
+    """Return the kafka-configs.sh command that applies the files' value; absent if none."""
     written = difference.written
     alter = ""
     if difference.how == CHANGED:

@@ -26,23 +26,26 @@ _ACL_PARTS = (
 @subject("difference")
 @fact
 def differences(cluster: Cluster) -> tuple[Difference, ...]:
-    """All differences; none if the cluster is not compared with files."""
+    """Return all differences; none if the cluster is not compared with files."""
     described = cluster.described
     if described is None:
         return ()
-    result = [*joined(_of_brokers(described, cluster)), *_of_topics(described, cluster)]
+    result = [
+        *joined(_broker_differences(described, cluster)),
+        *_topic_differences(described, cluster),
+    ]
     if described.acls and not cluster.unknown_acls_reason:
-        result += _of_acls(described, cluster)
+        result += _acl_differences(described, cluster)
     return tuple(result)
 
 
 def number(node: Node) -> int | None:
-    """Its ID; None if unknown."""
+    """Return the node.id or broker.id of a node, or None if it is unknown."""
     values = (effective(node, key).or_else(-1) for key in ("node.id", "broker.id"))
     return next((value for value in values if isinstance(value, int) and value >= 0), None)
 
 
-def _of_brokers(described: Cluster, running: Cluster) -> Iterator[Difference]:
+def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
     there = {number(node): node for node in running.nodes}
     members = [node for node in described.nodes if node.software == "kafka"]
     is_whole = not described.unknown_nodes_reason
@@ -51,7 +54,7 @@ def _of_brokers(described: Cluster, running: Cluster) -> Iterator[Difference]:
             yield from of_broker(members[0], node)
         return
     if is_operated(described) and all(number(node) is None for node in members):
-        yield from _of_pods(described, running)
+        yield from _pod_differences(described, running)
         return
     has_quorum = running.running is not None and running.running.has_quorum
     for node in members:
@@ -69,8 +72,8 @@ def _of_brokers(described: Cluster, running: Cluster) -> Iterator[Difference]:
             yield only_running(left.name, left, "node")
 
 
-def _of_pods(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    """Brokers that an operator numbers: how many there are, and the settings that they share."""
+def _pod_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    """Yield differences in the count and shared settings of operator-managed brokers."""
     wanted, actual = broker_count(described), broker_count(running)
     if wanted.is_known and actual.is_known and wanted.data != actual.data:
         yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
@@ -79,8 +82,8 @@ def _of_pods(described: Cluster, running: Cluster) -> Iterator[Difference]:
             yield from of_broker(brokers(described)[0], node)
 
 
-def _of_topics(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    """Topics that only one side has, and what differs between those that both have."""
+def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    """Yield the topics that only one side has, and what differs between those that both have."""
     wanted = {topic.name: topic for topic in described.declared_topics if not topic.unnamed}
     there = {topic.name: topic for topic in running.declared_topics}
     for name, topic in wanted.items():
@@ -95,8 +98,10 @@ def _of_topics(described: Cluster, running: Cluster) -> Iterator[Difference]:
             yield only_running(f"topic {name}", topic, "topic")
 
 
-def _of_acls(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    wanted, there = ({_terms(acl): acl for acl in each.acls} for each in (described, running))
+def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    wanted, there = (
+        {_acl_identity(acl): acl for acl in cluster.acls} for cluster in (described, running)
+    )
     is_whole = not described.unknown_acls_reason
     for terms, acl in wanted.items():
         if None in terms:
@@ -108,5 +113,5 @@ def _of_acls(described: Cluster, running: Cluster) -> Iterator[Difference]:
             yield only_running(f"ACL {acl.name}", acl, "acl")
 
 
-def _terms(acl: Acl) -> tuple[str | None, ...]:
+def _acl_identity(acl: Acl) -> tuple[str | None, ...]:
     return tuple(getattr(acl, part).or_else(None) for part in _ACL_PARTS)

@@ -32,11 +32,11 @@ from kafkalint.syntax.placeholders import placeholder
 _IDS = frozenset({"node.id", "broker.id"})
 _MIN_ISR = "min.insync.replicas"
 _ALL = "all brokers"
-_OF_ALL = "--entity-type brokers --entity-default"
+_ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
 
 
-class _Deciding(NamedTuple):
-    """The one of several synonymous keys that decides, with its value."""
+class _EffectiveSetting(NamedTuple):
+    """The key that takes precedence among synonyms, with its value."""
 
     key: str
     value: Value[Any]
@@ -45,11 +45,11 @@ class _Deciding(NamedTuple):
     @property
     def amount(self) -> Any:
         """The value in the unit of the first synonym, to compare it."""
-        return _amount(self.key, self.value, "broker", self.unit)
+        return _comparable_value(self.key, self.value, "broker", self.unit)
 
 
-def _amount(key: str, value: Value[Any], scope: str, unit: int = 1) -> Any:
-    """A value as its type, so that 0168 and 168 are the same; as text if it is not of that type."""
+def _comparable_value(key: str, value: Value[Any], scope: str, unit: int = 1) -> Any:
+    """Parse a value for comparison, so that 0168 equals 168; fall back to its text."""
     parsed = kafka_settings.parse(key, value, scope) if isinstance(value.data, str) else value
     if not parsed.is_known:
         return str(value.data).strip()
@@ -58,7 +58,7 @@ def _amount(key: str, value: Value[Any], scope: str, unit: int = 1) -> Any:
 
 
 def of_broker(written: Node, running: Node) -> Iterator[Difference]:
-    """The settings of one broker that differ, each once whatever its synonyms.
+    """Yield the settings of one broker that differ, each once whatever its synonyms.
 
     An operator adds settings of its own: then only those that its resources set are compared.
     """
@@ -70,19 +70,21 @@ def of_broker(written: Node, running: Node) -> Iterator[Difference]:
         if key not in compared:
             synonyms = kafka_settings.alternatives(key)
             compared.update(synonyms)
-            yield from _of_setting(synonyms, written, running)
+            yield from _setting_differences(synonyms, written, running)
 
 
-def _of_setting(synonyms: Mapping[str, int], written: Node, running: Node) -> Iterator[Difference]:
-    wanted = _deciding(synonyms, written.settings)
-    actual = _deciding(synonyms, running.settings)
+def _setting_differences(
+    synonyms: Mapping[str, int], written: Node, running: Node
+) -> Iterator[Difference]:
+    wanted = _effective_setting(synonyms, written.settings)
+    actual = _effective_setting(synonyms, running.settings)
     if wanted is None:
         if actual is not None and actual.value.is_known and not written.partial:
             yield from _unwritten(synonyms, actual, written, running)
         return
     if not wanted.value.is_known or placeholder(str(wanted.value.data)):
         return
-    actual = actual or _deciding(synonyms, running.defaults or {})
+    actual = actual or _effective_setting(synonyms, running.defaults or {})
     if actual is None:
         if not running.partial:
             name, nothing = f"{wanted.key} of {running.name}", absent(running.anchor)
@@ -91,11 +93,13 @@ def _of_setting(synonyms: Mapping[str, int], written: Node, running: Node) -> It
         yield from _differing(wanted, actual, written, running)
 
 
-def _deciding(synonyms: Mapping[str, int], settings: Mapping[str, Value[Any]]) -> _Deciding | None:
+def _effective_setting(
+    synonyms: Mapping[str, int], settings: Mapping[str, Value[Any]]
+) -> _EffectiveSetting | None:
     for key, unit in synonyms.items():
         value = settings.get(key)
         if value is not None and not value.is_absent:
-            return _Deciding(key, value, unit)
+            return _EffectiveSetting(key, value, unit)
     return None
 
 
@@ -104,7 +108,7 @@ def _restart_tool(written: Node) -> str:
 
 
 def _differing(
-    wanted: _Deciding, actual: _Deciding, written: Node, running: Node
+    wanted: _EffectiveSetting, actual: _EffectiveSetting, written: Node, running: Node
 ) -> Iterator[Difference]:
     key, text = actual.key, wanted.value
     if wanted.key != key:
@@ -113,58 +117,60 @@ def _differing(
     if key == _MIN_ISR and uses_eligible_replicas(running.cluster):
         if _is_stored_from(written, actual):
             return
-        more = {"kind": "stored-min-isr", "key": key, "target": _OF_ALL}
+        more = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
     elif key in running.changed:
-        how, more = CHANGED, _undone(actual, running)
+        how, more = CHANGED, _revert_arguments(actual, running)
     yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
 
 
-def _undone(actual: _Deciding, running: Node) -> dict[str, str]:
-    """What to do about a value that was changed while the broker ran."""
+def _revert_arguments(actual: _EffectiveSetting, running: Node) -> dict[str, str]:
+    """Return the key and the kafka-configs.sh target needed to revert a dynamic setting."""
     is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
     own = f"--entity-type brokers --entity-name {running.name.removeprefix('broker ')}"
-    return {"key": actual.key, "target": _OF_ALL if is_shared else own}
+    return {"key": actual.key, "target": _ALL_BROKERS_TARGET if is_shared else own}
 
 
-def _is_stored_from(written: Node, actual: _Deciding) -> bool:
-    """Whether Kafka stored the value that the file of another node has, such as a controller's."""
+def _is_stored_from(written: Node, actual: _EffectiveSetting) -> bool:
+    """Return whether the stored value comes from another node's file, such as a controller's."""
     texts = [node.settings.get(actual.key, absent()) for node in written.cluster.nodes]
-    amounts = [_amount(actual.key, text, "broker") for text in texts if text.is_known]
+    amounts = [_comparable_value(actual.key, text, "broker") for text in texts if text.is_known]
     return actual.amount in amounts
 
 
 def _unwritten(
-    synonyms: Mapping[str, int], actual: _Deciding, written: Node, running: Node
+    synonyms: Mapping[str, int], actual: _EffectiveSetting, written: Node, running: Node
 ) -> Iterator[Difference]:
-    """A setting that no file has, unless it is what the broker would take anyway."""
+    """Yield a difference for a non-default setting that is in no file."""
     defaults = {key: kafka_settings.default(key, running.version, "broker") for key in synonyms}
-    usual = _deciding(synonyms, defaults)
+    usual = _effective_setting(synonyms, defaults)
     is_kept = actual.key == _MIN_ISR and uses_eligible_replicas(running.cluster)
     is_usual = usual is not None and (not usual.value.is_known or usual.amount == actual.amount)
     if is_usual or (is_kept and _is_stored_from(written, actual)):
         return
     how, more = ONLY_RUNNING, {"kind": "stored-min-isr" if is_kept else "broker-setting"}
     if not is_kept and actual.key in running.changed:
-        how, more = CHANGED, _undone(actual, running)
+        how, more = CHANGED, _revert_arguments(actual, running)
     name, nothing = f"{actual.key} of {running.name}", absent(written.anchor)
     yield difference(name, how, nothing, actual.value, **more)
 
 
 def joined(differences: Iterable[Difference]) -> Iterator[Difference]:
-    """The differences, with one for all brokers where the cluster keeps one value for all."""
+    """Merge the per-broker differences that come from one cluster-wide setting."""
     groups: dict[object, list[Difference]] = {}
-    for each in differences:
-        same = (each.key, each.how, each.written.data, each.running.data)
-        groups.setdefault(same if each.target == _OF_ALL else id(each), []).append(each)
+    for entry in differences:
+        same = (entry.key, entry.how, entry.written.data, entry.running.data)
+        groups.setdefault(same if entry.target == _ALL_BROKERS_TARGET else id(entry), []).append(
+            entry
+        )
     for first, *others in groups.values():
-        written = first.written.at(all_origins([each.written for each in (first, *others)]))
+        written = first.written.at(all_origins([member.written for member in (first, *others)]))
         name = f"{first.key} of {_ALL}" if others else first.name
         yield replace(first, name=name, written=written)
 
 
 def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
-    """Partitions, replicas and settings of a topic that differ."""
-    yield from _of_numbers(written, running)
+    """Yield the partitions, replicas and settings of a topic that differ."""
+    yield from _count_differences(written, running)
     tool = deployment_tool(written)
     nothing = absent(written.anchor)
     for key in dict.fromkeys((*written.settings, *running.settings)):
@@ -174,38 +180,45 @@ def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
             continue
         if text.is_absent and (written.partial or _is_inherited(key, here, running)):
             continue
-        if text.is_known and _amount(key, text, "topic") == _amount(key, here, "topic"):
+        if text.is_known and _comparable_value(key, text, "topic") == _comparable_value(
+            key, here, "topic"
+        ):
             continue
         more = {"kind": "topic-setting", "tool": tool, "source": "default" if own is None else ""}
-        if not tool:  # which would take the change back
+        if not tool:  # a deployment tool would revert a manual change
             name = shell_words.quote(visible(written.name))
             more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
         how = CHANGED if own is not None else UNAPPLIED
         yield difference(f"{key} of topic {written.name}", how, text, here, **more)
 
 
-def _of_numbers(written: Topic, running: Topic) -> Iterator[Difference]:
-    """Partitions and replicas. Kafka never removes partitions, so only more of them can be due."""
-    for what, key, one, other in (
+def _count_differences(written: Topic, running: Topic) -> Iterator[Difference]:
+    """Yield differences in partition and replica counts. Kafka never removes partitions."""
+    for what, key, declared, actual in (
         ("partitions", "num.partitions", written.partitions, running.partitions),
         ("replicas", "default.replication.factor", written.replicas, running.replicas),
     ):
-        if not (one.is_known and other.is_known) or one.data in (-1, other.data):
+        if not (declared.is_known and actual.is_known) or declared.data in (-1, actual.data):
             continue
         defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]
-        how = UNAPPLIED if other.data in defaults or other.data < one.data else CHANGED
-        source = "default" if other.data in defaults else ""
-        tool = deployment_tool(written) if what == "partitions" and other.data < one.data else ""
+        how = UNAPPLIED if actual.data in defaults or actual.data < declared.data else CHANGED
+        source = "default" if actual.data in defaults else ""
+        tool = (
+            deployment_tool(written) if what == "partitions" and actual.data < declared.data else ""
+        )
         name = f"{what} of topic {written.name}"
-        yield difference(name, how, one, other, kind=what, source=source, tool=tool)
+        yield difference(name, how, declared, actual, kind=what, source=source, tool=tool)
 
 
 def _is_inherited(key: str, own: Value[str], topic: Topic) -> bool:
-    """Whether the topic would have the value anyway, from its brokers."""
+    """Return whether the topic would have the value anyway, from its brokers."""
     for node in brokers(topic.cluster)[:1]:
         for synonym in kafka_settings.synonyms(key):
             value = effective(node, synonym)
             if value.is_known:
                 unit = kafka_settings.factor(key, synonym)
-                return bool(_amount(synonym, value, "broker", unit) == _amount(key, own, "topic"))
+                return bool(
+                    _comparable_value(synonym, value, "broker", unit)
+                    == _comparable_value(key, own, "topic")
+                )
     return False

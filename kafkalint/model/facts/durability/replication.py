@@ -61,10 +61,10 @@ ksqlDB, Confluent Server, tiered storage's metadata manager, Control Center, Mir
 Cruise Control."""
 
 
-_OF_REPORTER = "confluent.metrics.reporter.topic.replicas"
+_REPORTER_REPLICAS_KEY = "confluent.metrics.reporter.topic.replicas"
 _FEATURES = (
     *("confluent.license.", "confluent.balancer.", "confluent.cluster.link."),
-    _OF_REPORTER,
+    _REPORTER_REPLICAS_KEY,
 )
 """Parts of Confluent Server without which its brokers still serve clients."""
 _REFUSED_IF_EXCEEDING = (
@@ -72,8 +72,7 @@ _REFUSED_IF_EXCEEDING = (
     "replication.factor",
     *_FEATURES,
 )
-"""Connect, ksqlDB, Control Center and Confluent Server insist on it; the Schema Registry takes what
-it can get."""
+"""Keys whose application fails with too few brokers; Schema Registry uses fewer replicas."""
 
 
 class AuxiliaryTopic(Part):
@@ -88,11 +87,12 @@ class AuxiliaryTopic(Part):
 
 @subject("auxiliary-topic")
 def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
-    """One topic for each replication key that is set on brokers or related services."""
+    """Yield one topic for each replication key that is set on brokers or related services."""
     count = broker_count(cluster)
     holders = [(node.name, _with_reporter(node.settings), count) for node in brokers(cluster)]
     holders += [
-        (each.name, each.settings, _brokers_of(each, count)) for each in cluster.related_services
+        (service.name, service.settings, _brokers_of(service, count))
+        for service in cluster.related_services
     ]
     for owner, settings, members in holders:
         is_of_streams = "application.id" in settings
@@ -115,16 +115,19 @@ def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
 
 
 def _with_reporter(settings: Mapping[str, Value[str]]) -> Mapping[str, Value[str]]:
-    """The settings with what Confluent's metrics reporter has by itself, where it is on."""
+    """Add the default replica count of Confluent's metrics reporter, if it is enabled."""
     reporters = settings.get("metric.reporters")
     if reporters is None or "ConfluentMetricsReporter" not in str(reporters.data):
         return settings
-    why = f"Confluent's reporter defaults to {_OF_REPORTER}=3"
-    return {_OF_REPORTER: Value("3", reporters.origins, Provenance.KAFKA, why), **settings}
+    why = f"Confluent's reporter defaults to {_REPORTER_REPLICAS_KEY}=3"
+    return {
+        _REPORTER_REPLICAS_KEY: Value("3", reporters.origins, Provenance.KAFKA, why),
+        **settings,
+    }
 
 
 def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int]:
-    """The brokers here, unless its first address may be another cluster's."""
+    """Return the broker count; unknown if the service may bootstrap from another cluster."""
     first = related_service.settings.get("bootstrap.servers")
     addresses = mentioned(first.or_else("") or "") if first else []
     nodes = related_service.cluster.nodes
@@ -135,7 +138,7 @@ def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int
 
 @fact
 def has_enough_brokers(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
-    """Whether the application can create the topic, if it insists on its replication factor."""
+    """Return whether there are enough brokers for the application to create the topic."""
     count = auxiliary_topic.brokers
     if not auxiliary_topic.key.startswith(_REFUSED_IF_EXCEEDING) or count.or_else(1) == 0:
         return known(True, auxiliary_topic.anchor)
@@ -146,7 +149,7 @@ def has_enough_brokers(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 
 @fact
 def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
-    """Whether the brokers' min.insync.replicas lets the application write to it at all."""
+    """Return whether the brokers' min.insync.replicas lets the application write to it at all."""
     replicas = auxiliary_topic.replicas
     if replicas.or_else(-1) == -1:
         return known(True, *replicas.origins)
@@ -156,7 +159,7 @@ def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
 
 @fact
 def is_of_broker_feature(auxiliary_topic: AuxiliaryTopic) -> bool:
-    """Whether only a part of Confluent Server needs it, and clients do not notice."""
+    """Return whether only a part of Confluent Server needs it, and clients do not notice."""
     return auxiliary_topic.key.startswith(_FEATURES)
 
 
@@ -166,7 +169,7 @@ def _number(value: Value[str]) -> Value[int]:
 
 @fact
 def two_zones_suffice(cluster: Cluster) -> bool:
-    """Whether the loss of either zone provably leaves a quorum and two replicas of every topic."""
+    """Return whether losing either zone provably leaves a quorum and two replicas per topic."""
     parts = [stays_replicated_after_zone_loss(topic) for topic in used_topics(cluster)]
     parts += unseen_topics(cluster)
     if cluster.managed is None:
@@ -177,7 +180,7 @@ def two_zones_suffice(cluster: Cluster) -> bool:
 
 @fact
 def has_dedicated_controllers(cluster: Cluster) -> bool:
-    """Whether both brokers and controllers without the broker role are described."""
+    """Return whether both brokers and controllers without the broker role are described."""
     return bool(brokers(cluster)) and any(
         is_broker(node).or_else(True) is False for node in controllers(cluster)
     )
@@ -185,7 +188,7 @@ def has_dedicated_controllers(cluster: Cluster) -> bool:
 
 @fact
 def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Keys that controllers need, and that differ from a broker on which they are set."""
+    """Return the keys that controllers use and that a broker sets to a different value."""
     mismatches: dict[str, tuple[Value[Any], ...]] = {}
     dedicated = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
     for controller in dedicated:
@@ -205,7 +208,7 @@ def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 @fact
 def topic_defaults(cluster: Cluster) -> Value[dict[str, str]]:
-    """What all brokers set for new topics, of the keys that controllers need as well."""
+    """Return the topic defaults that all brokers share and that controllers also need."""
     defaults = {}
     for key in CONTROLLER_KEYS:
         texts = {node.settings.get(key, absent()).or_else("") for node in brokers(cluster)}
@@ -216,7 +219,10 @@ def topic_defaults(cluster: Cluster) -> Value[dict[str, str]]:
 
 @fact
 def has_low_own_min_isr(topic: Topic) -> Value[bool]:
-    """Whether the min ISR of an internal topic is too low; __consumer_offsets has the brokers'."""
+    """Return whether the min ISR of an internal topic is too low.
+
+    __consumer_offsets has the brokers'.
+    """
     if topic.name == "__consumer_offsets":
         return known(False)
     return min_isr(topic).map(lambda least: least < topic.cluster.required_min_isr)

@@ -32,13 +32,13 @@ WEAK_CIPHER = regex(r"(?i)_(NULL|EXPORT|RC4|RC2|DES|DES40|3DES|anon|MD5)(_|\d|$)
 
 @fact
 def uses_tls(listener: Listener) -> Value[bool]:
-    """Whether it uses TLS (SSL or SASL_SSL); unknown for an invalid protocol."""
+    """Return whether the listener uses TLS (SSL or SASL_SSL); unknown for an invalid protocol."""
     return _one_of(listener, "SSL", "SASL_SSL")
 
 
 @fact
 def uses_sasl(listener: Listener) -> Value[bool]:
-    """Whether it uses SASL (SASL_PLAINTEXT or SASL_SSL); unknown for an invalid protocol."""
+    """Return whether it uses SASL (SASL_PLAINTEXT or SASL_SSL); unknown for an invalid protocol."""
     return _one_of(listener, "SASL_PLAINTEXT", "SASL_SSL")
 
 
@@ -51,7 +51,7 @@ def _one_of(listener: Listener, *protocols: str) -> Value[bool]:
 
 @fact
 def client_auth(listener: Listener) -> Value[str]:
-    """The effective ssl.client.auth: "none", "requested" or "required".
+    """Return the effective ssl.client.auth: "none", "requested" or "required".
 
     For SASL_SSL listeners, Kafka reads only the key with the listener's prefix.
     """
@@ -70,12 +70,12 @@ _WEAKNESSES: dict[str, Callable[[str], object]] = {
     "ssl.enabled.protocols": lambda name: name.strip().upper() in OLD_PROTOCOLS,
     "ssl.cipher.suites": lambda name: WEAK_CIPHER.search(name),
 }
-"""Settings that list what a listener accepts, and which of it is weak."""
+"""Predicates that detect weak entries, by TLS setting."""
 
 
 @fact
 def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
-    """Weak TLS versions and cipher suites that it accepts; none on managed platforms.
+    """Return the weak TLS versions and cipher suites that it accepts; none on managed platforms.
 
     Whatever ssl.protocol says, ssl.enabled.protocols decides (DefaultSslEngineFactory).
     """
@@ -95,7 +95,7 @@ def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
 
 @fact
 def has_truststore(listener: Listener) -> bool:
-    """Whether it has a truststore, or may have one."""
+    """Return whether the listener has a truststore, or may have one."""
     stores = ("ssl.truststore.location", "ssl.truststore.certificates")
     values = [effective_for(listener, key) for key in stores]
     return any(value.is_unknown or value.data for value in values)
@@ -103,7 +103,7 @@ def has_truststore(listener: Listener) -> bool:
 
 @fact
 def checks_host_names(node: Node) -> Value[bool]:
-    """Whether its TLS connections to other nodes verify host names.
+    """Return whether the node's TLS connections to other nodes verify host names.
 
     Kafka: SslFactory in client mode; servers do not use the setting. It applies to inter-broker
     and controller listeners with TLS.
@@ -129,7 +129,7 @@ def _checks_host_names(listener: Listener) -> Value[bool]:
 
 @fact
 def disabled_host_check(node: Node) -> str:
-    """The empty setting that turns off the verification of host names; "" without one."""
+    """Return the empty setting that turns off the verification of host names; "" if none."""
     empty = (
         key
         for key, value in node.settings.items()
@@ -140,13 +140,13 @@ def disabled_host_check(node: Node) -> str:
 
 @fact
 def strong_tls_versions(listener: Listener) -> str:
-    """The accepted TLS versions without outdated ones; "" if there are none of these."""
+    """Return the accepted TLS versions without outdated ones; "" if none is outdated."""
     return _strong(listener, "ssl.enabled.protocols", "TLSv1.2")
 
 
 @fact
 def strong_cipher_suites(listener: Listener) -> str:
-    """The accepted cipher suites without weak ones; "" if there are none of these."""
+    """Return the accepted cipher suites without weak ones; "" if none is weak."""
     return _strong(listener, "ssl.cipher.suites")
 
 
@@ -161,7 +161,7 @@ _DAY = 86_400
 
 @subject("certificate")
 def certificates(cluster: Cluster) -> Iterable[NamedCertificate]:
-    """Those that nodes and related services name, as far as these files have them."""
+    """Return the certificates of nodes and related services that are available in the files."""
     owners: tuple[Node | RelatedService, ...] = (*cluster.nodes, *cluster.related_services)
     return (
         NamedCertificate(name, end.origins[0], node=owner, end=end)
@@ -172,19 +172,19 @@ def certificates(cluster: Cluster) -> Iterable[NamedCertificate]:
 
 @fact
 def days_left(certificate: NamedCertificate) -> Value[int]:
-    """Days until it expires; negative if it has expired."""
+    """Return the days until it expires; negative if it has expired."""
     return certificate.end.map(lambda seconds: int((seconds - time.time()) // _DAY))
 
 
 @fact
 def last_day(certificate: NamedCertificate) -> str:
-    """The day on which it expires: "2025-12-17"."""
+    """Return the day on which it expires: "2025-12-17"."""
     return datetime.fromtimestamp(certificate.end.or_else(0.0), UTC).date().isoformat()
 
 
 @fact
 def unencrypted_controller_listeners(node: Node) -> Value[tuple[str, ...]]:
-    """The listeners without TLS on which a broker reaches controllers that are not described."""
+    """Return the unencrypted listeners that a broker uses for controllers outside the files."""
     if controllers(node.cluster) or node.explicit_listeners is not None:
         return known((), node.anchor)
     quorum = [effective(node, key).or_else(()) or () for key in QUORUM_KEYS]

@@ -27,7 +27,7 @@ class Shares(NamedTuple):
 
 @once
 def shares(cluster: Cluster) -> Shares:
-    """Shares of all brokers; empty if no placement is known."""
+    """Count the replicas and leaders of each broker; empty if no placement is known."""
     topics = [topic.placement.or_else(None) or () for topic in cluster.declared_topics]
     held = chain.from_iterable(part.replicas for parts in topics for part in parts)
     counts = Shares(Counter(held), Counter(), Counter())
@@ -44,7 +44,7 @@ def shares(cluster: Cluster) -> Shares:
 
 @fact
 def replica_count(node: Node) -> Value[int]:
-    """Number of replicas assigned to it."""
+    """Return the number of replicas assigned to it."""
     if not node.is_up.is_known:
         return absent(node.anchor)
     return known(shares(node.cluster).replicas[broker_id(node)], node.anchor)
@@ -52,19 +52,19 @@ def replica_count(node: Node) -> Value[int]:
 
 @fact
 def leaders_elsewhere(node: Node) -> Value[int]:
-    """Number of partitions that it could lead as preferred leader, but another broker does."""
+    """Count the partitions that prefer this broker as leader but are led by another."""
     return known(shares(node.cluster).led_elsewhere[broker_id(node)], node.anchor)
 
 
 @fact
 def preferred_leaders(node: Node) -> Value[int]:
-    """Number of partitions with it as preferred leader."""
+    """Return the number of partitions with it as preferred leader."""
     return known(shares(node.cluster).preferred[broker_id(node)], node.anchor)
 
 
 @fact
 def has_fair_share(node: Node) -> Value[bool]:
-    """Whether its number of replicas is between half and twice the average."""
+    """Return whether the node's number of replicas is between half and twice the average."""
     return derive(
         lambda own, mean: mean <= 2 * own and own <= 2 * mean,
         replica_count(node),
@@ -74,7 +74,7 @@ def has_fair_share(node: Node) -> Value[bool]:
 
 @fact
 def mean_replicas(cluster: Cluster) -> Value[int]:
-    """Average number of replicas of the brokers that are up, rounded."""
+    """Return the average number of replicas of the brokers that are up, rounded."""
     up = [node for node in brokers(cluster) if node.is_up.or_else(False)]
     if not up:
         return absent(cluster.anchor)
@@ -84,7 +84,7 @@ def mean_replicas(cluster: Cluster) -> Value[int]:
 
 @fact
 def is_fenced(node: Node) -> bool:
-    """Whether it is registered but fenced, so that it serves no clients."""
+    """Return whether the node is registered but fenced, so that it serves no clients."""
     return node.is_up.or_else(True) is False and (
         not node.host.is_absent or node.defaults is not None
     )
@@ -92,14 +92,14 @@ def is_fenced(node: Node) -> bool:
 
 @fact
 def unneeded_id(node: Node) -> Value[int]:
-    """Its ID if it is registered but down and has no replicas; absent otherwise."""
+    """Return the node's ID if it is registered but down and has no replicas; absent otherwise."""
     is_unneeded = is_fenced(node) and replica_count(node).or_else(1) == 0
     return known(broker_id(node), node.anchor) if is_unneeded else absent(node.anchor)
 
 
 @fact
 def affected_topics(directory: Directory) -> tuple[str, ...]:
-    """The topics with the most offline replicas on its broker."""
+    """Return the topics with the most offline replicas on its broker."""
     own = broker_id(directory.node)
     return top_topics(count_partitions(directory.node.cluster, lambda part: own in part.offline))
 
@@ -121,7 +121,7 @@ def count_partitions(cluster: Cluster, matches: Callable[[Partition], bool]) -> 
 
 @fact
 def free_percent(directory: Directory) -> Value[int]:
-    """Free space of its disk in percent; unknown if the broker does not report it."""
+    """Return the free space of its disk in percent; unknown if the broker does not report it."""
     return derive(_percent, directory.usable, directory.total)
 
 
@@ -131,17 +131,17 @@ def _percent(usable: int, total: int) -> int:
 
 @fact
 def has_known_size(directory: Directory) -> bool:
-    """Whether a running broker reports the size of its disk."""
+    """Return whether a running broker reports the size of its disk."""
     return directory.total.is_known and directory.usable.is_known
 
 
 @fact
 def has_known_state(directory: Directory) -> bool:
-    """Whether a running broker reports if the directory is online."""
+    """Return whether a running broker reports if the directory is online."""
     return directory.is_offline.is_known
 
 
 @fact
 def free_space(directory: Directory) -> str:
-    """Free space of its disk as text: "12.3 GiB"."""
+    """Return the free space of the directory's disk as text: "12.3 GiB"."""
     return shown_bytes(directory.usable.or_else(0))

@@ -10,13 +10,13 @@ FEW, MUCH, VERY_MUCH = 100, 10_000, 10_000_000
 """Records: in flight at any time, written to a busy topic within seconds, and within hours."""
 SHARE = 1000  # a lag above this fraction of all records is more than a short delay
 
-_PURGED = "-repartition"
+_PURGED_TOPIC_SUFFIX = "-repartition"
 """Kafka Streams deletes the records of such a topic as soon as it has read them."""
 
 
 @fact
 def total_lag(group: ConsumerGroup) -> Value[int]:
-    """Number of uncommitted records in all topics with a known lag."""
+    """Return the number of uncommitted records in all topics with a known lag."""
     lags = list(group.lag.values())
     known_ones = [lag.data for lag in lags if lag.is_known]
     if not known_ones and lags:
@@ -26,14 +26,14 @@ def total_lag(group: ConsumerGroup) -> Value[int]:
 
 @fact
 def worst_topic(group: ConsumerGroup) -> str:
-    """The topic with the highest lag."""
+    """Return the topic with the highest lag."""
     lags = {topic: lag.data for topic, lag in group.lag.items() if lag.is_known}
     return max(lags, key=lambda topic: lags[topic], default="")
 
 
 @fact
 def is_empty(group: ConsumerGroup) -> Value[bool]:
-    """Whether it has no members, by its state or their number."""
+    """Return whether the group has no members, by its state or their number."""
     is_inactive = group.state.map(lambda state: state in ("empty", "dead"))
     has_no_members = group.members.map(lambda members: members == 0)
     return is_inactive if is_inactive.is_known else any_of([is_inactive, has_no_members])
@@ -41,7 +41,7 @@ def is_empty(group: ConsumerGroup) -> Value[bool]:
 
 @fact
 def is_far_behind(group: ConsumerGroup) -> Value[bool]:
-    """Whether its members do not keep up with a topic: its lag grows or is large.
+    """Return whether the group's members do not keep up with a topic: its lag grows or is large.
 
     A lag is large if it is half of all records ever written to the topic, or at least ten thousand
     records and a thousandth of them.
@@ -49,13 +49,13 @@ def is_far_behind(group: ConsumerGroup) -> Value[bool]:
     if group.growing.or_else(False):
         return total_lag(group).map(lambda lag: lag > 0)
     return (
-        any_of([_is_much(group, topic) for topic in group.lag])
+        any_of([_has_large_lag(group, topic) for topic in group.lag])
         if group.lag
         else known(False, group.anchor)
     )
 
 
-def _is_much(group: ConsumerGroup, topic: str) -> Value[bool]:
+def _has_large_lag(group: ConsumerGroup, topic: str) -> Value[bool]:
     written: int | None = group.written[topic].or_else(None) if topic in group.written else None
 
     def decide(lag: int) -> bool:
@@ -70,17 +70,17 @@ def _is_much(group: ConsumerGroup, topic: str) -> Value[bool]:
 
 @fact
 def endangered(group: ConsumerGroup) -> Value[int]:
-    """Unread records in partitions whose oldest records are deleted, and are next to go."""
+    """Count the unread records that retention is about to delete."""
     counts = [
         count
         for topic, count in group.near_start.items()
-        if not topic.endswith(_PURGED) and count.or_else(0) >= FEW
+        if not topic.endswith(_PURGED_TOPIC_SUFFIX) and count.or_else(0) >= FEW
     ]
     return known(sum(count.data for count in counts), group.anchor)
 
 
 @fact
 def most_endangered(group: ConsumerGroup) -> str:
-    """The topic with most of them."""
+    """Return the topic with the most unread records that retention is about to delete."""
     counts = {topic: count.or_else(0) for topic, count in group.near_start.items()}
     return max(counts, key=lambda topic: counts[topic], default="")

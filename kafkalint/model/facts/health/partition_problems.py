@@ -1,4 +1,4 @@
-"""Partitions of a running cluster that are offline, refuse writes or are under-replicated."""
+"""Partitions of a running cluster that are offline, reject writes or are under-replicated."""
 
 from __future__ import annotations
 
@@ -36,19 +36,20 @@ class PartitionProblem(Entity):
 
     @property
     def described(self) -> str:
+        """The name of the problem in messages."""
         return f"{self.name} partitions"
 
 
 @subject("partition-problem")
 def partition_problems(cluster: Cluster) -> Iterable[PartitionProblem]:
-    """What can be wrong with partitions, the worst first, whether it is or not."""
+    """Return one subject per kind of partition problem, worst first, even if it does not occur."""
     here = Origin("", None, "partitions")
     return [PartitionProblem(name, here, cluster=cluster) for name in _FACTS]
 
 
 @fact
 def topics_affected(partition_problem: PartitionProblem) -> Value[tuple[str, ...]]:
-    """The topics with partitions that have this problem; unknown if not all could be judged."""
+    """Return the topics that have this problem; unknown if not all could be checked."""
     cluster = partition_problem.cluster
     topics = [topic for topic, _ in affected_partitions(partition_problem)]
     if topics:
@@ -63,12 +64,12 @@ def topics_affected(partition_problem: PartitionProblem) -> Value[tuple[str, ...
 
 
 def is_impaired(topic: Topic) -> bool:
-    """Whether any of its partitions is known to have a problem."""
+    """Return whether any of its partitions is known to have a problem."""
     return any(find(topic).or_else(()) for find in _FACTS.values())
 
 
 def affected_partitions(problem: PartitionProblem) -> Iterator[tuple[Topic, tuple[Partition, ...]]]:
-    """Topics with this problem and the partitions that have it, and no worse one."""
+    """Yield the topics with this problem and the partitions that have it, and no worse one."""
     worse = [*_FACTS][: [*_FACTS].index(problem.name)]
     for topic in problem.cluster.declared_topics:
         ids = set(_FACTS[problem.name](topic).or_else(()))
@@ -80,7 +81,7 @@ def affected_partitions(problem: PartitionProblem) -> Iterator[tuple[Topic, tupl
 
 @fact
 def missing_brokers(partition_problem: PartitionProblem) -> tuple[str, ...]:
-    """The brokers whose replicas these partitions lack: down, without that disk, or behind."""
+    """Return the brokers whose replicas of these partitions are offline or lagging."""
     down = brokers_down(partition_problem.cluster)
     lacking: set[int] = set()
     for _, parts in affected_partitions(partition_problem):
@@ -93,5 +94,5 @@ def missing_brokers(partition_problem: PartitionProblem) -> tuple[str, ...]:
 
 @fact
 def listing_option(partition_problem: PartitionProblem) -> str:
-    """The option of kafka-topics.sh --describe that lists these partitions."""
+    """Return the option of kafka-topics.sh --describe that lists these partitions."""
     return _OPTIONS[partition_problem.name]

@@ -21,19 +21,19 @@ from kafkalint.model.facts.topics.topic_list import min_isr
 
 @fact
 def is_placed(topic: Topic) -> bool:
-    """Whether the placement of its replicas is known from a running cluster."""
+    """Return whether the placement of its replicas is known from a running cluster."""
     return topic.placement.is_known
 
 
 @fact
 def offline_partitions(topic: Topic) -> Value[tuple[int, ...]]:
-    """Partitions without a leader, which can be neither read nor written."""
+    """Return the partitions without a leader, which can be neither read nor written."""
     return _ids(topic, lambda partition: partition.leader == -1)
 
 
 @fact
 def refusing_partitions(topic: Topic) -> Value[tuple[int, ...]]:
-    """Partitions with a leader but too few in-sync replicas for acks=all."""
+    """Return the partitions with a leader but too few in-sync replicas for acks=all."""
     least = min_isr(topic)
     if not least.is_known and doubtful_partitions(topic).or_else((None,)):
         return unknown(least.reason, *least.origins)
@@ -41,14 +41,14 @@ def refusing_partitions(topic: Topic) -> Value[tuple[int, ...]]:
 
 
 def is_refusing(partition: Partition, least: int) -> bool:
-    """Whether it has a leader but rejects acks=all; min.insync.replicas is capped (3.7)."""
+    """Return whether it has a leader but rejects acks=all; min.insync.replicas is capped (3.7)."""
     enforced = min(least, len(set(partition.replicas)))
     return partition.leader != -1 and (partition.is_stuck or len(partition.in_sync) < enforced)
 
 
 @fact
 def lagging_partitions(topic: Topic) -> Value[tuple[int, ...]]:
-    """Partitions with a replica that does not keep up although its broker and disk are healthy."""
+    """Return the partitions with a lagging replica whose broker and disk are healthy."""
     down = brokers_down(topic.cluster)
 
     def lags(partition: Partition) -> bool:
@@ -66,7 +66,7 @@ def _ids(topic: Topic, concerned: Callable[[Partition], bool]) -> Value[tuple[in
 
 @fact
 def doubtful_partitions(topic: Topic) -> Value[tuple[Partition, ...]]:
-    """Partitions that lastingly have no leader or a replica out of sync."""
+    """Return the partitions that persistently lack a leader or have a replica out of sync."""
     return topic.placement.map(
         lambda parts: tuple(
             part
@@ -78,20 +78,20 @@ def doubtful_partitions(topic: Topic) -> Value[tuple[Partition, ...]]:
 
 @once
 def brokers_down(cluster: Cluster) -> frozenset[int]:
-    """The IDs of brokers that are known to be down."""
+    """Return the IDs of brokers that are known to be down."""
     down = (node for node in brokers(cluster) if node.is_up.or_else(True) is False)
     return frozenset(broker_id(node) for node in down)
 
 
 def broker_id(node: Node) -> int:
-    """node.id or broker.id as a number; -1 if unknown."""
+    """Return node.id or broker.id as a number; -1 if unknown."""
     value = effective(node, "node.id")
     return int(value.data) if value.is_known else -1
 
 
 @fact
 def partitions_sharing_racks(topic: Topic) -> Value[tuple[int, ...]]:
-    """Partitions whose replicas share racks although other racks have none."""
+    """Return the partitions whose replicas share racks although other racks have none."""
     by_broker = racks(topic.cluster)
     if not by_broker.is_known or not topic.placement.is_known:
         unclear = by_broker if not by_broker.is_known else topic.placement
@@ -121,12 +121,12 @@ class RackSpread(NamedTuple):
 
 @once
 def _spreads(cluster: Cluster) -> dict[object, RackSpread | None]:
-    """Cache of spreads by placement."""
+    """Return the cache of spreads by placement."""
     return {}
 
 
 def _spread(cluster: Cluster, part: Partition, names: dict[int, str | None]) -> RackSpread | None:
-    """The spread of `part` over the racks; None if a rack is unknown."""
+    """Return the spread of `part` over the racks; None if a rack is unknown."""
     cache = _spreads(cluster)
     placement = (part.replicas, part.removing)
     if placement in cache:
@@ -143,7 +143,7 @@ def _spread(cluster: Cluster, part: Partition, names: dict[int, str | None]) -> 
 
 @fact
 def worst_rack(topic: Topic) -> Value[tuple[RackSpread, ...]]:
-    """The distinct spreads of its partitions over racks; unknown if a rack is."""
+    """Return the distinct spreads of the topic's partitions over racks; unknown if a rack is."""
     by_broker, placement = racks(topic.cluster), topic.placement
     for value in (by_broker, placement):
         if not value.is_known:
@@ -156,7 +156,10 @@ def worst_rack(topic: Topic) -> Value[tuple[RackSpread, ...]]:
 
 @fact
 def racks(cluster: Cluster) -> Value[dict[int, str | None]]:
-    """Rack by broker, None if it is not known; unknown if broker.rack is not set on all."""
+    """Return the rack by broker, None if it is not known.
+
+    The result is unknown if broker.rack is not set on all.
+    """
     by_broker: dict[int, str | None] = {}
     for node in brokers(cluster):
         value = rack(node)

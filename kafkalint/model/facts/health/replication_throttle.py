@@ -15,7 +15,7 @@ REPLICAS = ("leader.replication.throttled.replicas", "follower.replication.throt
 
 @fact
 def leftover_throttles(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Brokers and topics with throttled replication though no reassignment runs."""
+    """Return the brokers and topics with throttled replication though no reassignment runs."""
     moving: Value[int] = cluster.running.moving if cluster.running else absent()
     if moving.is_unknown:
         return unknown(moving.reason, *moving.origins)
@@ -27,7 +27,7 @@ def leftover_throttles(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 
 def _throttled(cluster: Cluster) -> list[tuple[Node | Topic, list[str]]]:
-    """What limits replication, with the keys that do."""
+    """Return the throttled brokers and topics, each with its throttle keys."""
     owners: list[tuple[Node | Topic, tuple[str, ...]]] = [(n, RATES) for n in brokers(cluster)]
     owners += [(topic, REPLICAS) for topic in cluster.declared_topics]
     throttled = [
@@ -39,14 +39,14 @@ def _throttled(cluster: Cluster) -> list[tuple[Node | Topic, list[str]]]:
 
 @fact
 def is_replication_slowed(cluster: Cluster) -> bool:
-    """Whether a broker has a rate, and a topic replicas that it applies to."""
+    """Return whether both a broker throttle rate and throttled topic replicas are left over."""
     names = leftover_throttles(cluster).or_else(())
     return len({name.startswith("broker ") for name in names}) == 2
 
 
 @fact
 def throttle_removal(cluster: Cluster) -> str:
-    """The commands that remove the leftover limits, one a line."""
+    """Return the commands that remove the leftover limits, one a line."""
     lines = []
     for owner, keys in _throttled(cluster) if leftover_throttles(cluster).or_else(()) else ():
         is_topic = isinstance(owner, Topic)

@@ -21,21 +21,21 @@ _DANGEROUS = ("all", "alter", "alter_configs", "cluster_action", "create", "dele
 
 @subject("voter")
 def voters(cluster: Cluster) -> Iterable[Member]:
-    """Voters of the quorum of a running cluster."""
+    """Return the voters of the quorum of a running cluster."""
     members = cluster.running.members if cluster.running else ()
     return (member for member in members if member.is_voter)
 
 
 @subject("observer")
 def observers(cluster: Cluster) -> Iterable[Member]:
-    """Observers of the quorum: brokers, and controllers not yet added as voters."""
+    """Return the observers of the quorum: brokers, and controllers not yet added as voters."""
     members = cluster.running.members if cluster.running else ()
     return (member for member in members if not member.is_voter)
 
 
 @fact
 def is_also_broker(member: Member) -> Value[bool]:
-    """Whether it is a broker, as observers normally are."""
+    """Return whether the member is a broker, as observers normally are."""
     mine = [node for node in brokers(member.cluster) if broker_id(node) == member.id]
     if not mine and member.cluster.unknown_nodes_reason:
         return unknown(member.cluster.unknown_nodes_reason, member.anchor)
@@ -58,25 +58,25 @@ def is_lagging(member: Member) -> Value[bool]:
 
 @fact
 def has_active_controller(cluster: Cluster) -> Value[bool]:
-    """Whether a controller answers the brokers of a running cluster."""
+    """Return whether a controller answers the brokers of a running cluster."""
     return cluster.running.has_controller if cluster.running else absent(cluster.anchor)
 
 
 @fact
 def voters_down(cluster: Cluster) -> tuple[str, ...]:
-    """The names of the voters that are known to be down."""
+    """Return the names of the voters that are known to be down."""
     return tuple(node.name for node in controllers(cluster) if node.is_up.or_else(True) is False)
 
 
 @fact
 def metadata_level(cluster: Cluster) -> Value[int]:
-    """The finalized metadata.version, as a level."""
+    """Return the finalized metadata.version, as a level."""
     return _level(cluster, "finalized")
 
 
 @fact
 def metadata_level_possible(cluster: Cluster) -> Value[int]:
-    """The newest metadata.version that the nodes support, as a level."""
+    """Return the newest metadata.version that the nodes support, as a level."""
     return _level(cluster, "newest")
 
 
@@ -89,43 +89,53 @@ def _level(cluster: Cluster, which: str) -> Value[int]:
 
 @fact
 def dynamic_overrides(node: Node) -> Value[tuple[str, ...]]:
-    """Settings of its file that a dynamic setting overrides, with both values."""
+    """Return the settings of the node's file that a dynamic setting overrides, with both values."""
     if node.partial:
         return unknown(node.partial, node.anchor)
     texts = tuple(
-        f"{each.key}={each.static.data} -> {each.dynamic.data}" for each in node.overridden_settings
+        f"{override.key}={override.static.data} -> {override.dynamic.data}"
+        for override in node.overridden_settings
     )
-    origins = [origin for each in node.overridden_settings for origin in each.dynamic.origins]
+    origins = [
+        origin for override in node.overridden_settings for origin in override.dynamic.origins
+    ]
     return known(texts, *(dict.fromkeys(origins) or (node.anchor,)))
 
 
 @fact
 def keys_overridden_for_all(node: Node) -> Value[str]:
-    """Settings of its file that a dynamic setting for all brokers overrides; absent if none."""
+    """Return the settings of the node's file that a dynamic setting for all brokers overrides.
+
+    The result is absent if none.
+    """
     return _deletable(node, for_all=True)
 
 
 @fact
 def keys_overridden_alone(node: Node) -> Value[str]:
-    """Settings of its file that a dynamic setting of its own overrides; absent if none."""
+    """Return the settings of its file that a dynamic setting of the node's own overrides.
+
+    The result is absent if none.
+    """
     return _deletable(node, for_all=False)
 
 
 def _deletable(node: Node, for_all: bool) -> Value[str]:
-    """The keys as kafka-configs.sh takes them, without what Kafka does not let go of."""
+    """Return the overridden keys that kafka-configs.sh can delete, separated by commas."""
     own = f"{node.name} "
     keys = [
-        each.key
-        for each in node.overridden_settings
-        if config_commands.KEY.fullmatch(each.key)
-        and any(origin.logical.startswith(own) for origin in each.dynamic.origins) is not for_all
-        and not (each.key == "min.insync.replicas" and uses_eligible_replicas(node.cluster))
+        override.key
+        for override in node.overridden_settings
+        if config_commands.KEY.fullmatch(override.key)
+        and any(origin.logical.startswith(own) for origin in override.dynamic.origins)
+        is not for_all
+        and not (override.key == "min.insync.replicas" and uses_eligible_replicas(node.cluster))
     ]
     return known(",".join(keys), node.anchor) if keys else absent(node.anchor)
 
 
 def uses_eligible_replicas(cluster: Cluster) -> bool:
-    """Whether eligible leader replicas are enabled (KIP-966).
+    """Return whether eligible leader replicas are enabled (KIP-966).
 
     Kafka then keeps one min.insync.replicas for all brokers itself and refuses to delete it.
     """
@@ -136,7 +146,7 @@ def uses_eligible_replicas(cluster: Cluster) -> bool:
 
 @fact
 def powers_of_anonymous(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Administrative operations that a cluster with an authorizer allows without credentials.
+    """Return the administrative operations that the authorizer allows without credentials.
 
     Known if kafkalint connected without any or found a listener that serves such clients; absent
     otherwise.
@@ -144,16 +154,19 @@ def powers_of_anonymous(cluster: Cluster) -> Value[tuple[str, ...]]:
     running = cluster.running
     if running is None or not running.authorizer.or_else(False):
         return absent(cluster.anchor)
-    allowed = [each.anonymous_operations for each in running.endpoints]
-    if ANONYMOUS in (running.principal, _implied(running.protocol)):
+    allowed = [endpoint.anonymous_operations for endpoint in running.endpoints]
+    if ANONYMOUS in (running.principal, _implied_principal(running.protocol)):
         allowed.insert(0, running.operations)
-    known_ones = [each for each in allowed if each.is_known]
+    known_ones = [value for value in allowed if value.is_known]
     if not known_ones:
-        return next((each for each in allowed if each.is_unknown), absent(cluster.anchor))
-    widest = max(known_ones, key=lambda each: len(each.data))
+        return next((value for value in allowed if value.is_unknown), absent(cluster.anchor))
+    widest = max(known_ones, key=lambda value: len(value.data))
     return widest.map(lambda names: tuple(name.upper() for name in names if name in _DANGEROUS))
 
 
-def _implied(protocol: str) -> str:
-    """The principal of clients on a listener without authentication; "" for other protocols."""
+def _implied_principal(protocol: str) -> str:
+    """Return the principal of clients on a listener without authentication.
+
+    The result is "" for other protocols.
+    """
     return ANONYMOUS if protocol == "PLAINTEXT" else ""

@@ -1,4 +1,4 @@
-"""The pods of a workload or node pool."""
+"""Kubernetes pods of a workload or node pool."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalint.model.facts.nodes.roles import process_count
 
 
 def siblings(node: Node) -> tuple[Node, ...]:
-    """The nodes of its kind that the same workload or pool starts, one in each pod."""
+    """Return the nodes of its kind that the same workload or pool starts, one in each pod."""
     return tuple(
         other
         for other in node.cluster.nodes
@@ -21,18 +21,18 @@ def siblings(node: Node) -> tuple[Node, ...]:
 
 @fact
 def pod_count(node: Node) -> Value[int]:
-    """How many pods its workload or pool starts."""
+    """Return how many pods its workload or pool starts."""
     return process_count(siblings(node))
 
 
 @fact
 def pod_selector(node: Node) -> Value[str]:
-    """The `matchLabels` that select the pods of its workload, with a placeholder if unknown."""
+    """Return the `matchLabels` of the node's workload, or a placeholder if they are unknown."""
     labels = node.pod.selector if node.pod else {}
     return known(json.dumps(labels or {"<label>": "<value>"}), node.anchor)
 
 
 @fact
 def is_autoscaled(node: Node) -> Value[bool]:
-    """Whether an autoscaler changes the number of its pods."""
+    """Return whether an autoscaler changes the number of its pods."""
     return absent(node.anchor) if node.pod is None else node.pod.is_autoscaled

@@ -31,7 +31,7 @@ def redirects_containers(node: Node) -> bool:
 
 
 def redirects_brokers(listener: Listener) -> bool:
-    """Return whether it advertises localhost to brokers in other containers."""
+    """Return whether the listener advertises localhost to brokers in other containers."""
     node = listener.node
     return (
         bool(listener.is_inter_broker.or_else(False))
@@ -50,7 +50,7 @@ def is_unreachable_for_controller(listener: Listener) -> bool:
     if container is None or not has_own_network(container) or is_kraft(node).or_else(True):
         return False
     host, port = listener.advertised_host.or_else("") or "", listener.advertised_port
-    bound = {own.port.or_else(None) for own in listeners(node)}
+    bound = {other.port.or_else(None) for other in listeners(node)}
     is_open = not port.is_known or None in bound or port.data in bound
     is_own = is_loopback(host) or host in container.names
     return is_own and not is_open and bool(listener.is_inter_broker.or_else(False))
@@ -78,7 +78,7 @@ def connects_to(related_service: RelatedService, node: Node, bound: Iterable[Lis
     container = related_service.container
     if not isinstance(container, Container) or not has_own_network(container):
         return False
-    ports = {str(own.port.data) for own in bound if own.port.is_known}
+    ports = {str(listener.port.data) for listener in bound if listener.port.is_known}
     names = node.container.names if node.container else DOCKER_HOST
     addresses = {f"{name}:{port}".lower() for name in names for port in ports}
     values = (*(variable.value for variable in container.variables), container.command)

@@ -11,7 +11,7 @@ from kafkalint.model.facts.listeners.resolved_listeners import listeners
 
 @fact
 def advertised_listeners(node: Node) -> tuple[Listener, ...]:
-    """Listeners advertised to clients and brokers, without controller listeners."""
+    """Return the listeners advertised to clients and brokers, without controller listeners."""
     return tuple(
         listener
         for listener in listeners(node)
@@ -23,23 +23,23 @@ def advertised_listeners(node: Node) -> tuple[Listener, ...]:
 
 @fact
 def is_advertised_on_loopback(listener: Listener) -> bool:
-    """Whether it is advertised on loopback, and not by a default that is meant to be overridden."""
+    """Return whether the listener advertises loopback, other than by an overridable default."""
     host = listener.advertised_host
     return host.is_known and is_loopback(host.data) and not is_overridable(host)
 
 
 def is_overridable(host: Value[str]) -> bool:
-    """Whether the host is a default that no file overrides, such as `${HOST_IP:-127.0.0.1}`."""
+    """Return whether the host is a default that no file overrides: `${HOST_IP:-127.0.0.1}`."""
     return host.provenance is Provenance.SUPPLIED and len({o.path for o in host.origins}) == 1
 
 
 def misdirected_port(node: Node) -> Port | None:
-    """A published port by which a listener is advertised, but which leads to another listener."""
+    """Return a published port that one listener advertises but that maps to another."""
     shown, container = advertised_listeners(node), node.container
     if container is None or any(not port.target.is_known for port in container.ports):
         return None
     targets = {port.target.data for port in container.ports}
-    bound = {each.port.data for each in shown if each.port.is_known}
+    bound = {listener.port.data for listener in shown if listener.port.is_known}
     for listener in shown:
         host = str(listener.advertised_host.or_else("") or "")
         if not is_published_host(host, container) or listener.port.or_else(None) in {
@@ -55,7 +55,7 @@ def misdirected_port(node: Node) -> Port | None:
 
 
 def is_published_host(host: str, container: Container) -> bool:
-    """Whether `host` stands for the Docker host: localhost, or one of its private addresses."""
+    """Return whether `host` refers to the Docker host, as localhost or a private address."""
     if is_loopback(host) or host.lower() in DOCKER_HOST:
         return True
     if not host[:1].isdecimal() and ":" not in host:

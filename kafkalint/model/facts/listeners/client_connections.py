@@ -14,7 +14,7 @@ from kafkalint.syntax.numbers import whole_number
 
 
 def reached_listeners(related_service: RelatedService) -> list[Listener]:
-    """The listeners at the addresses that a container names."""
+    """Return the listeners at the addresses that a container names."""
     if not isinstance(related_service.container, Container):
         return []
     return [
@@ -36,17 +36,17 @@ def listeners_at(addresses: list[Address], cluster: Cluster) -> list[Listener]:
 
 
 def leads_to(address: Address, node: Node) -> bool:
-    """Whether the address is the node's: by its name, as it is advertised, or through the host."""
+    """Return whether the address is the node's container name, advertised address or host port."""
     port = whole_number(address.port)
     if address.host in container_names(node):
         return True
     if is_loopback(address.host) or address.host in DOCKER_HOST:
-        published = [own.published.or_else(None) for own in _ports(node)]
-        return port in (*published, *(own.port.or_else(None) for own in listeners(node)))
+        published = [mapping.published.or_else(None) for mapping in _ports(node)]
+        return port in (*published, *(listener.port.or_else(None) for listener in listeners(node)))
     return any(
-        (own.advertised_host.or_else(None), own.advertised_port.or_else(None))
+        (listener.advertised_host.or_else(None), listener.advertised_port.or_else(None))
         == (address.host, port)
-        for own in advertised_listeners(node)
+        for listener in advertised_listeners(node)
     )
 
 
@@ -68,16 +68,16 @@ def broker_called(host: str, cluster: Cluster) -> Node | None:
 
 
 def broker_on_host_port(port: str, cluster: Cluster) -> tuple[Node | None, int | None]:
-    """The broker that clients on the host reach on this port, and the port in its container.
+    """Return the broker that clients on the host reach on this port, and the port in its container.
 
-    Else one that listens on this port: it is what a client means that looks for it on localhost.
+    Falls back to a broker that listens on this port, which a client using localhost likely intends.
     """
     meant = None
     for node in cluster.nodes:
         if has_own_network(node.container) and is_broker(node).or_else(False):
-            for own in _ports(node):
-                if str(own.published.or_else("")) == port:
-                    return node, own.target.or_else(None)
-            if any(str(own.port.or_else("")) == port for own in listeners(node)):
+            for mapping in _ports(node):
+                if str(mapping.published.or_else("")) == port:
+                    return node, mapping.target.or_else(None)
+            if any(str(listener.port.or_else("")) == port for listener in listeners(node)):
                 meant = meant or node
     return meant, None

@@ -32,22 +32,24 @@ _ADMINISTRATION = frozenset({7000, 8080})
 
 @fact
 def is_of_known_image(port: PublishedPort) -> bool:
-    """Whether the port belongs to a program that opens only known ports."""
+    """Return whether the port belongs to a program that opens only known ports."""
     if port.related_service is not None:
-        return _is_all_it_publishes(port, port.related_service)
+        return _are_all_ports_closed(port, port.related_service)
     image = port.container.image
     return port.node is not None and image is not None and image.family in _PREDICTABLE
 
 
-def _is_all_it_publishes(port: PublishedPort, related_service: RelatedService) -> bool:
-    """Whether nothing answers on any of its ports: one beside others may be for a debugger."""
-    answers = [answers_on(related_service, each.target.or_else(0)) for each in port.container.ports]
+def _are_all_ports_closed(port: PublishedPort, related_service: RelatedService) -> bool:
+    """Return whether all published ports are closed; a single closed one may be for a debugger."""
+    answers = [
+        answers_on(related_service, mapping.target.or_else(0)) for mapping in port.container.ports
+    ]
     return not any(answer.or_else(True) for answer in answers)
 
 
 @fact
 def is_open(port: PublishedPort) -> Value[bool]:
-    """Whether something in the container listens on the port."""
+    """Return whether something in the container listens on the port."""
     node, number = port.node, port.target
     if not is_of_known_image(port):
         return unknown("the container's ports are not known", port.anchor)
@@ -66,7 +68,7 @@ def is_open(port: PublishedPort) -> Value[bool]:
 
 
 def listens_on(node: Node, number: int) -> Value[bool]:
-    """Whether something in the node's container listens on a port."""
+    """Return whether something in the node's container listens on a port."""
     container, image = node.container, node.container.image if node.container else None
     if container is None or image is None or image.family not in _PREDICTABLE:
         return unknown("the container's ports are not known", node.anchor)
@@ -81,11 +83,13 @@ def listens_on(node: Node, number: int) -> Value[bool]:
         return unknown(
             unresolved.reason or "a port has no value in these files", *unresolved.origins
         )
-    return known(False, *all_origins(each.port for each in listeners(node) if each.port.is_known))
+    return known(
+        False, *all_origins(bound.port for bound in listeners(node) if bound.port.is_known)
+    )
 
 
 def _runs_scripts(container: Container) -> bool:
-    """Whether a custom command, script or library may open other ports."""
+    """Return whether a custom command, script or library may open other ports."""
     if not container.command.is_absent or not container.entrypoint.is_absent:
         return True
     targets = (mount.target.or_else("") or "" for mount in container.mounts)
@@ -94,7 +98,7 @@ def _runs_scripts(container: Container) -> bool:
 
 
 def _texts(node: Node) -> Iterator[Value[str]]:
-    """Values that may name a port to listen on, without advertised addresses."""
+    """Yield the values that may name a port to listen on, without advertised addresses."""
     for variable in node.container.variables if node.container else ():
         if may_name_port(variable.name) or node.software == "zookeeper":
             yield variable.value
@@ -105,10 +109,10 @@ def _texts(node: Node) -> Iterator[Value[str]]:
 
 
 def _unresolved_port(node: Node) -> Value[Any] | None:
-    """A value that may name a port and is not known."""
+    """Return a value that may name a port and is not known."""
     keys = ("port", "clientPort")
     values: list[Value[Any]] = [node.settings[key] for key in keys if key in node.settings]
-    values += [each.port for each in listeners(node)]  # a host may be open
+    values += [bound.port for bound in listeners(node)]  # a host may be open
     for variable in node.container.variables if node.container else ():
         if may_name_port(variable.name):
             values.append(variable.value)
@@ -120,8 +124,8 @@ def _unresolved_port(node: Node) -> Value[Any] | None:
 
 @fact
 def mentioned_ports(node: Node) -> frozenset[int]:
-    """Numbers in settings and variables that may be ports."""
-    ports: set[int] = {each.port.data for each in listeners(node) if each.port.is_known}
+    """Return the numbers in settings and variables that may be ports."""
+    ports: set[int] = {bound.port.data for bound in listeners(node) if bound.port.is_known}
     for value in _texts(node):
         if value.is_known:
             ports.update(int(number) for number in NUMBER.findall(str(value.data)))
@@ -139,8 +143,10 @@ def _has_client_port(node: Node) -> bool:
 
 @fact
 def is_advertised(port: PublishedPort) -> bool:
-    """Whether the broker advertises the published port, or the container's port."""
+    """Return whether the broker advertises the published port, or the container's port."""
     if port.node is None:
         return False
-    advertised = {each.advertised_port.or_else(None) for each in advertised_listeners(port.node)}
+    advertised = {
+        candidate.advertised_port.or_else(None) for candidate in advertised_listeners(port.node)
+    }
     return bool({port.published.or_else(-1), port.target.or_else(-1)} & advertised)

@@ -26,7 +26,7 @@ _NO_WILDCARD = {  # the one release that refuses it (KAFKA-18281), by how images
 
 @fact
 def advertised_setting(node: Node) -> Value[str]:
-    """The text of advertised.listeners, absent if it is not set."""
+    """Return the text of advertised.listeners, absent if it is not set."""
     value = node.settings.get(ADVERTISED)
     if value is not None and (value.is_unknown or value.data.strip()):
         return value

@@ -21,14 +21,14 @@ from kafkalint.model.facts.listeners.resolved_listeners import listeners
 from kafkalint.model.facts.settings.effective_settings import is_set
 
 _FIRST_PORT = 29092
-_FORMER = ("advertised.host.name", "host.name")
-"""Kafka looks at them only where there are no listeners."""
+_LEGACY_HOST_KEYS = ("advertised.host.name", "host.name")
+"""Legacy keys that Kafka uses only if no listeners are set."""
 _OLD_DOCKER_HOST = "docker.for."
-"""The beginning of names for the machine that Docker Desktop only ever gave to containers."""
+"""Prefix of Docker Desktop's legacy host names, which resolve only in containers."""
 
 
 class Split(NamedTuple):
-    """A listener and the one that takes over its clients on the host, where they find it."""
+    """An existing listener, and the new listener for clients on the Docker host."""
 
     present: Listener
     name: str
@@ -37,7 +37,7 @@ class Split(NamedTuple):
 
 
 def host_name(node: Node) -> str:
-    """A name by which containers find this node alone; "" for pods, which share their variables."""
+    """Return the node's unique container host name; "" for pods, which share their variables."""
     container = node.container
     has_own = container is not None and container.names and node.pod is None
     return container.names[0] if container is not None and has_own else ""
@@ -69,14 +69,14 @@ def internal_listener(node: Node) -> Value[Listener]:
         is_inside = is_inside and ("." not in name or node.pod is not None)
         if not is_inside and not name.lower().startswith(_OLD_DOCKER_HOST):
             return absent(*host.origins)
-        meant = [node.settings[key] for key in _FORMER if key in node.settings]
+        meant = [node.settings[key] for key in _LEGACY_HOST_KEYS if key in node.settings]
         internal.append(known(listener, port.origin, *host.origins, *all_origins(meant)))
     return internal[0] if internal else absent(node.anchor)
 
 
 @once
 def split(node: Node) -> Split | None:
-    """How the broker's only listener can be split; None where that is not needed or not clear."""
+    """Plan a second listener for clients on the host; None if unnecessary or ambiguous."""
     shown, container = advertised_listeners(node), node.container
     is_inside = internal_listener(node).is_known
     if container is None or not host_name(node) or not (is_inside or redirects_containers(node)):
@@ -96,7 +96,7 @@ def split(node: Node) -> Split | None:
 
 @fact
 def split_advertised(node: Node) -> str:
-    """advertised.listeners with a listener for containers and one for the host."""
+    """Return advertised.listeners with a listener for containers and one for the host."""
     parts = split(node)
     if parts is None:
         return ""
@@ -106,19 +106,21 @@ def split_advertised(node: Node) -> str:
 
 @fact
 def split_listeners(node: Node) -> str:
-    """`listeners` with one more for clients on the host."""
+    """Return `listeners` with one more for clients on the host."""
     parts = split(node)
     if parts is None:
         return ""
     written = node.settings.get("listeners")
     present = (written.or_else("") or "") if written is not None else ""
-    own = present or ",".join(f"{each.name}://:{each.port.or_else('')}" for each in listeners(node))
+    own = present or ",".join(
+        f"{listener.name}://:{listener.port.or_else('')}" for listener in listeners(node)
+    )
     return f"{own},{parts.name}://:{parts.port}"
 
 
 @fact
 def split_protocol_map(node: Node) -> str:
-    """listener.security.protocol.map with the new listener; "" without one."""
+    """Return listener.security.protocol.map with the new listener; "" if none."""
     parts = split(node)
     if parts is None:
         return ""
@@ -127,7 +129,7 @@ def split_protocol_map(node: Node) -> str:
 
 @fact
 def split_port(node: Node) -> str:
-    """The port on the host that has to lead to another listener; "" without one."""
+    """Return the host port that must be mapped to another listener, or "" if none."""
     parts, stray = split(node), misdirected_port(node)
     if parts is not None:
         return str(parts.present.advertised_port.data)
@@ -136,12 +138,16 @@ def split_port(node: Node) -> str:
 
 @fact
 def port_of_host_listener(node: Node) -> str:
-    """The port in the container where clients on the host connect then; "" without one."""
+    """Return the container port to which `split_port` must be mapped, or "" if none."""
     parts, stray = split(node), misdirected_port(node)
     if parts is not None:
         return str(parts.port)
     if stray is None:
         return ""
     shown = advertised_listeners(node)
-    meant = (each for each in shown if each.advertised_port.or_else(0) == stray.published.data)
-    return next((str(each.port.data) for each in meant), "")
+    meant = (
+        listener
+        for listener in shown
+        if listener.advertised_port.or_else(0) == stray.published.data
+    )
+    return next((str(listener.port.data) for listener in meant), "")

@@ -12,12 +12,12 @@ _PROTOCOL = "security.inter.broker.protocol"
 
 @fact
 def is_chosen_for_brokers(listener: Listener) -> bool:
-    """Whether the files choose the inter-broker listener, instead of leaving it to Kafka."""
+    """Return whether the files choose the inter-broker listener, instead of leaving it to Kafka."""
     return any(is_set(listener.node, key) for key in (_NAME, _PROTOCOL))
 
 
 @fact
 def has_unknown_purpose(listener: Listener) -> bool:
-    """Whether it is unknown if clients, brokers or controllers use it."""
+    """Return whether the listener is unknown if clients, brokers or controllers use it."""
     purposes = (listener.is_client, listener.is_inter_broker, listener.is_controller)
     return listener.is_client.is_unknown and not any(purpose.or_else(False) for purpose in purposes)

@@ -1,4 +1,4 @@
-"""Clients on other machines, and where the listener sends them that they connect to."""
+"""Remote clients that cannot reach the address advertised by their bootstrap listener."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalint.model.facts.listeners.advertised_ports import advertised_listener
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.nodes.roles import brokers, runs
 
-_OF_MACHINE = regex(r"ec2-[\d-]+\.|[\w.-]+\.cloudapp\.")
+_CLOUD_HOST_NAME = regex(r"ec2-[\d-]+\.|[\w.-]+\.cloudapp\.")
 """Public names that clouds give to machines."""
 
 
@@ -25,8 +25,10 @@ def redirected_client(node: Node) -> tuple[Listener, str, Value[str]] | None:
         return None
     for sought in node.cluster.sought:
         host, _, port = (sought.data or "").lower().partition(":")
-        answering = [each for each in _all_listeners(node.cluster) if port in _ports(each)]
-        for listener in (each for each in answering if each.node is node):
+        answering = [
+            listener for listener in _all_listeners(node.cluster) if port in _ports(listener)
+        ]
+        for listener in (candidate for candidate in answering if candidate.node is node):
             shown = listener.advertised_host
             is_named = bool(shown.data) and host.startswith(f"{shown.data}.".lower())
             if (is_named or len(answering) == 1) and _is_unreachable(listener, host):
@@ -39,7 +41,7 @@ def _all_listeners(cluster: Cluster) -> list[Listener]:
 
 
 def _ports(listener: Listener) -> set[str]:
-    """The ports of its machine that lead to it."""
+    """Return the host ports that map to the listener."""
     container, bound = listener.node.container, listener.port.or_else(None)
     if container is None or not has_own_network(container):
         return {str(bound)}
@@ -48,7 +50,7 @@ def _ports(listener: Listener) -> set[str]:
 
 @fact
 def redirects_known_clients(node: Node) -> bool:
-    """Whether a remote client in these files cannot reach the address that it advertises."""
+    """Return whether a remote client in these files cannot reach the address that it advertises."""
     return redirected_client(node) is not None
 
 
@@ -57,7 +59,7 @@ def _is_unreachable(listener: Listener, host: str) -> bool:
     if not listener.advertised_host.is_known:
         return False
     advertised = str(listener.advertised_host.data).lower()
-    is_machine = is_address(host) or _OF_MACHINE.match(host) is not None
+    is_machine = is_address(host) or _CLOUD_HOST_NAME.match(host) is not None
     if is_loopback(advertised):
         return is_machine
     if not advertised:

@@ -26,7 +26,7 @@ def listener_lists(node: Node) -> list[tuple[str, Value[str]]]:
 
 
 def mapped_names(node: Node) -> Iterator[tuple[str, Value[bool]]]:
-    """Every name that needs a security protocol, where it is written, and whether it has one."""
+    """Yield each listener name that needs a security protocol, and whether it has one."""
     bound = listeners_setting(node)
     names = [point.name for point in endpoints(bound.data)] if bound.is_known else []
     required: dict[str, Value[Any]] = {}
@@ -45,7 +45,7 @@ def mapped_names(node: Node) -> Iterator[tuple[str, Value[bool]]]:
 
 
 def has_protocol(node: Node, name: str, bound: Value[Any], names: list[str]) -> Value[bool]:
-    """Whether listener.security.protocol.map or Kafka's default has an entry for `name`."""
+    """Return whether listener.security.protocol.map or Kafka's default has an entry for `name`."""
     protocol = protocol_of(node, name, bound, names)
     if protocol.is_known:
         return known(True, *protocol.origins)

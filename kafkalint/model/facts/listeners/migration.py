@@ -157,7 +157,7 @@ def taken_ports(cluster: Cluster) -> set[int]:
 def protocol_map(node: Node, more: Mapping[str, str]) -> str:
     """Return the whole listener.security.protocol.map with the protocols of `more` listeners.
 
-    As soon as there is one, Kafka's own entries do not count.
+    Setting the map replaces all of Kafka's default entries.
     """
     written = node.settings.get(KEY)
     if written is not None and written.is_known:

@@ -17,8 +17,8 @@ _NAMES_KAFKA = regex(r"(?i)kafka|broker|bootstrap")
 _NAMES_ANOTHER = regex(
     r"(?i)zoo|zk|registry|connect|rest|ksql|_ui|jmx|metric|listener|topic|group|proxy|exporter|url_"
 )
-_ALONE = regex(r"(?P<servers>[A-Za-z][\w.-]*:\d+(?:,\s*[A-Za-z][\w.-]*:\d+)*)")
-"""What is nothing but addresses, in a variable that is called after Kafka alone."""
+_ADDRESS_LIST = regex(r"(?P<servers>[A-Za-z][\w.-]*:\d+(?:,\s*[A-Za-z][\w.-]*:\d+)*)")
+"""Matches a value that consists only of host:port addresses."""
 _HOST = regex(r"(?:HOST(?:_?NAME)?|UR[IL]|SERVERS?|IP|ADDR(?:ESS)?|BROKERS?)\Z")
 _FOR_OTHERS = regex(r"(?i)(?:\A|_)(?:external|public|advertised|outside|host|local)_")
 """Variables that a program shows to people or passes on."""
@@ -29,11 +29,11 @@ _ZOOKEEPER_INSTEAD = {
     "SCHEMA_REGISTRY_KAFKASTORE_CONNECTION_URL": "SCHEMA_REGISTRY_KAFKASTORE_BOOTSTRAP_SERVERS",
     "KAFKA_REST_ZOOKEEPER_CONNECT": "KAFKA_REST_BOOTSTRAP_SERVERS",
 }
-"""Variables with ZooKeeper's address, and those with Kafka's own that would come first."""
+"""ZooKeeper address variables, mapped to the bootstrap variables that take precedence."""
 
 
 def starts_broker(container: Container) -> bool:
-    """Whether its command runs a broker there, and not only a client or what its image is for."""
+    """Return whether the container's command starts a Kafka broker."""
     command = str(container.command.or_else(""))
     family = recognise(container.image.repository) if container.image else None
     is_for_brokers = family is None or family.role == "broker"
@@ -43,15 +43,15 @@ def starts_broker(container: Container) -> bool:
 
 
 def asks_zookeeper(container: Container) -> bool:
-    """Whether the program learns from ZooKeeper what the brokers advertise."""
+    """Return whether the program learns from ZooKeeper what the brokers advertise."""
     names = {variable.name for variable in container.variables}
     return any(name in names and first not in names for name, first in _ZOOKEEPER_INSTEAD.items())
 
 
 def named_addresses(container: Container) -> Iterator[tuple[str, Value[str], Match[str], str]]:
-    """The servers in its variables and its command: the variable, its text, and both forms of them.
+    """Yield the Kafka address lists in a container's variables and command.
 
-    The last has no protocols.
+    Each item is the variable's name, its value, the match, and the list without protocol prefixes.
     """
     texts = [(v.name, v.value) for v in container.variables if not _FOR_OTHERS.search(v.name)]
     ports = {name.upper(): value.data for name, value in texts if str(value.data).isdecimal()}
@@ -59,18 +59,18 @@ def named_addresses(container: Container) -> Iterator[tuple[str, Value[str], Mat
         text = value.data if value.is_known else ""
         matches = list(SERVERS.finditer(f"{name}={text}"))
         if not matches and _NAMES_KAFKA.search(name) and not _NAMES_ANOTHER.search(name):
-            port = _own_port(name, ports) or ("9092" if is_loopback(text) else "")
-            alone = _ALONE.fullmatch(f"{text}:{port}" if port else text.strip())
+            port = _companion_port(name, ports) or ("9092" if is_loopback(text) else "")
+            alone = _ADDRESS_LIST.fullmatch(f"{text}:{port}" if port else text.strip())
             matches = [alone] if alone else []
         for match in matches:
             listed = (SCHEME.sub("", part) for part in match["servers"].split(","))
             yield name, value, match, ",".join(listed)
 
 
-def _own_port(name: str, ports: Mapping[str, str]) -> str:
-    """The port for the host in KAFKA_HOST, which is in KAFKA_PORT, and the like."""
+def _companion_port(name: str, ports: Mapping[str, str]) -> str:
+    """Return the port from a companion variable, such as KAFKA_PORT for KAFKA_HOST."""
     names = (_HOST.sub("PORT", name.upper()), f"{name.upper()}_PORT")
-    return next((ports[each] for each in names if each in ports), "")
+    return next((ports[candidate] for candidate in names if candidate in ports), "")
 
 
 def service_defect(address: Address, container: Container | None) -> Value[str]:

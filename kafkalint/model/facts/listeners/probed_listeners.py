@@ -21,21 +21,28 @@ _UNPROTECTED = frozenset({"ADH", "AECDH", "EXP"})
 
 @fact
 def is_on_loopback(open_port: OpenPort) -> bool:
-    """Whether the port was reached over loopback, on the same machine or through a tunnel."""
+    """Return whether the port was reached over loopback, locally or through a tunnel."""
     return is_loopback(open_port.name.rpartition(":")[0].strip("[]"))
 
 
 @fact
 def shows_certificate(endpoint: Endpoint) -> bool:
-    """Whether a TLS connection returned a certificate."""
+    """Return whether a TLS connection returned a certificate."""
     return bool(endpoint.chain.or_else(None))
 
 
 @fact
 def days_left(endpoint: Endpoint) -> Value[int]:
-    """Days until the first certificate of the chain expires; negative if one has expired."""
+    """Return the days until the first certificate of the chain expires.
+
+    Negative if one has expired.
+    """
     running = endpoint.cluster.running
-    ends = [each.not_after for each in _chain(endpoint) if each.not_after is not None]
+    ends = [
+        certificate.not_after
+        for certificate in _chain(endpoint)
+        if certificate.not_after is not None
+    ]
     if running is None or running.taken_at is None or not ends:
         return absent(endpoint.anchor)
     left = math.floor((min(ends) - running.taken_at) / DAY)
@@ -44,14 +51,14 @@ def days_left(endpoint: Endpoint) -> Value[int]:
 
 @fact
 def subject_name(endpoint: Endpoint) -> str:
-    """The subject of the broker's certificate."""
+    """Return the subject of the broker's certificate."""
     chain = _chain(endpoint)
     return chain[0].subject if chain else ""
 
 
 @fact
 def certificate_names(endpoint: Endpoint) -> tuple[str, ...]:
-    """The host names in the broker's certificate."""
+    """Return the host names in the broker's certificate."""
     chain = _chain(endpoint)
     return tuple(chain[0].names) if chain else ()
 
@@ -62,7 +69,7 @@ def _chain(endpoint: Endpoint) -> tuple[Certificate, ...]:
 
 @fact
 def weak_tls_seen(endpoint: Endpoint) -> Value[tuple[str, ...]]:
-    """Weak TLS versions and ciphers that test connections used and the settings do not show.
+    """Return the weak TLS versions and ciphers that only the test connections revealed.
 
     Those in the broker's settings are a finding on the settings.
     """
@@ -82,7 +89,7 @@ def weak_tls_seen(endpoint: Endpoint) -> Value[tuple[str, ...]]:
 
 
 def is_weak_cipher(name: str) -> bool:
-    """Whether a cipher is weak, by its Java name ("TLS_RSA_WITH_NULL_SHA") or OpenSSL's."""
+    """Return whether a cipher is weak, by its Java name ("TLS_RSA_WITH_NULL_SHA") or OpenSSL's."""
     parts = name.split("-")
     if parts[0] in _UNPROTECTED:
         return True
@@ -91,13 +98,13 @@ def is_weak_cipher(name: str) -> bool:
 
 @fact
 def allows_anonymous_by_settings(endpoint: Endpoint) -> bool:
-    """Whether the broker's settings already show that clients are not authenticated."""
+    """Return whether the broker's settings already show that clients are not authenticated."""
     listener = _listener(endpoint)
     return listener is not None and requires_authentication(listener).or_else(True) is False
 
 
 def _listener(endpoint: Endpoint) -> Listener | None:
-    """The listener in the broker's settings; None if the broker does not show them."""
+    """Return the listener in the broker's settings; None if the broker does not show them."""
     for node in brokers(endpoint.cluster):
         if broker_id(node) == endpoint.broker and not node.partial:
             for listener in listeners(node):

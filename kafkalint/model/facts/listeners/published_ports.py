@@ -29,25 +29,28 @@ class PublishedPort(Entity):
 
     @property
     def described(self) -> str:
+        """The name of the port in messages."""
         return f"port {self.name} of {self.service}"
 
     @property
     def target(self) -> Value[int]:
+        """The port number inside the container."""
         return self.port.target
 
     @property
     def published(self) -> Value[int]:
+        """The port number on the host."""
         return self.port.published
 
     @property
     def mode(self) -> str:
-        """ "host" or "ingress", which is Swarm's default."""
+        """The publishing mode: "host", or Swarm's default "ingress"."""
         return self.port.mode or "ingress"
 
 
 @subject("port")
 def all_ports(cluster: Cluster) -> Iterable[PublishedPort]:
-    """Published ports of all nodes and related services, and those of listeners on the host."""
+    """Yield the published and host-network ports of all nodes and related services."""
     for node in cluster.nodes:
         yield from published_ports(node)
         yield from _host_ports(node)
@@ -59,7 +62,7 @@ def all_ports(cluster: Cluster) -> Iterable[PublishedPort]:
 
 @fact
 def published_ports(node: Node) -> tuple[PublishedPort, ...]:
-    """Published ports of the node; none if it uses the host's network."""
+    """Return the published ports of the node; none if it uses the host's network."""
     return tuple(_ports(node.container, node.name, node))
 
 
@@ -79,20 +82,24 @@ def _ports(
 
 
 def _host_ports(node: Node) -> Iterator[PublishedPort]:
-    """Ports that a container on the host's network opens there: nothing has to publish them."""
+    """Yield the listener ports of a container that uses the host's network."""
     container = node.container
     if container is None or not is_on_host_network(container):
         return
     place = container.network_mode.origins[0]
-    for each in listeners(node):
-        if each.port.is_known and not is_bound_to_loopback(each).or_else(True):
-            port = Port(each.port, each.port, each.host, place, mode="host")
-            yield PublishedPort(str(each.port.data), place, node.name, port, container, node)
+    for node_listener in listeners(node):
+        if node_listener.port.is_known and not is_bound_to_loopback(node_listener).or_else(True):
+            port = Port(
+                node_listener.port, node_listener.port, node_listener.host, place, mode="host"
+            )
+            yield PublishedPort(
+                str(node_listener.port.data), place, node.name, port, container, node
+            )
 
 
 @fact
 def uses_host_network(port: PublishedPort) -> bool:
-    """Whether the container opens it directly on the host, without publishing it."""
+    """Return whether the container opens it directly on the host, without publishing it."""
     return is_on_host_network(port.container)
 
 
@@ -104,7 +111,7 @@ class HostContainer(Entity):
 
 @subject("host-container")
 def host_containers(cluster: Cluster) -> Iterable[HostContainer]:
-    """All such containers; Docker Compose alone takes ports for them, and ignores these."""
+    """Yield the containers on the host's network, for which Docker Compose ignores `ports`."""
     owners: list[Node | RelatedService] = [*cluster.nodes, *cluster.related_services]
     for owner in owners if cluster.platform == "compose" else ():
         container = owner.container
@@ -114,7 +121,7 @@ def host_containers(cluster: Cluster) -> Iterable[HostContainer]:
 
 @fact
 def is_public(port: PublishedPort) -> Value[bool]:
-    """Whether it is published on every address of the host."""
+    """Return whether the port is published on every address of the host."""
     own = listener(port)
     shown = own.advertised_host.origins if own is not None and misleads_others(port) else ()
     places = (port.port.origin, *shown)
@@ -123,28 +130,30 @@ def is_public(port: PublishedPort) -> Value[bool]:
 
 @fact
 def is_reachable_from_network(port: PublishedPort) -> Value[bool]:
-    """Whether it is published on more than loopback."""
+    """Return whether the port is published on more than loopback."""
     return port.port.host_ip.map(lambda address: not is_loopback(address)).at((port.port.origin,))
 
 
 @fact
 def listener(port: PublishedPort) -> Listener | None:
-    """The node's listener on this port."""
+    """Return the node's listener on this port."""
     number = port.target.or_else(0)
     candidates = listeners(port.node) if port.node else ()
-    return next((each for each in candidates if each.port.or_else(-1) == number), None)
+    return next(
+        (candidate for candidate in candidates if candidate.port.or_else(-1) == number), None
+    )
 
 
 @fact
 def misleads_others(port: PublishedPort) -> bool:
-    """Whether clients on other machines connect to it and are then redirected to themselves."""
+    """Return whether the port's listener advertises localhost to remote clients."""
     own = listener(port)
     return own is not None and is_loopback(own.advertised_host.or_else("") or "")
 
 
 @fact
 def is_broker_port(port: PublishedPort) -> Value[bool]:
-    """Whether it leads to a broker's listener, and not to a controller listener.
+    """Return whether the port leads to a broker's listener, and not to a controller listener.
 
     A listener on the container's own loopback refuses what arrives through a published port.
     """
@@ -156,7 +165,7 @@ def is_broker_port(port: PublishedPort) -> Value[bool]:
         return known(False, *own.host.origins)
     if own is not None:
         return own.is_controller.map(lambda controllers: not controllers)
-    for value in (port.target, *(each.port for each in listeners(node))):
+    for value in (port.target, *(candidate.port for candidate in listeners(node))):
         if value.is_unknown:
             return unknown(value.reason, *value.origins)
     return known(False, port.anchor)
@@ -164,7 +173,7 @@ def is_broker_port(port: PublishedPort) -> Value[bool]:
 
 @fact
 def is_secured(port: PublishedPort) -> Value[bool]:
-    """Whether the listener on this port uses TLS and requires authentication."""
+    """Return whether the listener on this port uses TLS and requires authentication."""
     own = listener(port)
     if own is None:
         return known(False, port.anchor)
@@ -173,7 +182,7 @@ def is_secured(port: PublishedPort) -> Value[bool]:
 
 @fact
 def admin_interface(port: PublishedPort) -> Value[str]:
-    """The kind of administrative interface on this port; "" if there is none.
+    """Return the kind of administrative interface on this port; "" if there is none.
 
     One of "zookeeper-client", "zookeeper-peer", "controller", "console", or the role of a service.
     """
@@ -183,7 +192,7 @@ def admin_interface(port: PublishedPort) -> Value[str]:
     if node is None:
         return known("", port.anchor)
     if node.software == "zookeeper":
-        return _of_zookeeper(node, number)
+        return _zookeeper_interface(node, number)
     own = listener(port)
     if own is not None and own.is_controller.or_else(False):
         return known("controller", port.port.origin)
@@ -195,14 +204,14 @@ def admin_interface(port: PublishedPort) -> Value[str]:
 
 
 def _ports_of_clients(cluster: Cluster) -> set[str]:
-    """The ports on which the brokers connect to ZooKeeper."""
+    """Return the ports on which the brokers connect to ZooKeeper."""
     values = (node.settings.get("zookeeper.connect") for node in cluster.nodes)
     texts = (value.data.partition("/")[0] for value in values if value and value.is_known)
     addresses = (address.partition(":") for text in texts for address in text.split(","))
     return {port.strip() if colon else "2181" for _, colon, port in addresses}
 
 
-def _of_zookeeper(node: Node, number: Value[int]) -> Value[str]:
+def _zookeeper_interface(node: Node, number: Value[int]) -> Value[str]:
     if not number.is_known:
         return unknown(number.reason or "the port is not known", *number.origins)
     text = str(number.data)
@@ -223,17 +232,17 @@ def _of_zookeeper(node: Node, number: Value[int]) -> Value[str]:
 
 
 def is_on_host_network(container: Container | None) -> bool:
-    """Whether the container has the addresses and ports of the host."""
+    """Return whether the container has the addresses and ports of the host."""
     return container is not None and container.network_mode.or_else("") == "host"
 
 
 def is_in_network_of_another(container: Container) -> bool:
-    """Whether the container has the addresses and ports of another one."""
+    """Return whether the container has the addresses and ports of another one."""
     return (container.network_mode.or_else("") or "").startswith(("service:", "container:"))
 
 
 def has_own_network(container: Container | None) -> bool:
-    """Whether localhost in the container is neither the host's nor another container's."""
+    """Return whether localhost in the container is neither the host's nor another container's."""
     if container is None or container.network_mode.is_unknown:
         return False
     mode: str = container.network_mode.or_else("") or ""
@@ -242,21 +251,21 @@ def has_own_network(container: Container | None) -> bool:
 
 @fact
 def is_bound_to_loopback(listener: Listener) -> Value[bool]:
-    """Whether it binds localhost and is unreachable from outside the machine or container."""
+    """Return whether the listener binds a loopback address."""
     return listener.host.map(is_loopback)
 
 
 @fact
 def is_private(cluster: Cluster) -> bool:
-    """Whether brokers are in a network of containers or a cloud, with no port open to others."""
-    opened = (exposure(each) for node in brokers(cluster) for each in listeners(node))
+    """Return whether the brokers are in a container or cloud network with no public port."""
+    opened = (exposure(candidate) for node in brokers(cluster) for candidate in listeners(node))
     is_among_machines = cluster.platform == "vm" or cluster.running is not None
-    return not is_among_machines and not any(each.or_else("") == "public" for each in opened)
+    return not is_among_machines and not any(value.or_else("") == "public" for value in opened)
 
 
 @fact
 def exposure(listener: Listener) -> Value[str]:
-    """ "public" (published beyond this machine), "network", or "loopback" (this machine only)."""
+    """Return "public" (published beyond the host), "network", or "loopback" (host only)."""
     bound = is_bound_to_loopback(listener)
     if bound.is_known and bound.data:
         return known("loopback", *bound.origins)

@@ -1,6 +1,6 @@
-"""Listener settings as they were meant, where the rest of the deployment shows it, for fixes.
+"""Corrected listener settings for fixes, inferred from the rest of the deployment.
 
-Each fact gives the whole value of a setting with just the mistake corrected, "" without one.
+Each fact returns the complete corrected value of a setting, or "" if there is no correction.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, p
 from kafkalint.model.facts.nodes.roles import brokers, is_controller
 from kafkalint.model.facts.settings.effective_settings import is_set
 
-_USUAL_PORT = "9093"
-"""Of controllers, in Kafka's own files."""
+_DEFAULT_CONTROLLER_PORT = "9093"
+"""The controller port in Kafka's sample configuration."""
 _BY_NAME = ("SASL_SSL", "SASL_PLAINTEXT", "SSL", "PLAINTEXT")
 
 
@@ -46,7 +46,7 @@ def written_text(node: Node, key: str) -> str:
 
 @fact
 def repaired_listeners(node: Node) -> str:
-    """`listeners` with the controller's own, and without what a broker or Kafka refuses."""
+    """Return `listeners` with a missing controller listener added and invalid entries fixed."""
     names = controller_listener_names(node)
     written = written_text(node, "listeners")
     if not names.is_known or not written:
@@ -63,7 +63,7 @@ def repaired_listeners(node: Node) -> str:
         kept.append(entry.replace(f"://{foreign[0].host}:", "://:") if is_bound else entry)
     opened = {point.name: point.port for point in endpoints(written)}
     missing = [name for name in names.data if name not in opened]
-    ports = (ports_of_own_vote(node).data or {_USUAL_PORT}) - {*opened.values()}
+    ports = (ports_of_own_vote(node).data or {_DEFAULT_CONTROLLER_PORT}) - {*opened.values()}
     if missing and ports and is_controller(node).or_else(False):
         kept.append(f"{missing[0]}://:{min(ports)}")
     return ",".join(kept) if kept and kept != written.split(",") else ""
@@ -71,7 +71,7 @@ def repaired_listeners(node: Node) -> str:
 
 @fact
 def repaired_protocol_map(node: Node) -> str:
-    """listener.security.protocol.map with SASL-SSL as SASL_SSL, and with all listeners."""
+    """Return the protocol map with misspelled protocols fixed and missing listeners added."""
     written = written_text(node, KEY)
     mapped = list(mapped_names(node))
     missing = [name for name, value in mapped if value.is_known and not value.data]
@@ -89,11 +89,13 @@ def repaired_protocol_map(node: Node) -> str:
 
 
 def _protocols(names: list[str], mapped: Mapping[str, str]) -> str:
-    """Entries for `names`, each with the protocol that it speaks of; "" if one is unclear.
+    """Build protocol map entries from the protocols in listener names; "" if one is ambiguous.
 
-    Beside listeners that are all PLAINTEXT, so is one that speaks of none.
+    A name that contains no protocol gets PLAINTEXT if all other listeners use it.
     """
-    meant = {name: next((each for each in _BY_NAME if each in name), "") for name in names}
+    meant = {
+        name: next((protocol for protocol in _BY_NAME if protocol in name), "") for name in names
+    }
     others = {*mapped.values(), *meant.values()} - {""}
     if not all(meant.values()) and others != {"PLAINTEXT"}:
         return ""
@@ -102,13 +104,15 @@ def _protocols(names: list[str], mapped: Mapping[str, str]) -> str:
 
 @fact
 def missing_controller_names(node: Node) -> str:
-    """controller.listener.names, as the node's own vote or the name of a listener shows it."""
+    """Infer controller.listener.names from the node's voter entry or its listener names."""
     if is_set(node, "controller.listener.names") or not is_controller(node).or_else(False):
         return ""
     names = listeners_by_own_vote(node)
     if names is not None:
         return ",".join(names.data)
-    return next((each.name for each in listeners(node) if each.name == "CONTROLLER"), "")
+    return next(
+        (candidate.name for candidate in listeners(node) if candidate.name == "CONTROLLER"), ""
+    )
 
 
 _LOOPBACK = "127.0.0.1"
@@ -116,28 +120,28 @@ _LOOPBACK = "127.0.0.1"
 
 @fact
 def address_to_bind(port: PublishedPort) -> str:
-    """127.0.0.1 where no other machine can need the port; "" where one may, and in Swarm.
+    """Return 127.0.0.1 where no other machine can need the port; "" if one may, and in Swarm.
 
     "" on the host's network, too, where nothing is published.
     """
     node = port.node
     if node is None:
         return _LOOPBACK  # a console or an API: people come through SSH or a proxy
-    same_line = [each for each in published_ports(node) if each.port.origin == port.port.origin]
-    is_needed = any(_may_serve_others(node, each) for each in same_line)
+    same_line = [other for other in published_ports(node) if other.port.origin == port.port.origin]
+    is_needed = any(_may_serve_others(node, other) for other in same_line)
     is_open = is_needed or is_on_host_network(port.container)
     return "" if is_open or node.cluster.platform != "compose" else _LOOPBACK
 
 
 def _may_serve_others(node: Node, port: PublishedPort) -> bool:
-    """Whether brokers, servers or clients on other machines may connect to it."""
+    """Return whether brokers, servers or clients on other machines may connect to it."""
     inside = _names(node.cluster)
     if node.software == "zookeeper":
         servers = (
             v.or_else("") or "?" for k, v in node.settings.items() if k.startswith("server.")
         )
         hosts = [server.partition(":")[0] for server in servers]
-        return not brokers(node.cluster) or any(not _is_here(host, inside) for host in hosts)
+        return not brokers(node.cluster) or any(not _is_local_host(host, inside) for host in hosts)
     own = listener(port)
     if own is None:
         return not admin_interface(port).or_else("")  # the ZooKeeper of this broker alone
@@ -145,25 +149,30 @@ def _may_serve_others(node: Node, port: PublishedPort) -> bool:
         voters = node.settings.get("controller.quorum.voters")
         entries = (voters.or_else("") or "?@?" if voters else "?@?").split(",")
         hosts = [entry.partition("@")[2].rpartition(":")[0] for entry in entries]
-        return not brokers(node.cluster) or any(not _is_here(host, inside) for host in hosts)
+        return not brokers(node.cluster) or any(not _is_local_host(host, inside) for host in hosts)
     shown = own.advertised_host
-    return is_overridable(shown) or not _is_here(shown.or_else("?") or "", inside)
+    return is_overridable(shown) or not _is_local_host(shown.or_else("?") or "", inside)
 
 
 def _names(cluster: Cluster) -> set[str]:
-    """The names by which only containers of the same project find each other."""
+    """Return the names by which only containers of the same project find each other."""
     containers = [*(node.container for node in cluster.nodes)]
-    containers += [each.container for each in cluster.related_services]
-    return {n.lower() for each in containers if isinstance(each, Container) for n in each.names}
+    containers += [service.container for service in cluster.related_services]
+    return {
+        n.lower()
+        for container in containers
+        if isinstance(container, Container)
+        for n in container.names
+    }
 
 
-def _is_here(host: str, inside: set[str]) -> bool:
+def _is_local_host(host: str, inside: set[str]) -> bool:
     return not host or is_loopback(host) or host.lower() in inside
 
 
 @fact
 def opened_listeners(port: PublishedPort) -> str:
-    """`listeners` without the address of the container itself; "" where that is not at fault."""
+    """Return `listeners` without the port's loopback bind address, or "" if it has none."""
     own, written = listener(port), written_text(port.node, "listeners") if port.node else ""
     if own is None or not is_loopback(own.host.or_else("") or ""):
         return ""
@@ -173,7 +182,7 @@ def opened_listeners(port: PublishedPort) -> str:
 
 @fact
 def port_to_lead_to(port: PublishedPort) -> str:
-    """The container's port that the published one is meant for; "" where that is not clear."""
+    """Return the container port to which the host port should map, or "" if ambiguous."""
     node, public = port.node, port.published.or_else(None)
     if node is None or public is None:
         return ""
@@ -181,8 +190,8 @@ def port_to_lead_to(port: PublishedPort) -> str:
         client = node.settings.get("clientPort")
         return (client.or_else("") or "") if client is not None and public == 2181 else ""
     meant = [
-        each.port.or_else(None)
-        for each in listeners(node)
-        if each.advertised_port.or_else(None) == public
+        candidate.port.or_else(None)
+        for candidate in listeners(node)
+        if candidate.advertised_port.or_else(None) == public
     ]
     return str(meant[0]) if len(meant) == 1 and meant[0] else ""

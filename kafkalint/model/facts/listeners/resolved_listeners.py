@@ -44,13 +44,13 @@ class Endpoint(NamedTuple):
 
 @subject("listener")
 def all_listeners(cluster: Cluster) -> Iterable[Listener]:
-    """Every listener of every node."""
+    """Return every listener of every node."""
     return (listener for node in cluster.nodes for listener in listeners(node))
 
 
 @fact
 def listeners(node: Node) -> tuple[Listener, ...]:
-    """The node's listeners; one called "?" stands for those that are unknown."""
+    """Return the node's listeners; one called "?" stands for those that are unknown."""
     if node.software != "kafka":
         return ()
     if node.explicit_listeners is not None:
@@ -58,7 +58,7 @@ def listeners(node: Node) -> tuple[Listener, ...]:
     bound = listeners_setting(node)
     if not bound.is_known:
         shown = tuple(_from_advertised(node))
-        return (not shown and _from_map(node, bound)) or (*shown, _nameless(node, bound))
+        return (not shown and _from_map(node, bound)) or (*shown, _unknown_listener(node, bound))
     points = endpoints(bound.data)
     if not points and (listed := _from_map(node, bound)):
         return listed
@@ -69,11 +69,11 @@ def listeners(node: Node) -> tuple[Listener, ...]:
     unresolved = hidden_part(bound.data)
     if unresolved:
         reason = f"{unresolved} in listeners has no value in these files"
-        by_name["?"] = _nameless(node, unknown(reason, *bound.origins))
+        by_name["?"] = _unknown_listener(node, unknown(reason, *bound.origins))
     return tuple(by_name.values())
 
 
-def _nameless(node: Node, bound: Value[str]) -> Listener:
+def _unknown_listener(node: Node, bound: Value[str]) -> Listener:
     not_known: Value[Any] = unknown(bound.reason, *bound.origins)
     return Listener(
         "?",
@@ -91,9 +91,9 @@ def _nameless(node: Node, bound: Value[str]) -> Listener:
 
 
 def _from_advertised(node: Node) -> Iterator[Listener]:
-    """The advertised listeners: Kafka starts only if `listeners` contains them all."""
+    """Yield the advertised listeners: Kafka starts only if `listeners` contains them all."""
     shown = node.settings.get("advertised.listeners")
-    shown = shown or _older_setting(node, ("advertised.host.name",), ("advertised.port",))
+    shown = shown or _legacy_listener(node, ("advertised.host.name",), ("advertised.port",))
     if shown is None or not shown.is_known:
         return
     points = endpoints(shown.data)
@@ -103,7 +103,7 @@ def _from_advertised(node: Node) -> Iterator[Listener]:
 
 
 def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
-    """The listeners of the written protocol map, if all for brokers and clients have one protocol.
+    """Infer listeners from the protocol map, if all non-controller entries share a protocol.
 
     Every listener has an entry there, so at least one of them exists.
     """
@@ -121,21 +121,23 @@ def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
 
 @fact
 def listeners_setting(node: Node) -> Value[str]:
-    """The text of `listeners`; PLAINTEXT://:9092 by default, in every version."""
+    """Return the text of `listeners`; PLAINTEXT://:9092 by default, in every version."""
     written = _text_value(node, "listeners")
     if written is not None:
         return written
     if node.partial:
         return unknown(f"listeners is not set here: {node.partial}", node.anchor)
-    older = _older_setting(node, ("host.name",), ("port",))
+    older = _legacy_listener(node, ("host.name",), ("port",))
     if older is not None:
         return older
     reason = f"Kafka defaults to listeners={_DEFAULT}"
     return Value(_DEFAULT, (node.anchor,), Provenance.KAFKA, reason)
 
 
-def _older_setting(node: Node, hosts: tuple[str, ...], ports: tuple[str, ...]) -> Value[str] | None:
-    """A listener from host.name and port, which Kafka supported up to 2.8."""
+def _legacy_listener(
+    node: Node, hosts: tuple[str, ...], ports: tuple[str, ...]
+) -> Value[str] | None:
+    """Return a listener from host.name and port, which Kafka supported up to 2.8."""
     if not any(_text_value(node, keys[0]) for keys in (hosts, ports)):
         return None
     if versions.at_least(node.version, "3.0").or_else(False):
@@ -147,7 +149,7 @@ def _older_setting(node: Node, hosts: tuple[str, ...], ports: tuple[str, ...]) -
 
 
 def _or_placeholder(part: Value[str] | None, default: str) -> str:
-    """The value, or a placeholder if it is unknown: the protocol is known all the same."""
+    """Return the value, or a placeholder if it is unknown: the protocol is known all the same."""
     if part is None:
         return default
     return part.data if part.is_known else UNKNOWN_HOST if not default else "${port}"
@@ -182,8 +184,8 @@ def _listener(node: Node, point: Endpoint, bound: Value[str], names: Sequence[st
 
 
 def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[str], Value[int]]:
-    """The advertised host and port; absent if the listener is not advertised."""
-    shown = _text_value(node, "advertised.listeners") or _older_setting(
+    """Return the advertised host and port; absent if the listener is not advertised."""
+    shown = _text_value(node, "advertised.listeners") or _legacy_listener(
         node, ("advertised.host.name", "host.name"), ("advertised.port", "port")
     )
     if shown is None:
@@ -213,7 +215,7 @@ def _is_controller_listener(node: Node, name: str) -> Value[bool]:
 
 
 def _is_advertised_to_clients(node: Node, name: str) -> bool:
-    """Whether it is advertised under a name that is not a controller's."""
+    """Return whether it is advertised under a name that is not a controller's."""
     written = node.settings.get("advertised.listeners")
     if written is None or not written.is_known or "CONTROLLER" in name:
         return False
@@ -222,7 +224,7 @@ def _is_advertised_to_clients(node: Node, name: str) -> bool:
 
 @fact
 def controller_listener_names(node: Node) -> Value[tuple[str, ...]]:
-    """controller.listener.names in upper case; empty in ZooKeeper mode."""
+    """Return controller.listener.names in upper case; empty in ZooKeeper mode."""
     names = effective(node, "controller.listener.names")
     if names.is_known:
         return names.map(lambda listed: tuple(str(item).upper() for item in listed))
@@ -233,7 +235,7 @@ def controller_listener_names(node: Node) -> Value[tuple[str, ...]]:
 
 
 def listeners_by_own_vote(node: Node) -> Value[tuple[str, ...]] | None:
-    """The listener on the port that controller.quorum.voters has for this node."""
+    """Return the listener on the port that controller.quorum.voters has for this node."""
     ports, bound = ports_of_own_vote(node), _text_value(node, "listeners")
     if not ports.data or bound is None or not bound.is_known:
         return None
@@ -242,7 +244,7 @@ def listeners_by_own_vote(node: Node) -> Value[tuple[str, ...]] | None:
 
 
 def ports_of_own_vote(node: Node) -> Value[set[str]]:
-    """The ports that controller.quorum.voters has for this node; absent where nothing says it."""
+    """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
     voters, own = node.settings.get("controller.quorum.voters"), effective(node, "node.id")
     if voters is None or not voters.is_known:
         return absent(node.anchor)
@@ -252,7 +254,7 @@ def ports_of_own_vote(node: Node) -> Value[set[str]]:
 
 
 def _is_inter_broker(node: Node, name: str, names: Sequence[str]) -> Value[bool]:
-    """Whether it is the inter-broker listener, as a broker's only listener always is."""
+    """Return whether it is the inter-broker listener, as a broker's only listener always is."""
     broker = is_broker(node)
     if broker.is_known and not broker.data:
         return known(False, *broker.origins)
@@ -274,7 +276,7 @@ def _is_client(
     inter_broker: Value[bool],
     names: Sequence[str],
 ) -> Value[bool]:
-    """Whether clients use it: it is neither a controller listener nor reserved for brokers.
+    """Return whether clients use it: it is neither a controller listener nor reserved for brokers.
 
     If no inter-broker listener is set, it is PLAINTEXT, which clients use as well.
     """
@@ -295,7 +297,7 @@ def _is_client(
 def _is_published_for_clients(
     node: Node, point: Endpoint, host: Value[str], inter_broker: Value[bool]
 ) -> Value[bool] | None:
-    """Whether Docker publishes it although brokers reach it by the container's name."""
+    """Return whether Docker publishes it although brokers reach it by the container's name."""
     container = node.container
     if container is None or not is_broker(node).or_else(False):
         return None
@@ -312,7 +314,7 @@ def _is_published_for_clients(
 
 @fact
 def inter_broker_listener(node: Node) -> Value[str]:
-    """The name of the inter-broker listener."""
+    """Return the name of the inter-broker listener."""
     name = effective(node, "inter.broker.listener.name")
     if name.is_known and name.data:
         return name.map(lambda text: str(text).upper())
@@ -323,7 +325,7 @@ def inter_broker_listener(node: Node) -> Value[str]:
 
 @lru_cache(maxsize=1024)
 def endpoints(text: str | None) -> tuple[Endpoint, ...]:
-    """The endpoints in the text of `listeners`, without entries that are not `NAME://host:port`."""
+    """Parse the text of `listeners`, skipping entries that are not `NAME://host:port`."""
     parsed = []
     for part in split_list(text or ""):
         match = _ENDPOINT.match(part.strip())
@@ -335,7 +337,7 @@ def endpoints(text: str | None) -> tuple[Endpoint, ...]:
 
 @lru_cache(maxsize=1024)
 def hidden_part(text: str) -> str | None:
-    """A placeholder that may stand for more listeners: `${MORE}` in `A://:9092,${MORE}`."""
+    """Return a placeholder that may stand for more listeners: `${MORE}` in `A://:9092,${MORE}`."""
     parts = (part.strip() for part in split_list(text))
     return next((placeholder(part) for part in parts if not _ENDPOINT.match(part)), None)
 

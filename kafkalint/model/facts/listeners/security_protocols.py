@@ -22,7 +22,7 @@ KEY = "listener.security.protocol.map"
 
 @fact
 def protocol_map(node: Node) -> Value[dict[str, str]]:
-    """listener.security.protocol.map as written; absent if it is not set.
+    """Return listener.security.protocol.map as written; absent if it is not set.
 
     An empty map is not absent: with it, Kafka has no protocol for any listener.
     """
@@ -44,7 +44,7 @@ def _parse(text: str) -> dict[str, str]:
 
 
 def protocol_of(node: Node, name: str, bound: Value[str], names: Sequence[str]) -> Value[str]:
-    """The protocol of the listener `name`, one of the `names` in the text `bound`.
+    """Return the protocol of the listener `name`, one of the `names` in the text `bound`.
 
     Its origin is the map if that decides the protocol, else `bound`.
     """
@@ -86,14 +86,17 @@ def _mapped(node: Node, name: str, bound: Value[str], mapping: Value[dict[str, s
 
 
 def _named_after_protocol(node: Node, name: str, bound: Value[str]) -> Value[str]:
-    """The listener's name as its protocol; explicit unless `bound` is Kafka's own default."""
+    """Return the listener's name as its protocol.
+
+    Explicit unless `bound` is Kafka's own default.
+    """
     if bound.is_default and bound.origins != (node.anchor,):
         return Value(name, bound.origins)
     return Value(name, bound.origins, bound.provenance, bound.reason)
 
 
 def _plaintext_by_default(node: Node, names: Sequence[str]) -> frozenset[str]:
-    """Controller listeners that Kafka maps to PLAINTEXT by default, since 3.1."""
+    """Return the controller listeners that Kafka maps to PLAINTEXT by default, since 3.1."""
     older = versions.at_least(node.version, "3.1").or_else(True) is False
     if older or not is_kraft(node).or_else(False):
         return frozenset()

@@ -1,4 +1,4 @@
-"""What a platform does for the clusters that it manages, and what is left to their owners."""
+"""Managed clusters: platform defaults, version support and firewall exposure."""
 
 from __future__ import annotations
 
@@ -11,28 +11,28 @@ from kafkalint.model.facts.nodes.roles import brokers
 
 @fact
 def sizes_itself(cluster: Cluster) -> bool:
-    """Whether the platform decides on the number of brokers."""
+    """Return whether the platform decides on the number of brokers."""
     return cluster.managed is not None and cluster.managed.brokers.is_absent
 
 
 @fact
 def spreads_itself(cluster: Cluster) -> bool:
-    """Whether the platform decides on the zones of the brokers."""
+    """Return whether the platform decides on the zones of the brokers."""
     return cluster.managed is not None and cluster.managed.zones.is_absent
 
 
 def of(cluster: Cluster) -> Managed:
-    """The platform's settings for the cluster; all absent if it is not managed."""
+    """Return the platform's settings for the cluster; all absent if it is not managed."""
     return cluster.managed if cluster.managed is not None else Managed("")
 
 
 def platform_of(cluster: Cluster) -> platforms.Platform:
-    """What is known of the platform that manages the cluster; nothing if none does."""
+    """Return the description of the managing platform, which is empty if self-managed."""
     return platforms.described(of(cluster).service)
 
 
 def is_in_support(cluster: Cluster, version: Value[str]) -> Value[bool] | None:
-    """Whether the platform still supports `version`; None if the cluster is not managed."""
+    """Return whether the platform still supports `version`; None if the cluster is not managed."""
     platform = platform_of(cluster)
     if cluster.managed is None:
         return None
@@ -56,7 +56,7 @@ def supported(platform: platforms.Platform) -> tuple[str, ...]:
 
 @fact
 def uses_platform_partition_count(topic: Topic) -> bool:
-    """Whether the default number of partitions is the platform's."""
+    """Return whether the default number of partitions is the platform's."""
     if topic.kind != "default" or topic.cluster.managed is None:
         return False
     return all(
@@ -67,7 +67,7 @@ def uses_platform_partition_count(topic: Topic) -> bool:
 
 @fact
 def uses_platform_leader_election(topic: Topic) -> bool:
-    """Whether the platform's default decides on unclean leader election."""
+    """Return whether the platform's default decides on unclean leader election."""
     key = "unclean.leader.election.enable"
     if topic.cluster.managed is None or key in topic.settings:
         return False
@@ -78,6 +78,6 @@ def uses_platform_leader_election(topic: Topic) -> bool:
 
 @fact
 def is_public(cluster: Cluster) -> Value[bool]:
-    """Whether its brokers are reachable from the internet."""
+    """Return whether the cluster's brokers are reachable from the internet."""
     value = of(cluster).public
     return known(False, cluster.anchor) if value.is_absent else value

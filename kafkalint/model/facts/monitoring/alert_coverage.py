@@ -17,12 +17,12 @@ from kafkalint.model.facts.nodes.roles import broker_count, brokers, is_kraft
 
 @fact
 def has_alerts(cluster: Cluster) -> Value[bool]:
-    """Whether there are alerts for this cluster; they may be in files that are not here.
+    """Return whether there are alerts for this cluster; they may be in files that are not here.
 
     Without metrics there can be none, which is a finding of its own.
     """
     if cluster.alerts:
-        return known(True, *_places(cluster))
+        return known(True, *_alert_origins(cluster))
     if cluster.running is not None or has_metrics_pipeline(cluster).or_else(True) is False:
         return known(False, cluster.anchor)
     return unknown(cluster.unknown_alerts_reason, cluster.anchor)
@@ -30,20 +30,20 @@ def has_alerts(cluster: Cluster) -> Value[bool]:
 
 @fact
 def signals(alert: Alert) -> Value[tuple[str, ...]]:
-    """The signals that it watches."""
+    """Return the signals that it watches."""
     labels = {name: value.or_else("") or "" for name, value in alert.dimensions.items()}
     return alert.metric.map(lambda name: kafka_signals.watched(name, labels, alert.functions))
 
 
 @fact
 def is_enabled(alert: Alert) -> Value[bool]:
-    """Whether it can send notifications; CloudWatch: actions_enabled."""
+    """Return whether the alert can send notifications; CloudWatch: actions_enabled."""
     return known(True, alert.anchor) if alert.enabled.is_absent else alert.enabled
 
 
 @fact
 def notifies(alert: Alert) -> Value[bool]:
-    """Whether it has an action or is part of an alarm that has one.
+    """Return whether the alert has an action or is part of an alarm that has one.
 
     Other systems than CloudWatch route alerts, mostly in files that are not here.
     """
@@ -56,31 +56,34 @@ def notifies(alert: Alert) -> Value[bool]:
 
 @fact
 def watched_signals(cluster: Cluster) -> dict[str, Value[bool]]:
-    """Whether an enabled alert watches each signal; unknown if one may, or if others exist."""
+    """Return whether an enabled alert watches each signal.
+
+    The result is unknown if one may, or if others exist.
+    """
     return {signal: _watches(cluster, signal) for signal in kafka_signals.load()}
 
 
 @fact
 def watches_consumer_lag(cluster: Cluster) -> Value[bool]:
-    """Whether an enabled alert watches consumer lag."""
+    """Return whether an enabled alert watches consumer lag."""
     return watched_signals(cluster)["consumer lag"]
 
 
 @fact
 def watches_offline_partitions(cluster: Cluster) -> Value[bool]:
-    """Whether an enabled alert watches offline partitions."""
+    """Return whether an enabled alert watches offline partitions."""
     return watched_signals(cluster)["offline partitions"]
 
 
 @fact
 def watches_under_replicated(cluster: Cluster) -> Value[bool]:
-    """Whether an enabled alert watches under-replicated partitions."""
+    """Return whether an enabled alert watches under-replicated partitions."""
     return watched_signals(cluster)["under-replicated partitions"]
 
 
 @fact
 def watches_under_min_isr(cluster: Cluster) -> Value[bool]:
-    """Whether an enabled alert watches partitions below min.insync.replicas."""
+    """Return whether an enabled alert watches partitions below min.insync.replicas."""
     return watched_signals(cluster)["partitions below min.insync.replicas"]
 
 
@@ -97,11 +100,11 @@ def _watches(cluster: Cluster, signal: str) -> Value[bool]:
     if cluster.unknown_alerts_reason:
         own.append(unknown(cluster.unknown_alerts_reason, cluster.anchor))
     watched = any_of(own)
-    return watched if watched.or_else(True) else known(False, *_places(cluster))
+    return watched if watched.or_else(True) else known(False, *_alert_origins(cluster))
 
 
-def _places(cluster: Cluster) -> tuple[Origin, ...]:
-    """Where an alert is missing: beside an alerting rule on Kafka, or at the cluster."""
+def _alert_origins(cluster: Cluster) -> tuple[Origin, ...]:
+    """Return the locations for a missing alert: a Kafka alerting rule, or else the cluster."""
     for alert in cluster.alerts:
         if alert.system != "cloudwatch" and kafka_signals.is_of_kafka(alert.metric.or_else("")):
             return (alert.anchor,)
@@ -110,24 +113,24 @@ def _places(cluster: Cluster) -> tuple[Origin, ...]:
 
 @fact
 def may_have_replicas(cluster: Cluster) -> bool:
-    """Whether partitions can have replicas to lose: not with a single broker."""
+    """Return whether partitions can have replicas to lose: not with a single broker."""
     count: int = broker_count(cluster).or_else(2)
     return count != 1
 
 
 @fact
 def unwatched_signals(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Recommended signals without an alert, apart from those with rules of their own."""
+    """Return the recommended signals without an alert, apart from those with rules of their own."""
     coverage = {signal: watched_signals(cluster)[signal] for signal in recommended(cluster)}
     missing = tuple(signal for signal, value in coverage.items() if not value.or_else(True))
     if not missing:
         all_of(coverage.values()).need()
-    return known(missing, *(_places(cluster) if missing else [cluster.anchor]))
+    return known(missing, *(_alert_origins(cluster) if missing else [cluster.anchor]))
 
 
 @fact
 def lacks_vital_alerts(cluster: Cluster) -> Value[bool]:
-    """Whether one of them is critical, or a platform recommends it."""
+    """Return whether an unwatched signal is critical or recommended by the platform."""
     return unwatched_signals(cluster).map(
         lambda names: cluster.managed is not None or any(map(_is_critical, names))
     )
@@ -139,7 +142,7 @@ def _is_critical(signal: str) -> bool:
 
 @fact
 def missing_alarms(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """The metric expressions that a managed platform recommends for the unwatched signals."""
+    """Return the platform's recommended metric expressions for the unwatched signals."""
     alarms = platform_of(cluster).alarms
     return unwatched_signals(cluster).map(
         lambda names: tuple(alarms[name] for name in names if name in alarms)
@@ -147,7 +150,7 @@ def missing_alarms(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 
 def recommended(cluster: Cluster) -> tuple[str, ...]:
-    """The signals that should have an alert, beside those that have rules of their own."""
+    """Return the signals that should have an alert, beside those that have rules of their own."""
     if cluster.managed is not None:
         return tuple(platform_of(cluster).alarms)
     uses_kraft = {is_kraft(node).or_else(None) for node in brokers(cluster)}
@@ -155,7 +158,7 @@ def recommended(cluster: Cluster) -> tuple[str, ...]:
         "replicas": may_have_replicas(cluster),
         "KRaft": uses_kraft == {True},
         "ZooKeeper": uses_kraft == {False},
-        "TLS": any_of([uses_tls(each) for each in all_listeners(cluster)]).or_else(False),
+        "TLS": any_of([uses_tls(listener) for listener in all_listeners(cluster)]).or_else(False),
     }
     names = (
         signal.name
@@ -167,11 +170,11 @@ def recommended(cluster: Cluster) -> tuple[str, ...]:
 
 
 _AGENT = "jmx_prometheus"
-"""In the names of the JMX exporter's jars; what else reads JMX names its metrics otherwise."""
+"""Part of the JMX exporter's jar name; other JMX agents use different metric names."""
 
 
 def proposed_expression(cluster: Cluster, signal: str) -> str:
-    """The expression of an alert on a signal; "" if no known exporter reports it."""
+    """Return the expression of an alert on a signal; "" if no known exporter reports it."""
     reported = exporters(cluster)
     proposals = (
         kafka_signals.load()[signal].expression(exporter, selector)
@@ -182,7 +185,7 @@ def proposed_expression(cluster: Cluster, signal: str) -> str:
 
 @fact
 def proposed_query(alert: Alert) -> str:
-    """A PromQL expression that detects its signal; "" if none is known."""
+    """Return a PromQL expression that detects its signal; "" if none is known."""
     names = signals(alert).or_else(())
     if alert.system == "cloudwatch" or not names:
         return ""
@@ -191,16 +194,16 @@ def proposed_query(alert: Alert) -> str:
 
 @fact
 def proposed_duration(alert: Alert) -> str:
-    """The `for` duration that suits its signal; "" if the signal is unknown."""
+    """Return the `for` duration that suits its signal; "" if the signal is unknown."""
     names = signals(alert).or_else(())
     return kafka_signals.load()[names[0]].duration if names else ""
 
 
 @once
 def exporters(cluster: Cluster) -> dict[str, str]:
-    """The exporters that the cluster has, each with a metric as its alerts select it, "" for none.
+    """Map the cluster's exporters to a sample metric selector from its alerts, or to "".
 
-    That of the brokers is first, which reports most; a metric with its labels tells how it names.
+    The JMX exporter, which reports most, comes first. The sample shows the naming scheme.
     """
     known: dict[str, str] = {}
     for exporter, selector in _exporters(cluster):

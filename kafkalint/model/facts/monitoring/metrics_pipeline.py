@@ -21,14 +21,14 @@ from kafkalint.syntax.placeholders import placeholder
 _AGENT = regex(
     r"-javaagent:\S*(?:jmx|prometheus|jolokia|otel|opentelemetry|newrelic|dd-java|datadog)", re.I
 )
-_OF_MACHINES = "node_exporter"
+_NODE_EXPORTER = "node_exporter"
 _DEBUG_PORT = regex(r"jdwp\S*\baddress=(?:\*|0\.0\.0\.0|\[?::\]?):(\d{1,5})")
 _JMX_PORT = regex(r"-Dcom\.sun\.management\.jmxremote\.port=(\d{1,9})")
 
 
 @fact
 def exposes_metrics(node: Node) -> Value[bool]:
-    """Whether an agent, a remote JMX port or a metrics reporter exposes its metrics."""
+    """Return whether an agent, a remote JMX port or a metrics reporter exposes its metrics."""
     container = node.container
     for option in node.jvm_options:
         if _AGENT.search(option.get() or "") or _JMX_PORT.search(option.data):
@@ -48,7 +48,7 @@ def exposes_metrics(node: Node) -> Value[bool]:
 
 
 def exporter_of(service: RelatedService) -> str:
-    """Which exporter a service is, as `schemas/data/alerts.yaml` calls it; "" for others."""
+    """Return the service's exporter name in `schemas/data/alerts.yaml`, or "" if it is none."""
     image = service.container.image if service.container else None
     name = image.reference.or_else("") if image else ""
     return signals.exporter_called(f"{service.name} {name}") if service.role == "exporter" else ""
@@ -56,22 +56,22 @@ def exporter_of(service: RelatedService) -> str:
 
 @fact
 def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
-    """Whether an exporter, the brokers or a platform expose the metrics."""
+    """Return whether an exporter, the brokers or a platform expose the metrics."""
     if cluster.managed is not None:
         return known(True, cluster.anchor)
-    exporters = [each for each in cluster.related_services if each.role == "exporter"]
+    exporters = [service for service in cluster.related_services if service.role == "exporter"]
     if exporters:
-        return known(True, *(each.anchor for each in exporters))
+        return known(True, *(exporter.anchor for exporter in exporters))
     for target in cluster.scrape_targets:
         exporter = signals.exporter_called(target.name)
-        if exporter not in ("", _OF_MACHINES) and cluster.member(target.host) is None:
+        if exporter not in ("", _NODE_EXPORTER) and cluster.member(target.host) is None:
             return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
     return any_of([exposes_metrics(node) for node in brokers(cluster)])
 
 
 @fact
 def exporter_bootstrap(cluster: Cluster) -> Value[str]:
-    """An advertised inter-broker address, which an exporter next to the brokers can reach."""
+    """Return an advertised inter-broker address that an exporter can connect to."""
     for listener in (listener for node in brokers(cluster) for listener in listeners(node)):
         host, port = listener.advertised_host.or_else(""), listener.advertised_port.or_else(0)
         if listener.is_inter_broker.or_else(False) and host and port and not is_loopback(host):
@@ -81,7 +81,7 @@ def exporter_bootstrap(cluster: Cluster) -> Value[str]:
 
 @fact
 def open_jmx_port(node: Node) -> Value[int]:
-    """The remote JMX port without authentication; 0 if there is none."""
+    """Return the remote JMX port without authentication; 0 if there is none."""
     options = [option for option in node.jvm_options if "jmxremote" in (option.get() or "")]
     if any(placeholder(option.data) for option in options):
         return unknown("the JMX port has no value in these files", *all_origins(options))
@@ -94,7 +94,7 @@ def open_jmx_port(node: Node) -> Value[int]:
 
 @fact
 def debug_port(node: Node) -> Value[int]:
-    """The port on which Java waits for debuggers from other hosts; 0 if there is none."""
+    """Return the port on which Java waits for debuggers from other hosts; 0 if there is none."""
     for option in node.jvm_options:
         if match := _DEBUG_PORT.search(option.or_else("") or ""):
             return known(int(match[1]), *option.origins)
@@ -103,13 +103,13 @@ def debug_port(node: Node) -> Value[int]:
 
 @fact
 def publishes_debug_port(node: Node) -> Value[bool]:
-    """Whether the port for debuggers is published beyond this machine."""
+    """Return whether the port for debuggers is published beyond this machine."""
     return _publishes(node, debug_port(node))
 
 
 @fact
 def publishes_open_jmx(node: Node) -> Value[bool]:
-    """Whether its open JMX port is published beyond this machine."""
+    """Return whether the node's open JMX port is published beyond this machine."""
     return _publishes(node, open_jmx_port(node))
 
 
@@ -125,16 +125,20 @@ def _publishes(node: Node, port: Value[int]) -> Value[bool]:
 
 AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")
 _PROMETHEUS = 9090
-_OTHERS = regex(
+_UNRELATED_HOST = regex(
     r"prometheus|alertmanager|grafana|cadvisor|node.exporter|postgres|mysql|redis|mongo"
 )
-"""In the host names of what reports no metrics of Kafka."""
+"""Matches the host names of services that report no Kafka metrics."""
 
 
 @subject("scrape-target")
 def scraped_brokers(cluster: Cluster) -> Iterable[ScrapeTarget]:
-    """Every address of a Kafka node, and every monitor of Strimzi's pods."""
-    return [each for each in cluster.scrape_targets if scraped_node(each) or _selects_strimzi(each)]
+    """Return every address of a Kafka node, and every monitor of Strimzi's pods."""
+    return [
+        target
+        for target in cluster.scrape_targets
+        if scraped_node(target) or _selects_strimzi(target)
+    ]
 
 
 def _selects_strimzi(target: ScrapeTarget) -> bool:
@@ -157,23 +161,23 @@ def scraped_node(target: ScrapeTarget) -> Node | None:
 
 @fact
 def unscraped_exporters(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Exporters and brokers with metrics for Prometheus, which collects them from others only."""
-    services = [each.name for each in cluster.related_services if each.role == "exporter"]
-    exporters = [*services, *(each.name for each in brokers(cluster) if _has_agent(each))]
+    """Return the exporters and brokers that expose metrics but are not scraped by Prometheus."""
+    services = [service.name for service in cluster.related_services if service.role == "exporter"]
+    exporters = [*services, *(node.name for node in brokers(cluster) if _has_agent(node))]
     if not exporters:
         return known((), cluster.anchor)
-    return _reached(cluster).map(
-        lambda names: tuple(each for each in exporters if each not in names)
+    return _scraped_members(cluster).map(
+        lambda names: tuple(name for name in exporters if name not in names)
     )
 
 
 @fact
 def unscraped_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Dedicated controllers without metrics, if the brokers have them."""
+    """Return the dedicated controllers without metrics, if the brokers have them."""
     watched = any_of([exposes_metrics(node) for node in brokers(cluster)])
     if not watched.or_else(False):
         return known((), cluster.anchor)
-    reached = _reached(cluster).or_else(None)
+    reached = _scraped_members(cluster).or_else(None)
     are_brokers_reached = reached and any(node.name in reached for node in brokers(cluster))
     missing = []
     for node in controllers(cluster):
@@ -189,8 +193,8 @@ def _has_agent(node: Node) -> bool:
 
 
 @once
-def _reached(cluster: Cluster) -> Value[frozenset[str]]:
-    """The nodes and services from which Prometheus collects metrics.
+def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
+    """Return the nodes and services from which Prometheus collects metrics.
 
     Unknown without a job for any of them: their Prometheus may be described elsewhere.
     """
@@ -205,11 +209,11 @@ def _reached(cluster: Cluster) -> Value[frozenset[str]]:
             return unknown(f"{target.name} may be one of them", target.anchor)
     if not names:
         return unknown("these files do not configure its Prometheus", cluster.anchor)
-    return known(frozenset(names), *(each.anchor for each in cluster.scrape_targets))
+    return known(frozenset(names), *(target.anchor for target in cluster.scrape_targets))
 
 
 def _may_be_member(target: ScrapeTarget) -> bool:
-    """Whether it may reach a port that a container of the cluster publishes."""
+    """Return whether it may reach a port that a container of the cluster publishes."""
     if is_loopback(target.host):
         return target.port != _PROMETHEUS
     return target.host[:1].isdigit() or "docker" in target.host or is_about_kafka(target.host)
@@ -217,15 +221,15 @@ def _may_be_member(target: ScrapeTarget) -> bool:
 
 @once
 def scraped_exporters(cluster: Cluster) -> Value[frozenset[str]]:
-    """The exporters from which Prometheus gets metrics of Kafka, if all its targets are known."""
+    """Return the Kafka exporters that Prometheus scrapes, if all its targets are known."""
     scraped = set()
     for target in cluster.scrape_targets:
         member = None if target.is_shared else cluster.member(target.host)
         exporter = "jmx" if isinstance(member, Node) else exporter_of(member) if member else ""
         if exporter:
             scraped.add(exporter)
-        elif not (_OTHERS.search(target.host) or target.port == _PROMETHEUS):
+        elif not (_UNRELATED_HOST.search(target.host) or target.port == _PROMETHEUS):
             return unknown(f"{target.name} may report it", target.anchor)
     if not scraped:
         return unknown("these files do not configure its Prometheus", cluster.anchor)
-    return known(frozenset(scraped), *(each.anchor for each in cluster.scrape_targets))
+    return known(frozenset(scraped), *(target.anchor for target in cluster.scrape_targets))

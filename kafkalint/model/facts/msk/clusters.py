@@ -1,4 +1,4 @@
-"""Clusters of Amazon MSK: defaults, limits, access. What MSK supports is in `kafka.platforms`."""
+"""Defaults, limits and access control of Amazon MSK clusters."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ _RISKY = ("unclean.leader.election.enable", _EVERYONE)
 
 @fact
 def has_clients_without_iam(cluster: Cluster) -> Value[bool]:
-    """Whether clients can connect without IAM; Kafka's ACLs apply only to them."""
-    return _uses(cluster, "scram", "mtls", "unauthenticated", otherwise=True)
+    """Return whether clients can connect without IAM; Kafka's ACLs apply only to them."""
+    return _uses_authentication(cluster, "scram", "mtls", "unauthenticated", otherwise=True)
 
 
-def _uses(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
-    """Whether clients log in by one of these kinds; `otherwise` where no file speaks of them."""
+def _uses_authentication(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
+    """Return whether one of these authentication kinds is enabled; `otherwise` if none is set."""
     written = of(cluster).authentication
     own = [written[kind] for kind in kinds if kind in written]
     return any_of(own) if own else known(otherwise, cluster.anchor)
@@ -30,31 +30,34 @@ def _uses(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
 
 @fact
 def authenticates_only_by_iam(cluster: Cluster) -> Value[bool]:
-    """Whether all clients use IAM, so that Kafka's ACLs do not apply."""
+    """Return whether all clients use IAM, so that Kafka's ACLs do not apply."""
     others = has_clients_without_iam(cluster)
     return known(False, cluster.anchor) if cluster.managed is None else negate(others)
 
 
 @fact
 def has_authentication(cluster: Cluster) -> Value[bool]:
-    """Whether any kind of authentication is enabled."""
-    return _uses(cluster, "iam", "scram", "mtls", otherwise=False)
+    """Return whether any kind of authentication is enabled."""
+    return _uses_authentication(cluster, "iam", "scram", "mtls", otherwise=False)
 
 
 @fact
 def risky_msk_defaults(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Unsafe defaults of MSK that no configuration overrides."""
+    """Return the unsafe defaults of MSK that no configuration overrides."""
     defaults: dict[str, Value[Any]] = {}
     for node in brokers(cluster)[:1]:
         for key in _RISKY:
             value = node.settings.get(key)
             if value is None and node.partial:
                 raise Undecided(f"{key} is not set here: {node.partial}", node.anchor)
-            is_set = value is not None and value.reason.startswith(f"{key}: ")  # to what it may be
+            is_set = value is not None and value.reason.startswith(f"{key}: ")  # unknown value
             if value is None or is_set or not (value.is_unknown or value.is_default):
                 continue
-            # ACLs tell only clients apart that log in with SCRAM or certificates
-            matters = key != _EVERYONE or _uses(cluster, "scram", "mtls", otherwise=True).need()
+            # ACLs distinguish only clients that authenticate with SCRAM or certificates.
+            matters = (
+                key != _EVERYONE
+                or _uses_authentication(cluster, "scram", "mtls", otherwise=True).need()
+            )
             if matters and value.need() == "true":
                 defaults[f"{key}=true"] = value
     return known(tuple(defaults), *(all_origins(defaults.values()) or [cluster.anchor]))
@@ -62,21 +65,21 @@ def risky_msk_defaults(cluster: Cluster) -> Value[tuple[str, ...]]:
 
 @fact
 def is_burstable(cluster: Cluster) -> Value[bool]:
-    """Whether its brokers run on burstable instances."""
+    """Return whether the cluster's brokers run on burstable instances."""
     sizes = platform_of(cluster).brokers
     return of(cluster).tier.map(lambda name: bool(sizes.get(name, {}).get("burstable")))
 
 
 @fact
 def recommended_partitions(cluster: Cluster) -> int:
-    """The maximum number of replicas that AWS recommends for its brokers; 0 if unknown."""
+    """Return the maximum number of replicas that AWS recommends for its brokers; 0 if unknown."""
     size = platform_of(cluster).brokers.get(of(cluster).tier.or_else(""), {})
     return int(size.get("partitions", 0))
 
 
 @fact
 def replicas_per_broker(cluster: Cluster) -> Value[int]:
-    """Replicas of the declared topics on each broker, if they are distributed evenly."""
+    """Return the replicas of the declared topics on each broker, if they are distributed evenly."""
     counted = [
         derive(lambda partitions, replicas: partitions * replicas, part, replication_factor(topic))
         for topic in cluster.declared_topics
@@ -89,7 +92,7 @@ def replicas_per_broker(cluster: Cluster) -> Value[int]:
 
 @fact
 def fits_recommended_partitions(cluster: Cluster) -> Value[bool]:
-    """Whether the declared topics stay within the number of replicas that AWS recommends."""
+    """Return whether the declared topics stay within the number of replicas that AWS recommends."""
     limit = recommended_partitions(cluster)
     if not limit or not cluster.declared_topics:
         return known(True, cluster.anchor)
@@ -98,7 +101,7 @@ def fits_recommended_partitions(cluster: Cluster) -> Value[bool]:
 
 @fact
 def sufficient_instance_type(cluster: Cluster) -> Value[str]:
-    """The smallest M5 or larger size of the same family that has room for its replicas."""
+    """Return the smallest M5 or larger size of the same family that has room for its replicas."""
     sizes = platform_of(cluster).brokers
 
     def smallest(replicas: int, current: str) -> str:
@@ -119,16 +122,16 @@ def is_rejected_by_msk(setting: Setting) -> bool:
 
 @fact
 def monitors_disk_usage(cluster: Cluster) -> bool:
-    """Whether an alarm watches disk usage, or tiered storage keeps it low."""
+    """Return whether an alarm watches disk usage, or tiered storage keeps it low."""
     metrics = [alert.metric.or_else("") for alert in cluster.alerts]
     return of(cluster).tiered_storage.or_else(False) or "KafkaDataLogsDiskUsed" in metrics
 
 
 @fact
 def violates_public_access_rules(cluster: Cluster) -> Value[bool]:
-    """Whether it lacks logins, TLS or ACLs, which MSK requires for public access."""
-    checks = [_uses(cluster, "unauthenticated", otherwise=False)]
-    has_acls = _uses(cluster, "scram", "mtls", otherwise=False).or_else(False)
+    """Return whether the cluster lacks the authentication, TLS or ACLs needed for public access."""
+    checks = [_uses_authentication(cluster, "unauthenticated", otherwise=False)]
+    has_acls = _uses_authentication(cluster, "scram", "mtls", otherwise=False).or_else(False)
     for node in brokers(cluster)[:1] if has_acls else ():
         if _EVERYONE in node.settings:
             checks.append(node.settings[_EVERYONE].map(lambda text: text.strip().lower() == "true"))

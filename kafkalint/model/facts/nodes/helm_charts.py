@@ -15,6 +15,6 @@ def chart_of(cluster: Cluster) -> Chart | None:
 
 @fact
 def chart_name(cluster: Cluster) -> str:
-    """The name of its Helm chart, such as "bitnami-kafka" or "cp-helm-charts", if it has one."""
+    """Return the name of the cluster's Helm chart, such as "bitnami-kafka", or "" if none."""
     chart = chart_of(cluster)
     return chart.name if chart else ""

@@ -1,11 +1,11 @@
-"""What texts for people call the platforms."""
+"""Platform display names, and the Helm chart that installs a cluster."""
 
 from __future__ import annotations
 
 from kafkalint.knowledge.orchestrators import ORCHESTRATORS
 
 PLATFORMS = {
-    **{name: each.title for name, each in ORCHESTRATORS.items()},
+    **{name: orchestrator.title for name, orchestrator in ORCHESTRATORS.items()},
     "vm": "self-managed",
     "strimzi": "Strimzi",
     "helm": "Helm",

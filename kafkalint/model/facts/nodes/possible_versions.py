@@ -15,7 +15,7 @@ _LAST_WITH_ZOOKEEPER = (3, 9)
 
 @fact
 def possible_versions(node: Node) -> tuple[str, ...]:
-    """Possible minor versions, oldest first; only one if it is known.
+    """Return the possible minor versions, oldest first; only one if it is known.
 
     Otherwise all supported ones with the node's mode: ZooKeeper mode ends with 3.9. None is older
     than the protocol that the brokers speak.
@@ -29,18 +29,22 @@ def possible_versions(node: Node) -> tuple[str, ...]:
     if is_kraft(node).or_else(True):
         return supported
     return (
-        tuple(each for each in supported if (versions.parts(each) or ()) <= _LAST_WITH_ZOOKEEPER)
+        tuple(
+            version
+            for version in supported
+            if (versions.parts(version) or ()) <= _LAST_WITH_ZOOKEEPER
+        )
         or supported
     )
 
 
 def agreed(node: Node, check: Callable[[str], str]) -> Value[str]:
-    """The result of `check` for the node's version; `agree` decides if that is unknown."""
+    """Return the result of `check` for the node's version; `agree` decides if that is unknown."""
     return agree([check(version) for version in possible_versions(node)], node)
 
 
 def agree(texts: Sequence[str], node: Node) -> Value[str]:
-    """The text for the newest possible version; unknown if only some versions have a text.
+    """Return the text for the newest possible version; unknown if only some versions have a text.
 
     `texts` has one entry for each possible version, oldest first.
     """

@@ -13,13 +13,13 @@ from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.settings.effective_settings import effective, is_set
 from kafkalint.syntax.placeholders import partition, split_list
 
-_MEETING_PLACES = ("zookeeper.connect", "advertised.listeners")
-"""Where brokers meet: if both are on localhost, none on another machine takes part."""
+_DISCOVERY_KEYS = ("zookeeper.connect", "advertised.listeners")
+"""If both settings use localhost, no broker on another host can join."""
 
 
 @fact
 def roles(node: Node) -> Value[tuple[str, ...]]:
-    """ "broker", "controller" or "zookeeper"; a Kafka node without process.roles is a broker."""
+    """Return the roles "broker", "controller" or "zookeeper"; Kafka's default is "broker"."""
     if node.software == "zookeeper":
         return known(("zookeeper",), node.anchor)
     value = effective(node, "process.roles")
@@ -31,7 +31,9 @@ def roles(node: Node) -> Value[tuple[str, ...]]:
 
 
 def _implied_roles(node: Node) -> Value[tuple[str, ...]] | None:
-    """The roles that follow from other settings if process.roles is unknown; None if none do.
+    """Return the roles that follow from other settings if process.roles is unknown.
+
+    The result is None if none do.
 
     A node with zookeeper.connect is a broker. Exactly the voters are controllers, or Kafka refuses
     to start (KafkaConfig.validateValues).
@@ -40,14 +42,14 @@ def _implied_roles(node: Node) -> Value[tuple[str, ...]] | None:
         return known(("broker",), *_mode_setting(node).origins)
     votes = _is_voter(node)
     if votes.or_else(False):
-        return votes.map(lambda _: ("broker", "controller")) if _serves(node) else None
+        return votes.map(lambda _: ("broker", "controller")) if _must_be_broker(node) else None
     if votes.is_known or node.settings.get("broker.id"):
         return known(("broker",), *(votes.origins if votes.is_known else [node.anchor]))
     return None
 
 
 def _is_voter(node: Node) -> Value[bool]:
-    """Whether its ID is among the static voters; unknown if either is."""
+    """Return whether the node's ID is among the static voters; unknown if either is."""
     voters, own = node.settings.get(QUORUM_KEYS[0]), effective(node, "node.id")
     written = is_set(node, "node.id") or is_set(node, "broker.id")
     if voters is None or not written or not own.is_known:
@@ -58,28 +60,28 @@ def _is_voter(node: Node) -> Value[bool]:
     return known(str(own.data) in listed, *all_origins((own, voters)))
 
 
-def _serves(node: Node) -> bool:
-    """Whether it must be a broker: it advertises a client listener or is the only node."""
+def _must_be_broker(node: Node) -> bool:
+    """Return whether it must be a broker: it advertises a client listener or is the only node."""
     text = node.settings.get("advertised.listeners", absent()).or_else("") or ""
     names = [part.partition("://")[0].strip().upper() for part in text.split(",")]
     return any(name and "CONTROLLER" not in name for name in names) or _is_alone(node)
 
 
 def _is_alone(node: Node) -> bool:
-    """Whether it is the only Kafka node of the cluster."""
+    """Return whether the node is the only Kafka node of the cluster."""
     kafka = [other for other in node.cluster.nodes if other.software == "kafka"]
     is_whole = not node.cluster.unknown_nodes_reason and not is_set(node, "process.roles")
     return kafka == [node] and is_whole
 
 
 def _mode_setting(node: Node) -> Value[object]:
-    """zookeeper.connect, or the place of the node without it."""
+    """Return zookeeper.connect, or the location of the node without it."""
     return node.settings.get("zookeeper.connect", absent(node.anchor))
 
 
 @fact
 def is_broker(node: Node) -> Value[bool]:
-    """Whether it stores partitions and serves clients."""
+    """Return whether the node stores partitions and serves clients."""
     own = roles(node)
     if own.is_unknown and (not node.is_up.is_absent or _is_alone(node)):
         return known(True, node.anchor)
@@ -88,7 +90,7 @@ def is_broker(node: Node) -> Value[bool]:
 
 @fact
 def is_controller(node: Node) -> Value[bool]:
-    """Whether it is a KRaft controller."""
+    """Return whether the node is a KRaft controller."""
     own = roles(node)
     if own.is_unknown and not is_set(node, "process.roles") and (votes := _is_voter(node)).is_known:
         return votes
@@ -97,13 +99,13 @@ def is_controller(node: Node) -> Value[bool]:
 
 @fact
 def is_combined(node: Node) -> Value[bool]:
-    """Whether it is broker and controller in one process."""
+    """Return whether the node is broker and controller in one process."""
     return roles(node).map(lambda names: "controller" in names and "broker" in names)
 
 
 @fact
 def is_kraft(node: Node) -> Value[bool]:
-    """Whether it uses KRaft instead of ZooKeeper; false on a managed platform."""
+    """Return whether the node uses KRaft instead of ZooKeeper; false on a managed platform."""
     if node.software == "zookeeper" or node.cluster.managed is not None:
         return known(False, node.anchor)
     value, connect = effective(node, "process.roles"), _mode_setting(node)
@@ -119,20 +121,20 @@ def is_kraft(node: Node) -> Value[bool]:
 
 
 def is_preview(node: Node) -> bool:
-    """Whether its version is older than 3.1, in which KRaft was a preview with other checks."""
+    """Return whether the node is older than 3.1, when KRaft was a preview with other checks."""
     return versions.at_least(node.version, "3.1").or_else(True) is False
 
 
 @subject("cluster")
 def the_cluster(cluster: Cluster) -> Iterable[Cluster]:
-    """The cluster itself."""
+    """Return the cluster itself."""
     return (cluster,)
 
 
 @subject("broker")
 @fact
 def brokers(cluster: Cluster) -> tuple[Node, ...]:
-    """Nodes that are brokers, or may be because their roles are unknown."""
+    """Return the nodes that are brokers, or may be because their roles are unknown."""
     kafka = [node for node in cluster.nodes if node.software == "kafka"]
     return tuple(node for node in kafka if is_broker(node).or_else(True))
 
@@ -140,39 +142,39 @@ def brokers(cluster: Cluster) -> tuple[Node, ...]:
 @subject("controller")
 @fact
 def controllers(cluster: Cluster) -> tuple[Node, ...]:
-    """Nodes that are known to be KRaft controllers, combined ones included."""
+    """Return the nodes that are known to be KRaft controllers, combined ones included."""
     return tuple(node for node in cluster.nodes if is_controller(node).or_else(False))
 
 
 @subject("zookeeper")
 @fact
 def zookeepers(cluster: Cluster) -> tuple[Node, ...]:
-    """The ZooKeeper servers that are described here."""
+    """Return the ZooKeeper servers that are described here."""
     return tuple(node for node in cluster.nodes if node.software == "zookeeper")
 
 
 def may_run_together(one: Node, other: Node) -> bool:
-    """Whether no Compose profiles keep the two nodes from running together."""
+    """Return whether no Compose profiles keep the two nodes from running together."""
     mine, theirs = (
-        {*each.container.profiles} if each.container else set() for each in (one, other)
+        {*node.container.profiles} if node.container else set() for node in (one, other)
     )
     return not mine or not theirs or bool(mine & theirs)
 
 
 @fact
 def copies(node: Node) -> Value[int]:
-    """Number of processes that run from this description."""
+    """Return the number of processes that run from this description."""
     return known(1, node.anchor) if node.replicas.is_absent else node.replicas
 
 
 def process_count(nodes: Sequence[Node]) -> Value[int]:
-    """Number of processes that run from the descriptions of some nodes."""
+    """Return the number of processes that run from the descriptions of some nodes."""
     return derive(lambda *numbers: sum(numbers), *map(copies, nodes))
 
 
 @fact
 def broker_count(cluster: Cluster) -> Value[int]:
-    """Number of brokers; unknown if more may exist than are described."""
+    """Return the number of brokers; unknown if more may exist than are described."""
     if cluster.managed is not None:
         configured = cluster.managed.brokers
         if not configured.is_absent:
@@ -191,7 +193,7 @@ def broker_count(cluster: Cluster) -> Value[int]:
 
 @fact
 def shown_broker_count(cluster: Cluster) -> Value[int]:
-    """Number of brokers, taking several property files of one quorum as the whole cluster.
+    """Count the brokers, treating several property files of one quorum as the whole cluster.
 
     Unknown if the static quorum lists nodes that have no file, or a file is a template.
     """
@@ -210,23 +212,26 @@ def shown_broker_count(cluster: Cluster) -> Value[int]:
 
 @fact
 def has_one_broker(cluster: Cluster) -> bool:
-    """Whether it is known to have a single broker."""
+    """Return whether the cluster is known to have a single broker."""
     return bool(broker_count(cluster).or_else(0) == 1)
 
 
 @fact
 def described_brokers(cluster: Cluster) -> int:
-    """Number of brokers that are described here."""
+    """Return the number of brokers that are described here."""
     return described(brokers(cluster))
 
 
 def described(members: Iterable[Node]) -> int:
-    """Number of processes that the nodes stand for; one where the number of copies is unknown."""
+    """Return the number of processes that the nodes stand for.
+
+    One where the number of copies is unknown.
+    """
     return sum(copies(node).or_else(1) for node in members)
 
 
 def is_confined(cluster: Cluster) -> bool:
-    """Whether these files describe the whole cluster.
+    """Return whether these files describe the whole cluster.
 
     Other machines cannot join a combined node whose voters or bootstrap servers are all on
     localhost, nor a broker that has ZooKeeper there and advertises only localhost. If every
@@ -234,7 +239,7 @@ def is_confined(cluster: Cluster) -> bool:
     """
     members = brokers(cluster)
     is_alone = len(members) == 1
-    if is_alone and all(_is_local(members[0], key) for key in _MEETING_PLACES):
+    if is_alone and all(_is_local(members[0], key) for key in _DISCOVERY_KEYS):
         return True
     if not members or (is_alone and not is_combined(members[0]).or_else(False)):
         return False
@@ -251,21 +256,21 @@ def is_confined(cluster: Cluster) -> bool:
 
 
 def _is_local(node: Node, key: str) -> bool:
-    """Whether all addresses of a setting are on the machine itself."""
+    """Return whether all addresses of a setting are on the machine itself."""
     listed = split_list(node.settings.get(key, absent()).or_else(""))
-    hosts = [each.split("://")[-1].split("/")[0].rpartition(":")[0] for each in listed]
+    hosts = [address.split("://")[-1].split("/")[0].rpartition(":")[0] for address in listed]
     return bool(hosts) and all(map(is_loopback, hosts))
 
 
 @fact
 def runs(node: Node) -> bool:
-    """Whether it runs, or an operator completes its settings: they cannot prevent a start."""
+    """Return whether the node is up or operator-managed, so its settings cannot prevent a start."""
     return node.is_up.or_else(False) is True or is_operated(node.cluster)
 
 
 @fact
 def is_zookeeper_mode(cluster: Cluster) -> Value[bool]:
-    """Whether its brokers use a self-managed ZooKeeper."""
+    """Return whether the cluster's brokers use a self-managed ZooKeeper."""
     if cluster.managed is not None:
         return known(False, cluster.anchor)
     members = brokers(cluster)
@@ -276,7 +281,10 @@ def is_zookeeper_mode(cluster: Cluster) -> Value[bool]:
 
 @fact
 def is_single_node(cluster: Cluster) -> Value[bool]:
-    """Whether it has only one Kafka process; unknown if more may exist than are described."""
+    """Return whether the cluster has only one Kafka process.
+
+    The result is unknown if more may exist than are described.
+    """
     kafka = [node for node in cluster.nodes if node.software == "kafka"]
     if len(kafka) != 1:
         return known(False, *(node.anchor for node in kafka))
@@ -287,7 +295,7 @@ def is_single_node(cluster: Cluster) -> Value[bool]:
 
 @fact
 def kafka_version(cluster: Cluster) -> Value[str]:
-    """The version that all nodes run; unknown if one is unknown or they differ."""
+    """Return the version that all nodes run; unknown if one is unknown or they differ."""
     kafka = [node for node in cluster.nodes if node.software == "kafka"]
     if cluster.running is not None:  # controllers and brokers that are down do not report it
         kafka = [node for node in kafka if not node.partial] or kafka
@@ -310,23 +318,23 @@ OPERATORS = ("strimzi", "helm", "cfk", "koperator")
 
 @fact
 def is_running(cluster: Cluster) -> bool:
-    """Whether it was read from the running cluster."""
+    """Return whether the cluster was read from the running cluster."""
     return cluster.running is not None
 
 
 @fact
 def is_observed(node: Node) -> bool:
-    """Whether it is part of a running cluster, so that its availability is known."""
+    """Return whether the node is part of a running cluster, so that its availability is known."""
     return node.is_up.is_known
 
 
 @fact
 def is_msk(cluster: Cluster) -> bool:
-    """Whether it is a provisioned MSK cluster, with Standard or Express brokers."""
+    """Return whether the cluster is a provisioned MSK cluster, with Standard or Express brokers."""
     return cluster.platform in MSK and bool(cluster.nodes)
 
 
 @fact
 def is_operated(cluster: Cluster) -> bool:
-    """An operator on Kubernetes runs it."""
+    """Return whether a Kubernetes operator or Helm chart manages the cluster."""
     return cluster.platform in OPERATORS

@@ -1,4 +1,4 @@
-"""Known vulnerabilities and faults of the Kafka release that a broker runs."""
+"""Known vulnerabilities and bugs of the Kafka release that a broker runs."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from kafkalint.model.facts.settings.effective_settings import effective
 
 @fact
 def release(node: Node) -> Value[str]:
-    """The release of Apache Kafka with its patch level, "4.3.1"; only "4.3" if that is all we know.
+    """Return the Apache Kafka release, such as "4.3.1", or "4.3" if the patch level is unknown.
 
     Unknown for the builds of vendors, who fix vulnerabilities under version numbers of their own.
     """
@@ -37,22 +37,25 @@ def release(node: Node) -> Value[str]:
 
 @fact
 def vulnerabilities(node: Node) -> Value[tuple[str, ...]]:
-    """IDs of the vulnerabilities of its release; unknown if they depend on the patch level."""
+    """Return the IDs of the vulnerabilities of the node's release.
+
+    The result is unknown if they depend on the patch level.
+    """
     return _ids(_affecting(node, known_vulnerabilities()))
 
 
 @fact
 def data_loss_faults(node: Node) -> Value[tuple[str, ...]]:
-    """Tickets of faults that lose data or stop clients with its release and its settings."""
-    return _ids(_affecting(node, _faults(node)))
+    """Return the IDs of bugs that lose data or stop clients with this release and configuration."""
+    return _ids(_affecting(node, _applicable_bugs(node)))
 
 
 def _ids(affecting: Value[tuple[Defect, ...]]) -> Value[tuple[str, ...]]:
-    return affecting.map(lambda defects: tuple(each.id for each in defects))
+    return affecting.map(lambda defects: tuple(defect.id for defect in defects))
 
 
-def _faults(node: Node) -> tuple[Defect, ...]:
-    """Those that its settings allow."""
+def _applicable_bugs(node: Node) -> tuple[Defect, ...]:
+    """Return the known bugs whose preconditions the node's settings meet."""
     return tuple(
         fault
         for fault in known_faults()
@@ -64,8 +67,8 @@ def _affecting(node: Node, defects: tuple[Defect, ...]) -> Value[tuple[Defect, .
     own = release(node)
     if not own.is_known:
         return unknown(own.reason or "the Kafka version is not known", *own.origins)
-    answers = [each.affects(own.data) for each in defects]
-    affecting = tuple(each for each, answer in zip(defects, answers, strict=True) if answer)
+    answers = [defect.affects(own.data) for defect in defects]
+    affecting = tuple(defect for defect, answer in zip(defects, answers, strict=True) if answer)
     if not affecting and None in answers:
         return unknown(f"the result depends on the patch level of Kafka {own.data}", *own.origins)
     return own.map(lambda _: affecting)
@@ -79,18 +82,18 @@ def worst_vulnerability(node: Node) -> str:
 
 @fact
 def anonymous_vulnerabilities(node: Node) -> Value[tuple[str, ...]]:
-    """Return the IDs of its vulnerabilities that can be exploited without authentication."""
+    """Return the IDs of the node's vulnerabilities that can be exploited without authentication."""
     defects = tuple(defect for defect in known_vulnerabilities() if defect.before_login)
     return known(_ids(_affecting(node, defects)).or_else(()))
 
 
 @fact
 def fixed_release(node: Node) -> str:
-    """The first later release without known vulnerabilities and faults."""
+    """Return the first later release without known vulnerabilities and bugs."""
     own = release(node).or_else("")
     affecting = [
-        each
-        for defects in (known_vulnerabilities(), _faults(node))
-        for each in _affecting(node, defects).or_else(())
+        defect
+        for defects in (known_vulnerabilities(), _applicable_bugs(node))
+        for defect in _affecting(node, defects).or_else(())
     ]
     return fixed_in(own, tuple(affecting))

@@ -21,7 +21,7 @@ _LAST_WITH_ZOOKEEPER = {
 
 @fact
 def is_past_zookeeper(node: Node) -> Value[bool]:
-    """Whether the next pull of the image brings a Kafka without the ZooKeeper mode it runs in."""
+    """Return whether the node uses ZooKeeper mode, which the next image pull will remove."""
     image = node.container.image if node.container else None
     if not image_with_zookeeper(node) or image is None or is_kraft(node).or_else(True):
         return known(False, node.anchor)
@@ -30,14 +30,17 @@ def is_past_zookeeper(node: Node) -> Value[bool]:
 
 @fact
 def follows_latest(node: Node) -> bool:
-    """Whether its image has no tag of a release, so that the next pull may bring another Kafka."""
+    """Return whether the node's image is untagged or tagged `latest`."""
     tag = node.container.image.tag if node.container and node.container.image else known("")
     return tag.is_absent or tag.or_else("") == "latest"
 
 
 @fact
 def image_with_zookeeper(node: Node) -> str:
-    """The last image with ZooKeeper mode, for a node with `latest` or Kafka 4; "" for any other."""
+    """Return the last image with ZooKeeper mode, for a node with `latest` or Kafka 4.
+
+    The result is "" for any other.
+    """
     image = node.container.image if node.container else None
     if image is None or image.digest or "zookeeper.connect" not in node.settings:
         return ""
@@ -50,7 +53,7 @@ _MOVED = {
     regex(_HUB + r"bitnami/(?=(?:kafka|zookeeper)(?:[:@]|\Z))"): "bitnamilegacy/",
     regex(_HUB + r"debezium/zookeeper(?::latest)?\Z"): "quay.io/debezium/zookeeper:2.7",
 }
-"""Images that are gone from Docker Hub, and what stands in the place of the text that matches."""
+"""Patterns of images removed from Docker Hub, with their replacements."""
 
 
 @fact
@@ -59,6 +62,8 @@ def moved_image(node: Node) -> Value[str]:
     image = node.container.image if node.container else None
     reference = image.reference if image and not image.is_base else known("", node.anchor)
     text = reference.or_else("") or ""
-    places = (each.sub(new, text, count=1) for each, new in _MOVED.items() if each.match(text))
+    places = (
+        pattern.sub(new, text, count=1) for pattern, new in _MOVED.items() if pattern.match(text)
+    )
     moved = next(places, None)
     return known(moved, *(reference.origins or (node.anchor,))) if moved else absent(node.anchor)

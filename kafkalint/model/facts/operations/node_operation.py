@@ -33,13 +33,13 @@ _UNITS = {"": 1, "k": 1 << 10, "m": 1 << 20, "g": 1 << 30, "t": 1 << 40}
 
 @fact
 def is_containerised(node: Node) -> bool:
-    """Whether it runs in a container."""
+    """Return whether the node runs in a container."""
     return node.container is not None
 
 
 @fact
 def image_is_pinned(node: Node) -> Value[bool]:
-    """Whether its image has a digest, or a tag that names a version or a commit.
+    """Return whether the node's image has a digest, or a tag that names a version or a commit.
 
     An image built from a base without Kafka counts as pinned: its Dockerfile installs Kafka.
     """
@@ -55,7 +55,7 @@ def image_is_pinned(node: Node) -> Value[bool]:
 
 @fact
 def image_with_version(node: Node) -> Value[str]:
-    """Its image with the tag of the newest Kafka: "confluentinc/cp-kafka:8.3.0".
+    """Return the node's image with the tag of the newest Kafka: "confluentinc/cp-kafka:8.3.0".
 
     Absent where we do not know one that this node can run: in ZooKeeper mode, and on versions
     from which 4.x cannot be reached in one step.
@@ -74,7 +74,7 @@ def image_with_version(node: Node) -> Value[str]:
 
 @fact
 def image_is_maintained(node: Node) -> Value[bool]:
-    """Whether its image still gets new versions."""
+    """Return whether the node's image still gets new versions."""
     image = node.container.image if node.container else None
     if image is None:
         return known(True, node.anchor)
@@ -86,7 +86,7 @@ def image_is_maintained(node: Node) -> Value[bool]:
 
 @fact
 def image_name(node: Node) -> str:
-    """Return the reference of its image, or only the repository if the rest is unknown."""
+    """Return the reference of the node's image, or only the repository if the rest is unknown."""
     image = node.container.image if node.container else None
     return str(image.reference.or_else(image.repository)) if image else ""
 
@@ -103,7 +103,7 @@ def image_is_for_development(node: Node) -> Value[bool]:
 
 @fact
 def maintained_image(node: Node) -> str:
-    """A maintained image with the node's version: "confluentinc/cp-kafka:5.4.x" has Kafka 2.4.
+    """Return a maintained image of the same Kafka version: "confluentinc/cp-kafka:5.4.x" for 2.4.
 
     apache/kafka has no ZooKeeper mode, and begins with 3.7.
     """
@@ -114,34 +114,36 @@ def maintained_image(node: Node) -> str:
     if not (is_new and is_kraft(node).or_else(True)):
         name = "confluentinc/cp-kafka"
         family = images.recognise(name)
-        tags = {kafka: own for own, kafka in family.tag_versions.items()} if family else {}
+        tags = (
+            {kafka: image_tag for image_tag, kafka in family.tag_versions.items()} if family else {}
+        )
         tag = tags.get(tag, "")
     return f"{name}:{tag}.x" if tag else name
 
 
 @fact
 def platform_title(cluster: Cluster) -> str:
-    """The official name of the platform."""
+    """Return the official name of the platform."""
     runs = ORCHESTRATORS.get(cluster.platform)
     return runs.title if runs else cluster.platform
 
 
 @fact
 def has_vendor_support(node: Node) -> bool:
-    """Whether its vendor still fixes its version, for longer than the Apache project does."""
+    """Return whether the node runs a vendor build that the vendor still supports."""
     is_ended = versions.at_least(node.version, _OLDEST_OF_CONFLUENT).or_else(True) is False
     return is_built_by_vendor(node) and not is_ended
 
 
 def is_built_by_vendor(node: Node) -> bool:
-    """Whether it is Confluent's build of Kafka."""
+    """Return whether the node is Confluent's build of Kafka."""
     image = node.container.image if node.container else None
     return bool(image and image.family.startswith(("cp-", "confluent")))
 
 
 @fact
 def has_supported_version(node: Node) -> Value[bool]:
-    """Whether its version still receives fixes: one of the three latest minor releases.
+    """Return whether its version still receives fixes: one of the three latest minor releases.
 
     For a managed cluster, the support of the platform counts.
     """
@@ -176,7 +178,7 @@ def supported_versions_date(cluster: Cluster) -> str:
 
 @fact
 def restarts(node: Node) -> Value[bool]:
-    """Whether it restarts after a crash, as its options or the platform's defaults say."""
+    """Return whether the node's explicit or default restart policy restarts it after a crash."""
     container = node.container
     if container is None:
         return node.restart.map(lambda text: text not in _NO_RESTART)
@@ -192,7 +194,7 @@ def restarts(node: Node) -> Value[bool]:
 
 @fact
 def heap_bytes(node: Node) -> Value[int]:
-    """-Xmx in bytes: as set, or of the image, or the 1 GiB of Kafka's start script."""
+    """Return the maximum heap in bytes, from -Xmx, the image or Kafka's default of 1 GiB."""
     last: Value[int] | None = None
     open_text: Value[str] | None = None
     for option in node.jvm_options:
@@ -216,7 +218,7 @@ def heap_bytes(node: Node) -> Value[int]:
 
 
 def _share_of_limit(node: Node, percent: int, option: Value[str]) -> Value[int]:
-    """The heap that Java takes by itself: a share of the container's memory."""
+    """Return the heap size that MaxRAMPercentage derives from the memory limit."""
     limit = memory_limit(node)
     if not limit.is_known:
         return unknown("Java takes a share of memory that has no known limit", *option.origins)
@@ -224,13 +226,13 @@ def _share_of_limit(node: Node, percent: int, option: Value[str]) -> Value[int]:
 
 
 def memory_limit(node: Node) -> Value[int]:
-    """Return the memory limit of its container or systemd unit, in bytes."""
+    """Return the memory limit of the node's container or systemd unit, in bytes."""
     return node.container.memory_limit if node.container else node.memory_limit
 
 
 @fact
 def has_logging_settings(node: Node) -> bool:
-    """Whether a log driver or option is set, or a platform delivers logs on demand."""
+    """Return whether a log driver or option is set, or a platform delivers logs on demand."""
     container = node.container
     if not platform_duties.of(node.cluster).logs_delivered.is_absent:
         return True
@@ -238,7 +240,7 @@ def has_logging_settings(node: Node) -> bool:
 
 
 def published(container: Container | None, number: int) -> Value[bool]:
-    """Whether the container's port `number` is published beyond this machine."""
+    """Return whether the container's port `number` is published beyond this machine."""
     for port in container.ports if container else ():
         if port.target.or_else(0) == number and not is_loopback(port.host_ip.or_else("")):
             return known(True, port.origin)

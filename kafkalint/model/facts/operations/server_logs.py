@@ -1,4 +1,4 @@
-"""The logs that a broker writes about itself, as its Log4j configuration keeps them."""
+"""Application and garbage collection logs of a broker."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ _VERBOSE = regex(
     r"(?:\A|(?:\A|[,\s])(?:kafka|org\.apache\.kafka|kafka\.request\.logger)=)(?:DEBUG|TRACE|ALL)\b"
 )
 _GC_LOG = regex(r"-Xloggc:.*-XX:\+PrintGC(?:Date|Time)Stamps|-Xlog:gc\S*:file=\S*filecount=0\b")
-"""An endless log if nothing rotates it. Only Java 8 takes the first, and later ones rotate."""
+"""GC log options without rotation. The first is for Java 8; later versions rotate by default."""
 
 
 @fact
 def endless_gc_log(node: Node) -> Value[str]:
-    """The option that makes Java write a log of its garbage collection without a limit."""
+    """Return the option that makes Java write a log of its garbage collection without a limit."""
     for option in node.jvm_options:
         text = option.or_else("") or ""
         if (written := _GC_LOG.search(text)) and "+UseGCLogFileRotation" not in text:
@@ -30,7 +30,7 @@ def endless_gc_log(node: Node) -> Value[str]:
 
 @fact
 def verbose_log(node: Node) -> Value[str]:
-    """What makes Kafka log each request, by its variable or its key of Log4j; absent if nothing."""
+    """Return the variable or Log4j setting that enables debug logging; absent if none."""
     written = [(x.name, x.value) for x in node.container.variables] if node.container else []
     for service in node.cluster.related_services if node.container is None else ():
         written += service.settings.items()

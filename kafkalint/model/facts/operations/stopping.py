@@ -13,7 +13,7 @@ _KILLS = regex(r"kill\b.*\s-s?\s?(?:9|KILL|SIGKILL)\b|\A(?:9|SIGKILL)\Z")
 
 @fact
 def kill_directive(node: Node) -> Value[str]:
-    """Return the line of its systemd unit that stops it with SIGKILL, or absent."""
+    """Return the line of the node's systemd unit that stops it with SIGKILL, or absent."""
     for service in node.cluster.related_services if node.container is None else ():
         for key in ("ExecStop", "KillSignal"):
             line = service.settings.get(key, absent())
@@ -30,7 +30,7 @@ def is_restarted_by_ansible(cluster: Cluster) -> bool:
 
 @fact
 def stop_seconds(node: Node) -> Value[float]:
-    """Seconds between SIGTERM and SIGKILL."""
+    """Return the seconds between SIGTERM and SIGKILL."""
     container = node.container
     if container is None:
         return absent(node.anchor)

@@ -36,7 +36,7 @@ class SystemLimit(Entity):
 
 @subject("system-limit")
 def system_limits(cluster: Cluster) -> Iterable[SystemLimit]:
-    """Limits of the operating system that these files set."""
+    """Yield the limits of the operating system that these files set."""
     for node in brokers(cluster):
         files = node.container.open_files if node.container else absent()
         if not files.is_absent:
@@ -61,6 +61,6 @@ def system_limits(cluster: Cluster) -> Iterable[SystemLimit]:
 
 
 def _limit(text: str) -> int:
-    """The hard limit of "1024:524288"; "infinity", "5min" and 0 seconds are never reached."""
+    """Parse the hard limit of "1024:524288"; "infinity", "5min" and 0 count as unlimited."""
     number = whole_number(text.rpartition(":")[2].strip().removesuffix("s"))
     return _UNLIMITED if number is None or number <= 0 else number

@@ -15,7 +15,10 @@ from kafkalint.syntax.placeholders import placeholder
 
 @fact
 def node_id(node: Node) -> Value[str]:
-    """node.id or broker.id of a Kafka node, myid of a ZooKeeper server; absent if not set."""
+    """Return node.id or broker.id of a Kafka node, myid of a ZooKeeper server.
+
+    The result is absent if not set.
+    """
     if node.software == "zookeeper":
         written = node.cluster.metadata.get(f"myid@{node.name}") or node.settings.get("myid")
         if written is None:
@@ -35,7 +38,7 @@ def node_id(node: Node) -> Value[str]:
 
 @fact
 def gets_id_from_zookeeper(node: Node) -> bool:
-    """Whether ZooKeeper gives the broker a new ID for each new folder of data.
+    """Return whether ZooKeeper gives the broker a new ID for each new directory of data.
 
     Operators give each pod the ID that is in its name.
     """
@@ -45,13 +48,13 @@ def gets_id_from_zookeeper(node: Node) -> bool:
 
 @fact
 def id_key(node: Node) -> str:
-    """The key that sets the ID of a Kafka node."""
+    """Return the key that sets the ID of a Kafka node."""
     return "broker.id" if is_set(node, "broker.id") else "node.id"
 
 
 @fact
 def unused_id(node: Node) -> Value[int]:
-    """A free ID for a broker whose ID an earlier node has; absent for any other node.
+    """Return a free ID for a broker whose ID an earlier node has; absent for any other node.
 
     Absent for controllers as well, whose IDs the list of voters decides.
     """
@@ -68,11 +71,11 @@ def unused_id(node: Node) -> Value[int]:
 
 @fact
 def has_kraft_nodes(cluster: Cluster) -> bool:
-    """Whether at least one node is known to run KRaft."""
+    """Return whether at least one node is known to run KRaft."""
     return any(is_kraft(node).or_else(False) for node in cluster.nodes)
 
 
 @fact
 def cannot_start_with_zookeeper(node: Node) -> Value[bool]:
-    """Whether it needs ZooKeeper mode, which Kafka 4.0 removed."""
+    """Return whether the node needs ZooKeeper mode, which Kafka 4.0 removed."""
     return all_of([negate(is_kraft(node)), versions.at_least(node.version, "4.0")])

@@ -1,6 +1,6 @@
-"""Quorum settings as they were meant, where the rest of the deployment shows it, for fixes.
+"""Corrected quorum settings for fixes, inferred from the rest of the deployment.
 
-Each fact gives the whole value of a setting, "" where people have to choose it.
+Each fact returns the complete value of a setting, or "" if it cannot be inferred.
 """
 
 from __future__ import annotations
@@ -19,10 +19,12 @@ from kafkalint.model.facts.settings.effective_settings import is_set
 
 @once
 def _addresses(cluster: Cluster) -> dict[str, str]:
-    """Where containers of the cluster find each controller, by its ID; {} if one is not clear."""
+    """Return the container address of each controller by ID, or {} if any is ambiguous."""
     addresses = {}
     for node in controllers(cluster):
-        ports = [each.port for each in listeners(node) if each.is_controller.or_else(False)]
+        ports = [
+            listener.port for listener in listeners(node) if listener.is_controller.or_else(False)
+        ]
         port = ports[0].or_else(None) if len(ports) == 1 else None
         number = _own_id(node)
         if not (host_name(node) and port and number) or number in addresses:
@@ -37,7 +39,7 @@ def _own_id(node: Node) -> str:
 
 @fact
 def missing_node_id(node: Node) -> str:
-    """node.id as the only voter in its list has it, on the only controller."""
+    """Infer the missing node.id of the only controller from its voter entry."""
     if is_set(node, "node.id") or is_set(node, "broker.id") or len(controllers(node.cluster)) != 1:
         return ""
     voters = voters_in(node.settings.get(QUORUM_KEYS[0], absent()).or_else("") or "")
@@ -47,13 +49,13 @@ def missing_node_id(node: Node) -> str:
 
 @fact
 def reachable_voters(node: Node) -> str:
-    """controller.quorum.voters with the address that each controller really has.
+    """Return controller.quorum.voters with the address that each controller really has.
 
-    Never other controllers than before: those without data could elect a leader without topics.
+    The voter IDs never change, because new voters could elect a leader that has no metadata.
     """
     written = node.settings.get(QUORUM_KEYS[0], absent()).or_else("") or ""
     present, known = voters_in(written), _addresses(node.cluster)
-    is_same = {str(each.id) for each in present} == known.keys()
+    is_same = {str(voter.id) for voter in present} == known.keys()
     if not known or not (is_same or not present):
         return ""
     voters = ",".join(f"{number}@{address}" for number, address in known.items())
@@ -62,7 +64,10 @@ def reachable_voters(node: Node) -> str:
 
 @fact
 def repaired_voters(node: Node) -> str:
-    """controller.quorum.voters for a node that has no quorum settings; "" for any other node."""
+    """Return controller.quorum.voters for a node that has no quorum settings.
+
+    The result is "" for any other node.
+    """
     values = (node.settings[key] for key in QUORUM_KEYS if key in node.settings)
     is_configured = node.partial or any(value.or_else("?") for value in values)
     return "" if is_configured or not is_kraft(node).or_else(True) else reachable_voters(node)

@@ -30,21 +30,21 @@ SERVER = regex(r"^server\.(\d{1,10})$")
 
 @subject("quorum")
 def the_quorum(cluster: Cluster) -> Iterable[Quorum]:
-    """The controller quorum or the ZooKeeper ensemble; none if neither is known."""
+    """Return the controller quorum or the ZooKeeper ensemble; none if neither is known."""
     return filter(None, [quorum(cluster)])
 
 
 @fact
 def quorum(cluster: Cluster) -> Quorum | None:
-    """The quorum in use; None if it is unknown or managed by a platform."""
+    """Return the quorum in use; None if it is unknown or managed by a platform."""
     if cluster.managed is not None:
         return None
     if cluster.running is not None and cluster.running.has_quorum:
         votes = [member for member in cluster.running.members if member.is_voter]
         voters = [
-            Voter(each.id, each.host.data, str(each.port.data), each.anchor)
-            for each in votes
-            if each.host.is_known
+            Voter(member.id, member.host.data, str(member.port.data), member.anchor)
+            for member in votes
+            if member.host.is_known
         ]
         place = Origin("", None, "controller quorum")
         return _quorum(cluster, "kraft-running", known(len(votes), place), voters)
@@ -69,7 +69,7 @@ def _quorum(
 
 
 def _operated(cluster: Cluster) -> Quorum | None:
-    """Every controller or ZooKeeper server: the operator makes each of them a voter."""
+    """Build the quorum of an operator, in which every controller or ZooKeeper server votes."""
     members = zookeepers(cluster) or controllers(cluster)
     if not members:
         return None
@@ -81,7 +81,7 @@ def _operated(cluster: Cluster) -> Quorum | None:
 
 
 def _kraft(cluster: Cluster) -> Quorum | None:
-    """Static voters, or the controllers of a dynamic quorum: bootstrap servers are no voters."""
+    """Build a static or dynamic KRaft quorum. Bootstrap servers do not count as voters."""
     members = controllers(cluster)
     for key in QUORUM_KEYS:
         for node in (*members, *brokers(cluster)):
@@ -119,7 +119,10 @@ def _ensemble(cluster: Cluster) -> Quorum | None:
 
 
 def _described_ensemble(cluster: Cluster, members: tuple[Node, ...]) -> Quorum:
-    """The ensemble of the `server.N` lines without observers; standalone without such lines."""
+    """Return the ensemble of the `server.N` lines without observers.
+
+    Standalone without such lines.
+    """
     lines: dict[int, Value[str]] = {}
     for node in members:
         for key, value in node.settings.items():
@@ -154,7 +157,7 @@ def _standalone(cluster: Cluster, members: tuple[Node, ...]) -> Value[int]:
 
 
 def may_list_servers(node: Node) -> bool:
-    """Whether a variable or file of its container may name other servers of an ensemble."""
+    """Return whether a variable or file of its container may name other servers of an ensemble."""
     container = node.container
     return (
         container is None
@@ -170,9 +173,9 @@ def _server(number: int, value: Value[str]) -> Voter:
 
 
 def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
-    """The ensemble of zookeeper.connect; a single address may stand for several servers."""
+    """Return the ensemble of zookeeper.connect; a single address may stand for several servers."""
     listed = servers(connect.or_else(""))[0]
-    literal = [each for each in listed if each.is_literal]
+    literal = [address for address in listed if address.is_literal]
     voters = [Voter(0, host, port, connect.origins[0]) for host, port, _ in literal]
     reason = ""
     if not connect.is_known or len(voters) < len(listed) or not listed:
@@ -188,5 +191,5 @@ def _connected_ensemble(cluster: Cluster, connect: Value[str]) -> Quorum:
 
 @fact
 def has_quorum_settings(node: Node) -> bool:
-    """Whether voters or bootstrap servers are set, in KRaft or ZooKeeper mode."""
+    """Return whether voters or bootstrap servers are set, in KRaft or ZooKeeper mode."""
     return node.software == "kafka" and any(key in node.settings for key in QUORUM_KEYS)

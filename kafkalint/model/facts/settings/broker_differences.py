@@ -22,8 +22,8 @@ from kafkalint.model.facts.settings.effective_settings import effective, is_set
 
 SHARED: Sequence[str] = relations()["same_on_all_brokers"]
 INTER_BROKER = "inter.broker.listener.name"
-_DECIDED_APART = (INTER_BROKER, "zookeeper.connect", "principal.builder.class", "super.users")
-"""Beside those of the authorizer and of SASL: no broker can take another's value just so."""
+_MANUAL_KEYS = (INTER_BROKER, "zookeeper.connect", "principal.builder.class", "super.users")
+"""Keys that, like authorizer and SASL keys, are unsafe to copy between brokers."""
 
 
 class ConfigMismatch(Entity):
@@ -37,18 +37,22 @@ class ConfigMismatch(Entity):
 
     @property
     def described(self) -> str:
+        """The name of the mismatch in messages."""
         return f"{self.name} of {self.cluster.name}"
 
 
 @subject("config-mismatch")
 def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
-    """Settings that differ between brokers that run together; none if a value is unknown."""
+    """Yield the settings that differ between brokers that run together.
+
+    Empty if a value is unknown.
+    """
     members = brokers(cluster)
     if len(members) < 2 or not all(may_run_together(members[0], node) for node in members):
         return
     for key in (*SHARED, INTER_BROKER):
         values = [inter_broker_listener(node) for node in members] if key == INTER_BROKER else []
-        if any(is_set(node, one) for node in members for one in alternatives(key)):
+        if any(is_set(node, synonym) for node in members for synonym in alternatives(key)):
             values = values or [_value(node, key) for node in members]
         if key == "zookeeper.connect":
             values = _ensembles(values)
@@ -56,7 +60,7 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
             continue
         sides: dict[str, list[Node]] = {}
         for node, value in zip(members, values, strict=False):
-            sides.setdefault(_shown(key, value), []).append(node)
+            sides.setdefault(_canonical_text(key, value), []).append(node)
         if len(sides) > 1:
             ordered = sorted(sides.items(), key=lambda side: len(side[1]))
             pairs = tuple((text, tuple(nodes)) for text, nodes in ordered)
@@ -64,9 +68,9 @@ def config_mismatches(cluster: Cluster) -> Iterable[ConfigMismatch]:
 
 
 def _value(node: Node, key: str) -> Value[Any]:
-    """What decides among the keys that set the same, in the unit of this one."""
-    for one, unit in alternatives(key).items():
-        value = effective(node, one)
+    """Return the effective value among the synonyms of `key`, in the unit of `key`."""
+    for synonym, unit in alternatives(key).items():
+        value = effective(node, synonym)
         if not value.is_absent:
             return value.map(partial(_converted, unit)) if unit > 1 else value
     return value
@@ -77,20 +81,20 @@ def _converted(unit: int, number: int) -> int:
 
 
 def _ensembles(values: list[Value[Any]]) -> list[Value[Any]]:
-    """The part of an ensemble that each value leads to, as any of its servers does.
+    """Reduce zookeeper.connect values to their chroots if they refer to one ensemble.
 
     Lists of several servers that have none in common are two ensembles.
     """
     servers = [{*str(value.data or "").partition("/")[0].split(",")} for value in values]
-    several = [each for each in servers if len(each) > 1]
-    is_one = all(one & other for one in several for other in several)
+    several = [hosts for hosts in servers if len(hosts) > 1]
+    is_one = all(hosts & other for hosts in several for other in several)
     return [
         value.map(lambda text: f"/{text.partition('/')[2]}" if is_one else text) for value in values
     ]
 
 
-def _shown(key: str, value: Value[Any]) -> str:
-    """The value as text, the same for equivalent values."""
+def _canonical_text(key: str, value: Value[Any]) -> str:
+    """Return the value as text, the same for equivalent values."""
     data = value.data
     if isinstance(data, tuple):
         return ",".join(sorted(map(str, data)))
@@ -101,20 +105,22 @@ def _shown(key: str, value: Value[Any]) -> str:
 
 def origin_of(key: str, node: Node) -> Origin:
     """Return where a node sets the key or an alternative to it, or else the node's location."""
-    written = (node.settings[one].origins for one in alternatives(key) if one in node.settings)
+    written = (
+        node.settings[synonym].origins for synonym in alternatives(key) if synonym in node.settings
+    )
     return next(iter(next(written, ())), node.anchor)
 
 
 @fact
 def common_value(config_mismatch: ConfigMismatch) -> Value[str]:
-    """What most brokers have, or the only value that is written; absent where neither decides.
+    """Return the majority value, or the only explicit value; absent if there is neither.
 
-    Of elections that lose records, none is right, however many brokers allow them.
+    For unclean leader election, which can lose records, the value is always "false".
     """
     key, sides = config_mismatch.name, config_mismatch.sides
     if key == "unclean.leader.election.enable":
         return known("false", config_mismatch.anchor)
-    if key in _DECIDED_APART or key.startswith(("sasl.", "authorizer.", "allow.")):
+    if key in _MANUAL_KEYS or key.startswith(("sasl.", "authorizer.", "allow.")):
         return absent(config_mismatch.anchor)
     written = [text for text, nodes in sides if is_set(nodes[0], key)]
     fewer, more = sides[-2:]

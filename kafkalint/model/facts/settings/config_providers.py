@@ -21,7 +21,7 @@ from kafkalint.model.facts import fact, subject
 _KEY = "config.providers"
 _REFERENCE = regex(r"\$\{([a-z][\w-]*):(?![-=?+])([^{}:]*)(:[^{}]+)?\}")
 _PACKAGE = "org.apache.kafka.common.config.provider"
-_OF_KAFKA = {
+_BUILT_IN_PROVIDERS = {
     "file": ("FileConfigProvider", "2.3"),
     "directory": ("DirectoryConfigProvider", "2.7"),
     "env": ("EnvVarConfigProvider", "3.5"),
@@ -42,12 +42,13 @@ class ConfigReference(Entity):
 
     @property
     def described(self) -> str:
+        """The name of the provider in messages."""
         return f"config provider {self.name} of {self.owner.name}"
 
 
 @subject("config-reference")
 def config_references(cluster: Cluster) -> Iterable[ConfigReference]:
-    """Config providers to which settings of brokers, controllers and Connect refer."""
+    """Yield the config providers to which settings of brokers, controllers and Connect refer."""
     if cluster.managed is not None:
         return
     for node in cluster.nodes:
@@ -65,7 +66,7 @@ def _references(owner: Node | RelatedService) -> Iterator[ConfigReference]:
             for name, path, rest in _REFERENCE.findall(value.data):
                 is_defined = f"{_KEY}.{name}.class" in owner.settings
                 is_clear = rest and ("/" in path or is_sensitive(key))
-                if name in _OF_KAFKA or is_defined or is_clear:
+                if name in _BUILT_IN_PROVIDERS or is_defined or is_clear:
                     by_provider.setdefault(name, {})[key] = value
     for name, values in by_provider.items():
         place = next(iter(all_origins(values.values())), owner.anchor)
@@ -80,23 +81,23 @@ def listed_providers(owner: Node | RelatedService) -> list[str]:
 
 @fact
 def provider_class(config_reference: ConfigReference) -> str:
-    """Kafka's class for a provider of this name; "" if it is set, or Kafka has none."""
+    """Return Kafka's class for a provider of this name; "" if it is set, or Kafka has none."""
     owner, name = config_reference.owner, config_reference.name
-    if name not in _OF_KAFKA or f"{_KEY}.{name}.class" in owner.settings:
+    if name not in _BUILT_IN_PROVIDERS or f"{_KEY}.{name}.class" in owner.settings:
         return ""
-    short, since = _OF_KAFKA[name]
+    short, since = _BUILT_IN_PROVIDERS[name]
     is_there = not isinstance(owner, Node) or versions.at_least(owner.version, since).or_else(True)
     return f"{_PACKAGE}.{short}" if is_there else ""
 
 
 @fact
 def needed_providers(config_reference: ConfigReference) -> str:
-    """config.providers with all that settings refer to and that have a class."""
+    """Return config.providers extended by every referenced provider that has a class."""
     owner = config_reference.owner
     usable = [
-        each.name
-        for each in _references(owner)
-        if provider_class(each) or f"{_KEY}.{each.name}.class" in owner.settings
+        reference.name
+        for reference in _references(owner)
+        if provider_class(reference) or f"{_KEY}.{reference.name}.class" in owner.settings
     ]
     wanted = dict.fromkeys([*listed_providers(owner), *usable])
     return ",".join(wanted) if config_reference.name in usable else ""

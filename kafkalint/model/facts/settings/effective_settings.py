@@ -16,9 +16,9 @@ SYNONYMS = {"node.id": "broker.id", "broker.id": "node.id"}
 
 
 def effective(node: Node, key: str, scope: str = "broker") -> Value[Any]:
-    """The typed value of `key` on `node`: int, float, bool, str or tuple of str.
+    """Return the typed value of `key` on `node`: int, float, bool, str or tuple of str.
 
-    Written beats the image's own, which beats Kafka's default for the node's version; where
+    An explicit value overrides the image's, which overrides Kafka's default for the version. If
     the version is not known, the oldest and the newest supported one must agree. Rules write
     `broker["min.insync.replicas"]`. Unknown where the text is not of the key's type.
     """
@@ -51,7 +51,7 @@ def _resolve(node: Node, key: str, scope: str) -> Value[Any]:
 
 
 def text_of(node: Node, key: str) -> Value[str]:
-    """A setting that Kafka's ConfigDef does not have, as text; absent if it is not set."""
+    """Return a setting that Kafka's ConfigDef does not have, as text; absent if it is not set."""
     value = node.settings.get(key)
     if value is None:
         is_open = node.partial and (node.open_keys is None or key in node.open_keys)
@@ -64,7 +64,7 @@ def text_of(node: Node, key: str) -> Value[str]:
 
 
 def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[Any]:
-    """The value of `key` for one listener, or for one of its SASL mechanisms.
+    """Return the value of `key` for one listener, or for one of its SASL mechanisms.
 
     The listener's own key wins over the node's: `listener.name.<name>.<key>`, in lower case
     (AbstractConfig.valuesWithPrefixOverride). A mechanism's key has no other form than
@@ -81,7 +81,7 @@ def effective_for(listener: Listener, key: str, mechanism: str = "") -> Value[An
 
 
 def is_set(node: Node, key: str) -> bool:
-    """Whether a user set the key (values set by an image or a platform do not count)."""
+    """Return whether a user set the key (values set by an image or a platform do not count)."""
     value = node.settings.get(key)
     return value is not None and value.provenance not in _NOT_BY_USERS and key not in node.supplied
 
@@ -90,27 +90,29 @@ _NOT_BY_USERS = (Provenance.IMAGE, Provenance.PLATFORM)
 
 
 def image_family(node: Node) -> images.Family | None:
-    """What is known of the image of the node's container."""
+    """Return the family of the node's container image, or None if it is not recognized."""
     image = node.container.image if node.container else None
     return images.recognise(image.repository) if image and image.repository else None
 
 
 def variable_of(node: Node, key: str) -> str:
-    """The variable that sets `key` in the node's container; "" where none does.
+    """Return the variable that sets `key` in the node's container; "" if none does.
 
-    An unknown image reads names of the kind that its service uses already.
+    For an unknown image, follow the naming convention of the existing variables.
     """
     family = image_family(node)
     if node.container is None or family is None:
         return ""
     name = naming.variable_of(family, key, node.version)
-    is_bitnami = any(each.name.startswith("KAFKA_CFG_") for each in node.container.variables)
+    is_bitnami = any(
+        variable.name.startswith("KAFKA_CFG_") for variable in node.container.variables
+    )
     return name if family.is_known or is_bitnami else name.replace("KAFKA_CFG_", "KAFKA_", 1)
 
 
 def has_own_file(node: Node) -> bool:
-    """Whether a container reads its listeners from a mounted file, which beats its variables."""
+    """Return whether a mounted file sets the container's listeners, overriding its variables."""
     written = node.settings.get("listeners")
     if node.container is None or written is None or written.provenance is not Provenance.EXPLICIT:
         return False
-    return all(each.key != "listeners" for each in node.container.variables)
+    return all(variable.key != "listeners" for variable in node.container.variables)

@@ -22,13 +22,13 @@ from kafkalint.syntax.numbers import whole_number
 
 _OVERHEAD = 12
 """Bytes that message.max.bytes has above other limits by default."""
-_TIMES = 4
-_OF_TOPIC = {"message.max.bytes": "max.message.bytes"}
-"""Bounds that a topic has for itself."""
+_RAISED_FACTOR = 4
+_TOPIC_KEYS = {"message.max.bytes": "max.message.bytes"}
+"""Topic-level equivalents of the broker settings that serve as bounds."""
 
 
 class Hazard(NamedTuple):
-    """What a value `below` or `above` a bound does, where `is_replicated` to followers."""
+    """A harmful range of a setting; `is_replicated` limits it to clusters with followers."""
 
     key: str
     code: str
@@ -39,11 +39,11 @@ class Hazard(NamedTuple):
     advised: str = ""  # where the default is no better
     is_minor: bool = False
     is_needed: bool = False  # data or clients may depend on the value: no fix takes it out
-    is_of_topics: bool = False  # another rule judges the brokers' own setting
+    is_of_topics: bool = False  # another rule checks the broker setting
     also_by_default: bool = False  # where the bound was raised far above the key's default
 
     def reached(self, node: Node) -> Value[bool]:
-        """Whether the node's value is beyond the bound.
+        """Return whether the node's value is beyond the bound.
 
         Of two settings that do not fit, the one that is written is the hazard, else the first.
         """
@@ -67,10 +67,10 @@ class Hazard(NamedTuple):
         return known(is_beyond, *all_origins([value, limit]))
 
     def holds_for(self, value: float, topic: Topic) -> bool:
-        """Whether a topic's own value is beyond the bound: a number, or a setting of topics."""
+        """Return whether a topic-level value is beyond the hazard's bound."""
         low, high = self.below, self.above
-        if low in _OF_TOPIC:
-            low = topic_setting(topic, _OF_TOPIC[str(low)]).or_else(0) - _OVERHEAD
+        if low in _TOPIC_KEYS:
+            low = topic_setting(topic, _TOPIC_KEYS[str(low)]).or_else(0) - _OVERHEAD
         is_below = isinstance(low, (int, float)) and self.least <= value < low
         return is_below or (isinstance(high, (int, float)) and value > high)
 
@@ -94,20 +94,20 @@ class HazardousSetting(Setting):
 
 @subject("hazardous-setting")
 def hazardous_settings(cluster: Cluster) -> Iterable[HazardousSetting]:
-    """The written settings that stop or slow the cluster by their value, with the worst effect."""
-    return (each for node in cluster.nodes for each in _of_node(node))
+    """Return the explicit settings that stop or slow the cluster, each with its worst hazard."""
+    return (setting for node in cluster.nodes for setting in _node_hazards(node))
 
 
-def _of_node(node: Node) -> Iterator[HazardousSetting]:
-    written = [*_reached(node, lambda hazard: is_set(node, hazard.key))]
+def _node_hazards(node: Node) -> Iterator[HazardousSetting]:
+    written = [*_worst_hazards(node, lambda hazard: is_set(node, hazard.key))]
     yield from written
-    named = {place for each in written for place in each.code.origins}
-    defaults = _reached(node, lambda hazard: _is_left_behind(hazard, node))
-    yield from (each for each in defaults if each.anchor not in named)
+    named = {place for setting in written for place in setting.code.origins}
+    defaults = _worst_hazards(node, lambda hazard: _is_left_behind(hazard, node))
+    yield from (setting for setting in defaults if setting.anchor not in named)
 
 
-def _reached(node: Node, applies: Callable[[Hazard], bool]) -> Iterator[HazardousSetting]:
-    """The worst hazard of each key."""
+def _worst_hazards(node: Node, applies: Callable[[Hazard], bool]) -> Iterator[HazardousSetting]:
+    """Yield the worst hazard of each key."""
     for hazards in _hazards().values():
         for hazard in filter(applies, hazards):
             if not hazard.is_of_topics and (reached := hazard.reached(node)).data:
@@ -116,11 +116,13 @@ def _reached(node: Node, applies: Callable[[Hazard], bool]) -> Iterator[Hazardou
 
 
 def _is_left_behind(hazard: Hazard, node: Node) -> bool:
-    """Whether the bound is set to several times the default that the key still has."""
+    """Return whether the bound is set to several times the default that the key still has."""
     bound = str(hazard.below)
     if not hazard.also_by_default or is_set(node, hazard.key) or not is_set(node, bound):
         return False
-    return bool(effective(node, bound).or_else(0) > _TIMES * effective(node, hazard.key).or_else(0))
+    return bool(
+        effective(node, bound).or_else(0) > _RAISED_FACTOR * effective(node, hazard.key).or_else(0)
+    )
 
 
 def _setting(hazard: Hazard, node: Node, places: tuple[Origin, ...]) -> HazardousSetting:
@@ -146,14 +148,14 @@ def _setting(hazard: Hazard, node: Node, places: tuple[Origin, ...]) -> Hazardou
 
 @fact
 def removable(hazardous_setting: HazardousSetting) -> str:
-    """Its key where Kafka's default is what the node needs; "" where others depend on it."""
+    """Return the key if removing the setting is a safe fix, otherwise ""."""
     is_needed = hazardous_setting.is_needed or hazardous_setting.advised
     return "" if is_needed else hazardous_setting.name
 
 
 @once
 def topic_hazards(topic: Topic) -> dict[str, Hazard]:
-    """The hazards by the keys that the topic sets for itself; the log cleaner's if it compacts."""
+    """Return the hazards of the topic's settings by key; cleaner hazards need compaction."""
     is_compacted = "compact" in cleanup_policy(topic).or_else(("compact",))
     return {
         key: hazard

@@ -30,15 +30,15 @@ _PLUGIN_ENDS = (
     *(".class", ".class.name", ".classes", ".assignors"),
     *("metric.reporters", "metrics.reporters", "security.providers"),
 )
-"""How settings end that name classes, which may be plug-ins."""
+"""Suffixes of settings whose values are class names, which may be plug-ins."""
 OPTION = regex(r"--[a-z]")
-_MOST = 100
-_KAFKAS_OWN = ("org.apache.kafka.", "kafka.", "com.sun.")
+_MAX_SUGGESTIONS = 100
+_BUILT_IN_PACKAGES = ("org.apache.kafka.", "kafka.", "com.sun.")
 
 
 @fact
 def is_unknown_key(setting: Setting) -> bool:
-    """Whether neither brokers, topics nor known plug-ins have a setting of this name.
+    """Return whether neither brokers, topics nor known plug-ins have a setting of this name.
 
     Unknown images and MSK have settings of their own. Another image's prefix, which
     makes a key "cfg.…", and a colon in a variable's name have a rule of their own.
@@ -49,13 +49,13 @@ def is_unknown_key(setting: Setting) -> bool:
     )
     if is_elsewhere or kafka_settings.exists_in_any_version(key) or unknown_keys.owner(key):
         return False
-    is_judged = container is None or bool(container.image and container.image.family)
-    return is_judged and not is_of_msk(setting.node)
+    is_checked = container is None or bool(container.image and container.image.family)
+    return is_checked and not is_of_msk(setting.node)
 
 
 @fact
 def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
-    """Whether another program may read the key; false for a misspelled one."""
+    """Return whether another program may read the key; false for a misspelled one."""
     key, node, variable = setting.name, setting.node, variable_of(setting)
     if similar_key(setting) or unknown_keys.clients(key) or OPTION.match(key):
         return known(False, setting.anchor)
@@ -67,18 +67,18 @@ def may_be_read_elsewhere(setting: Setting) -> Value[bool]:
 
 @once
 def reading_plugin(node: Node) -> str:
-    """Why a plug-in, which sees all settings, may read them; "" without plug-ins."""
+    """Return why a plug-in, which sees all settings, may read them; "" without plug-ins."""
     for key, value in node.settings.items():
         if key.endswith(_PLUGIN_ENDS):
             for name in map(str.strip, (value.or_else("") or "").split(",")):
-                if "." in name and not name.startswith(_KAFKAS_OWN):
+                if "." in name and not name.startswith(_BUILT_IN_PACKAGES):
                     return f"the plug-in {name} ({key}) may read this setting"
     return "Confluent Server has settings of its own" if is_of_confluent(node) else ""
 
 
 @once
 def nearest_key(setting: Setting) -> str:
-    """The key that was probably intended, in the node's version; "" if that is unclear."""
+    """Return the key that was probably intended, in the node's version; "" if that is unclear."""
     key = "" if unknown_keys.clients(setting.name) else similar_key(setting)
     if key and kafka_settings.definition(key, possible_versions(setting.node)[-1]) is None:
         return history.advice(key).instead or key
@@ -92,13 +92,17 @@ def similar_key(setting: Setting) -> str:
 
 @fact
 def guessed_keys(node: Node) -> frozenset[str]:
-    """Unknown keys to correct, at most 100: a file full of them is no Kafka configuration."""
-    return frozenset([one.key for one in invalid_settings(node) if is_unknown_key(one)][:_MOST])
+    """Return up to 100 unknown keys to correct; a file with more is unlikely to be Kafka's."""
+    return frozenset(
+        [setting.key for setting in invalid_settings(node) if is_unknown_key(setting)][
+            :_MAX_SUGGESTIONS
+        ]
+    )
 
 
 @subject("setting")
 def written_settings(cluster: Cluster) -> Iterable[Setting]:
-    """Every setting written for a Kafka node; those of images and platforms are left out."""
+    """Return every setting written for a Kafka node; those of images and platforms are left out."""
     return (
         Setting(key, next(iter(value.origins), node.anchor), node=node, value=value)
         for node in cluster.nodes
@@ -110,47 +114,47 @@ def written_settings(cluster: Cluster) -> Iterable[Setting]:
 
 @fact
 def is_topic_key(setting: Setting) -> bool:
-    """Whether only topics have a setting of this name."""
+    """Return whether only topics have a setting of this name."""
     return is_only_topic_key(setting.name)
 
 
 @fact
 def broker_key(setting: Setting) -> str:
-    """The broker setting with the default for this topic setting; "" if there is none."""
+    """Return the broker setting with the default for this topic setting; "" if there is none."""
     return next(iter(kafka_settings.synonyms(setting.name)), "")
 
 
 _KEYS = regex(r"[\w.-]+(?: and [\w.-]+)*")
-_LOCKS = ("authorizer.", "sasl.", "super.")
-"""What may lock clients or brokers out if it comes into force, which takes more than a new name."""
+_SECURITY_PREFIXES = ("authorizer.", "sasl.", "super.")
+"""Security settings, which are unsafe to rename because they may lock out clients or brokers."""
 _MILLISECONDS = {"ms": 1, "seconds": 1000, "mins": 60_000, "minutes": 60_000, "hours": 3_600_000}
-"""How keys end that say their unit."""
+"""Milliseconds per unit, by key suffix."""
 
 
 @fact
 def replacing_keys(setting: Setting) -> Value[str]:
-    """The keys that take its value, with commas between; absent if it does not fit them."""
+    """Return the comma-separated replacement keys; absent if they cannot take the value."""
     keys, text = successor_keys(setting), replacing_value(setting).need()
     is_free = not any(is_set(setting.node, key) for key in keys)
-    if keys and is_free and all(_takes(setting, key, text) for key in keys):
+    if keys and is_free and all(_accepts_value(setting, key, text) for key in keys):
         return known(",".join(keys), setting.anchor)
     return absent(setting.anchor)
 
 
-def _instead(setting: Setting) -> str:
+def _replacement(setting: Setting) -> str:
     key = nearest_key(setting) or (broker_key(setting) if is_topic_key(setting) else "")
     return key or successor(setting)
 
 
 def successor_keys(setting: Setting) -> list[str]:
-    """The keys instead of it; none if that takes more than other keys."""
-    instead = _instead(setting)
+    """Return the keys that replace the setting; empty if renaming is not enough."""
+    instead = _replacement(setting)
     return instead.split(" and ") if _KEYS.fullmatch(instead) else []
 
 
-def _takes(setting: Setting, key: str, text: str) -> bool:
+def _accepts_value(setting: Setting, key: str, text: str) -> bool:
     newest = possible_versions(setting.node)[-1]
-    if kafka_settings.definition(key, newest) is None or key.startswith(_LOCKS):
+    if kafka_settings.definition(key, newest) is None or key.startswith(_SECURITY_PREFIXES):
         return False
     if key == "log.cleanup.policy" and "compact" in text:  # topics using broker defaults lose data
         return False
@@ -159,8 +163,8 @@ def _takes(setting: Setting, key: str, text: str) -> bool:
 
 @fact
 def replacing_value(setting: Setting) -> Value[str]:
-    """Its value as the key that replaces it takes it: in that one's unit, an address for a host."""
-    instead, text = _instead(setting), setting.value
+    """Convert the value for the replacement key: to its unit, or from a host to a listener."""
+    instead, text = _replacement(setting), setting.value
     if instead.endswith("listeners") and "://" not in text.or_else(""):
         return _address(setting, instead)
     ours, theirs = (_MILLISECONDS.get(key.rpartition(".")[2], 1) for key in (setting.name, instead))
@@ -173,7 +177,7 @@ def replacing_value(setting: Setting) -> Value[str]:
 
 
 def _address(setting: Setting, key: str) -> Value[str]:
-    """What the keys for a host and a port say together; absent beside listeners with names.
+    """Build a listener from the legacy host and port keys; absent if `listeners` is set.
 
     It is absent as well where the old keys still work, since images may ask for them.
 
@@ -195,12 +199,12 @@ def _address(setting: Setting, key: str) -> Value[str]:
 
 @fact
 def removable_key(setting: Setting) -> Value[str]:
-    """Its own key if nothing is lost without it; absent if its value needs another place."""
+    """Return the key if it can be removed safely; absent if its value must move elsewhere."""
     if OPTION.match(setting.name):
         return absent(setting.anchor)
     keys = successor_keys(setting)
     is_replaced = bool(keys) and all(is_set(setting.node, key) for key in keys)
     is_moved = replacing_keys(setting).is_known
-    if is_moved or is_replaced or is_harmless_leftover(setting) or not _instead(setting):
+    if is_moved or is_replaced or is_harmless_leftover(setting) or not _replacement(setting):
         return known(setting.name, setting.anchor)
     return absent(setting.anchor)

@@ -1,4 +1,4 @@
-"""Settings that need a look: unknown, for topics, removed, deprecated or rejected.
+"""Settings that may be unknown, topic-only, removed, deprecated or rejected.
 
 Most settings are plainly valid, and evaluating rules on each of them would be slow. The subject
 "invalid-setting" lists only the others, and those whose validity depends on other settings or on
@@ -21,8 +21,21 @@ from kafkalint.model.facts.nodes.possible_versions import possible_versions
 from kafkalint.model.facts.settings.conflicting_settings import conflict, has_checks
 from kafkalint.syntax.placeholders import placeholder
 
-_CONFLUENTS = ("confluent.balancer.", "confluent.license", "confluent.metadata.", "confluent.tier.")
-_GUARDS = ("authorizer.", "delegation.", "password.", "sasl.", "ssl.", "super.", "zookeeper.set.")
+_CONFLUENT_PREFIXES = (
+    "confluent.balancer.",
+    "confluent.license",
+    "confluent.metadata.",
+    "confluent.tier.",
+)
+_SECURITY_PREFIXES = (
+    "authorizer.",
+    "delegation.",
+    "password.",
+    "sasl.",
+    "ssl.",
+    "super.",
+    "zookeeper.set.",
+)
 _ADDRESSES = ("zookeeper.connect", "advertised.host.name", "host.name")
 """Settings without a type of their own that stop Kafka if there are quotes around them."""
 _QUOTED = regex(r"""\s*(["'])(.+)\1\s*""")
@@ -31,17 +44,17 @@ _NO_COMMA = regex(r"(?<=\w)(?:;|[ \t])(?=[A-Za-z0-9.-]{1,253}:\d)")
 
 @subject("invalid-setting")
 def all_invalid_settings(cluster: Cluster) -> Iterable[Setting]:
-    """Every written setting that may be invalid, deprecated or without effect."""
+    """Return every written setting that may be invalid, deprecated or without effect."""
     return (setting for node in cluster.nodes for setting in invalid_settings(node))
 
 
 @fact
 def invalid_settings(node: Node) -> tuple[Setting, ...]:
-    """Written settings of a Kafka node that may be invalid, deprecated or without effect."""
+    """Return the node's explicit settings that may be invalid, deprecated or ignored."""
     suspects = []
     for key, value in node.settings.items() if node.software == "kafka" else ():
         if _is_written(key, value, node):
-            fits = _fits(key, value.or_else(None), possible_versions(node))
+            fits = _is_valid(key, value.or_else(None), possible_versions(node))
             place = value.origins[0] if value.origins else node.anchor
             setting = Setting(key, place, node=node, value=value)
             if not fits or (has_checks(key) and not conflict(setting).is_absent):
@@ -50,7 +63,7 @@ def invalid_settings(node: Node) -> tuple[Setting, ...]:
 
 
 def _is_written(key: str, value: Value[str], node: Node) -> bool:
-    """Whether a user set it: it has a place of its own, and is not from an image or a platform."""
+    """Return whether a user set the value, rather than an image or a platform."""
     if value.is_unknown:
         supplied = f"default of {key} " in value.reason  # which one it is depends on something
         return bool(value.origins) and value.origins[0] != node.anchor and not supplied
@@ -58,8 +71,8 @@ def _is_written(key: str, value: Value[str], node: Node) -> bool:
 
 
 @lru_cache(maxsize=8192)
-def _fits(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
-    """Whether each version has `key`, not deprecated, and accepts `text`."""
+def _is_valid(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
+    """Return whether each version has `key`, not deprecated, and accepts `text`."""
     if not kafka_settings.exists_in_any_version(key):
         return not is_only_topic_key(key) and bool(unknown_keys.owner(key))
     if address_typo(key, text or "")[0]:
@@ -82,13 +95,13 @@ def _fits(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
 
 
 def is_only_topic_key(key: str) -> bool:
-    """Whether topics have the setting and brokers do not."""
+    """Return whether topics have the setting and brokers do not."""
     exists = kafka_settings.exists_in_any_version
     return exists(key, "topic") and not exists(key)
 
 
 def variable_of(setting: Setting) -> Variable | None:
-    """The last container variable that maps to the key of the setting."""
+    """Return the last container variable that maps to the key of the setting."""
     return _variables_by_key(setting.node).get(setting.name)
 
 
@@ -100,30 +113,30 @@ def _variables_by_key(node: Node) -> dict[str, Variable]:
 
 @fact
 def written_as(setting: Setting) -> str:
-    """The key, after the variable that sets it if there is one."""
+    """Return the key, after the variable that sets it if there is one."""
     variable = variable_of(setting)
     is_same = variable is not None and variable.value.origins == setting.value.origins
     return f"{variable.name} ({setting.name})" if variable and is_same else setting.name
 
 
 def version_origins(setting: Setting) -> tuple[Origin, ...]:
-    """The places of the setting and, if written, of the version."""
-    version = (one for one in setting.node.version.origins if one != setting.node.anchor)
+    """Return the locations of the setting and, if written, of the version."""
+    version = (origin for origin in setting.node.version.origins if origin != setting.node.anchor)
     return tuple(dict.fromkeys((setting.anchor, *version)))
 
 
 def is_of_msk(node: Node) -> bool:
-    """Whether MSK validates the settings before any broker reads them."""
+    """Return whether MSK validates the settings before any broker reads them."""
     return node.cluster.platform.startswith("msk")
 
 
 @fact
 def is_of_confluent(node: Node) -> bool:
-    """Whether it runs Confluent Server, which has additional settings."""
+    """Return whether the node runs Confluent Server, which has additional settings."""
     image = node.container.image if node.container else None
     if image and image.family:
         return image.family in ("cp-server", "cp-enterprise-kafka")
-    return any(key.startswith(_CONFLUENTS) for key in node.settings)
+    return any(key.startswith(_CONFLUENT_PREFIXES) for key in node.settings)
 
 
 def is_from(version: str, lowest: str) -> bool:
@@ -132,13 +145,13 @@ def is_from(version: str, lowest: str) -> bool:
 
 
 def came_later(setting: Setting) -> bool:
-    """Whether the node's version is too old for the key, not too new."""
+    """Return whether the node's version is too old for the key, not too new."""
     came = kafka_settings.since(setting.name)
     return bool(came) and not is_from(possible_versions(setting.node)[-1], came)
 
 
 def successor(setting: Setting) -> str:
-    """The replacement of the setting; "" if there is none."""
+    """Return the replacement of the setting; "" if there is none."""
     if came_later(setting):
         return history.predecessor(setting.name, possible_versions(setting.node)[-1])
     return history.advice(setting.name).instead
@@ -146,7 +159,7 @@ def successor(setting: Setting) -> str:
 
 @fact
 def is_harmless_leftover(setting: Setting) -> bool:
-    """Whether ignoring it changes nothing, for example because its successors are set."""
+    """Return whether ignoring it changes nothing, for example because its successors are set."""
     advice = history.advice(setting.name)
     successors = {word for word in advice.instead.split() if "." in word or word == "listeners"}
     are_set = bool(successors) and successors <= setting.node.settings.keys()
@@ -155,9 +168,9 @@ def is_harmless_leftover(setting: Setting) -> bool:
 
 @fact
 def is_of_minor_importance(setting: Setting) -> bool:
-    """Whether it is new, long removed or less important to Kafka, and no security setting."""
+    """Return whether a non-security setting is too new, long removed or of lower importance."""
     name = kafka_settings.base_key(setting.name)
-    if name.startswith(_GUARDS):
+    if name.startswith(_SECURITY_PREFIXES):
         return False
     if came_later(setting) or history.is_ancient(name):
         return True

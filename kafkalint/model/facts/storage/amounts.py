@@ -1,4 +1,4 @@
-"""Times and sizes as people write them."""
+"""Human-readable durations and sizes."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ _TIMES = (("day", 86_400_000), ("hour", 3_600_000), ("minute", 60_000), ("second
 
 
 def shown_time(milliseconds: int) -> str:
-    """The time in the largest unit that divides it: "7 days"."""
+    """Return the time in the largest unit that divides it: "7 days"."""
     for unit, size in _TIMES:
         if milliseconds and milliseconds % size == 0:
             number = milliseconds // size
@@ -15,7 +15,7 @@ def shown_time(milliseconds: int) -> str:
 
 
 def shown_bytes(size: int) -> str:
-    """The size in a readable unit: "1.5 GiB"."""
+    """Return the size in a readable unit: "1.5 GiB"."""
     amount, units = float(size), ["bytes", "KiB", "MiB", "GiB", "TiB"]
     while amount >= 1024 and len(units) > 1:
         amount, units = amount / 1024, units[1:]

@@ -1,4 +1,4 @@
-"""Disks and machines of clouds: those that are lost with a machine, and those that slow down."""
+"""Ephemeral and burstable disks and instances in clouds."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class Hardware(Entity):
 
 @subject("hardware")
 def hardware(cluster: Cluster) -> Iterable[Hardware]:
-    """Disks and machines of a cloud whose type is known."""
+    """Yield the disks and machines of a cloud whose type is known."""
     for service in cluster.related_services:
         if isinstance(service, Machine) and (kind := service.burstable_type).is_known:
             yield Hardware(service.name, kind.origins[0], burst=kind)
@@ -42,6 +42,6 @@ def _disk(directory: Directory) -> tuple[Value[str], Value[int]]:
 
 @fact
 def machine_disk(directory: Directory) -> Value[str]:
-    """A storage class that is named after the machines' own disks; absent for others."""
+    """Return the storage class if its name suggests node-local disks; absent otherwise."""
     kind, _ = _disk(directory)
     return kind if _MACHINE_DISK.search(kind.or_else("") or "") else absent()

@@ -8,11 +8,11 @@ from functools import lru_cache
 
 @lru_cache(maxsize=1024)
 def normal(path: str) -> str:
-    """The path in its shortest form; the root for an empty path."""
+    """Return the path in its shortest form; the root for an empty path."""
     return posixpath.normpath(path) if path else "/"
 
 
 def is_within(path: str, folder: str) -> bool:
-    """Whether a path is `folder` itself or below it."""
+    """Return whether a path is `directory` itself or below it."""
     path, folder = normal(path), normal(folder)
     return path == folder or path.startswith(folder.rstrip("/") + "/")

@@ -17,7 +17,7 @@ from kafkalint.model.facts.storage.container_paths import is_within, normal
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
-_OF_LOG_FILES = regex(
+_LOG_FILE_PATH = regex(
     r"/var/log(?:/|\Z)|/(?:opt|usr/local|usr/share|home/[\w.-]+)/kafka[^/]*/logs(?:/|\Z)"
 )
 KEPT = frozenset({"volume", "bind"})
@@ -38,12 +38,17 @@ _AUXILIARY = (
 
 @fact
 def directories(node: Node) -> tuple[Directory, ...]:
-    """log.dirs (or log.dir) and metadata.log.dir of Kafka, dataDir and dataLogDir of ZooKeeper."""
+    """Return the node's log and metadata directories, or ZooKeeper's dataDir and dataLogDir."""
     if node.explicit_directories is not None:
-        return (*node.explicit_directories, *_written(node, "metadata.log.dir", "metadata"))
+        return (
+            *node.explicit_directories,
+            *_configured_directory(node, "metadata.log.dir", "metadata"),
+        )
     if node.software == "zookeeper":
-        snapshots = _written(node, "dataDir", "snapshot") or _unknown_directory(node, "dataDir")
-        return (*snapshots, *_written(node, "dataLogDir", "journal"))
+        snapshots = _configured_directory(node, "dataDir", "snapshot") or _unknown_directory(
+            node, "dataDir"
+        )
+        return (*snapshots, *_configured_directory(node, "dataLogDir", "journal"))
     logs = effective(node, "log.dirs")
     key = "log.dirs"
     if logs.is_absent or (logs.is_known and not logs.data):
@@ -53,18 +58,18 @@ def directories(node: Node) -> tuple[Directory, ...]:
     paths = logs.data if isinstance(logs.data, tuple) else str(logs.data).split(",")
     anchor = logs.origins[0] if logs.origins else node.anchor
     log_directories = tuple(
-        Directory(path, anchor, node=node, path=Value(path, *_how(logs)))
+        Directory(path, anchor, node=node, path=Value(path, *_provenance_fields(logs)))
         for path in (str(item).strip() for item in paths)
         if path
     )
-    return (*log_directories, *_written(node, "metadata.log.dir", "metadata"))
+    return (*log_directories, *_configured_directory(node, "metadata.log.dir", "metadata"))
 
 
-def _how(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenance, str]:
+def _provenance_fields(value: Value[Any]) -> tuple[tuple[Origin, ...], Provenance, str]:
     return value.origins, value.provenance, value.reason
 
 
-def _written(node: Node, key: str, purpose: str) -> tuple[Directory, ...]:
+def _configured_directory(node: Node, key: str, purpose: str) -> tuple[Directory, ...]:
     value = effective(node, key)
     if not value.is_known or not value.data:
         return ()
@@ -78,12 +83,15 @@ def _unknown_directory(node: Node, key: str) -> tuple[Directory, ...]:
     if value.is_absent:
         return ()
     path = unknown(value.reason, *value.origins)
-    folder = _literal_folder(node.settings.get(key))
+    folder = _literal_parent(node.settings.get(key))
     return (Directory("the data directory", node.anchor, node=node, path=path, folder=folder),)
 
 
-def _literal_folder(text: Value[str] | None) -> str:
-    """The literal folder of a path: /kafka for /kafka/logs-${HOSTNAME}; "" if there is none."""
+def _literal_parent(text: Value[str] | None) -> str:
+    """Return the literal directory of a path: /kafka for /kafka/logs-${HOSTNAME}.
+
+    The result is "" if there is none.
+    """
     if text is None or not text.is_known or "," in text.data:
         return ""
     open_part = placeholder(text.data)
@@ -94,13 +102,13 @@ def _literal_folder(text: Value[str] | None) -> str:
 
 @subject("directory")
 def all_directories(cluster: Cluster) -> Iterable[Directory]:
-    """Every data directory of every node."""
+    """Return every data directory of every node."""
     return (directory for node in cluster.nodes for directory in directories(node))
 
 
 @fact
 def is_temporary(directory: Directory) -> Value[bool]:
-    """Whether the system may delete its files, at a reboot or after some days."""
+    """Return whether the system may delete its files, at a reboot or after some days."""
     path = known(directory.folder, *directory.path.origins) if directory.folder else directory.path
     mount = mount_of(directory)
     if mount is not None and mount.kind == "volume":  # nothing clears it, wherever it is mounted
@@ -111,40 +119,40 @@ def is_temporary(directory: Directory) -> Value[bool]:
 
 
 def _cleared_source(mount: Mount) -> str:
-    """The temporary directory of the machine that is mounted; "" where it is another one."""
+    """Return the source of a bind mount if it is a temporary host directory, otherwise ""."""
     source = str(mount.source.or_else("")) if mount.kind == "bind" else ""
     return source if source and is_cleared(source) else ""
 
 
 @fact
 def temporary_path(directory: Directory) -> str:
-    """Its path where the system clears it: that of the machine, if it is mounted from there."""
+    """Return the temporary path of the directory, on the host if it is bind-mounted."""
     mount = mount_of(directory)
     return (_cleared_source(mount) if mount else "") or shown_path(directory)
 
 
 def is_cleared(path: str) -> bool:
-    """Whether the system deletes what is there, at a reboot or after some days."""
+    """Return whether the system cleans up `path`, at a reboot or after some days."""
     return any(is_within(path, folder) for folder in TEMPORARY)
 
 
 @fact
 def is_among_log_files(directory: Directory) -> Value[bool]:
-    """Whether a machine keeps log files there: Kafka's own are in `logs` beside its programs."""
+    """Return whether the path is in /var/log or the `logs` directory of a Kafka installation."""
     if directory.node.container is not None:
         return known(False, directory.anchor)
-    return directory.path.map(lambda path: _OF_LOG_FILES.match(normal(path)) is not None)
+    return directory.path.map(lambda path: _LOG_FILE_PATH.match(normal(path)) is not None)
 
 
 @fact
 def is_mounted(directory: Directory) -> Value[bool]:
-    """Whether a volume or a host directory is mounted at or above it."""
+    """Return whether a volume or a host directory is mounted at or above it."""
     return directory.path.map(lambda _: mount_of(directory) is not None)
 
 
 @fact
 def is_writable(directory: Directory) -> Value[bool]:
-    """Whether it is not mounted read-only."""
+    """Return whether the directory is not mounted read-only."""
     mount = mount_of(directory)
     origin = mount.origin if mount else directory.anchor
     return known(mount is None or not mount.read_only, origin)
@@ -152,14 +160,12 @@ def is_writable(directory: Directory) -> Value[bool]:
 
 @fact
 def storage_kind(directory: Directory) -> Value[str]:
-    """Where its data is: "volume", "host", "anonymous", "memory", "container", or "disk" of a VM.
+    """Return the kind of storage that holds the directory.
 
-    "pod" is an emptyDir of Kubernetes, "renamed" a folder that every new container looks for
-    under another name.
-
-    "anonymous" is a volume that only the image declares: the next container gets a new one.
-    "hidden" is such a volume below a mount, "cleared" a temporary directory, and "emptied" one
-    whose files the container's own command deletes.
+    One of "volume", "host", "memory", "container", "disk" (of a VM), "pod" (an emptyDir),
+    "renamed" (the path changes with each container), "anonymous" (a volume that only the image
+    declares, new for each container), "hidden" (such a volume below a mount), "cleared"
+    (a temporary directory) or "emptied" (deleted by the container's command).
     """
     if not directory.kept_by.is_absent:
         return directory.kept_by
@@ -168,6 +174,10 @@ def storage_kind(directory: Directory) -> Value[str]:
         return is_temporary(directory).map(lambda cleared: "cleared" if cleared else "disk")
     if directory.path.is_unknown and not _has_one_mount(directory, container):
         return _storage_of_unknown_path(directory, container)
+    return _container_storage(directory, container)
+
+
+def _container_storage(directory: Directory, container: Container) -> Value[str]:
     path = innermost(directory)
     mount = mount_of(directory)
     image = [volume for volume in container.volumes_from_image if is_within(path, volume)]
@@ -177,12 +187,12 @@ def storage_kind(directory: Directory) -> Value[str]:
             return known("emptied", *folder.origins, *([mount.origin] if mount else ()))
     if mount is None and container.partial:
         return unknown(container.partial, directory.node.anchor)
-    if mount is None and any(not each.target.is_known for each in container.mounts):
+    if mount is None and any(not other.target.is_known for other in container.mounts):
         return unknown("a mount's target has no value in these files", directory.node.anchor)
     if mount is None:
         text = "anonymous" if deepest else "container"
         # where a mount would be written
-        beside = [each.origin for each in container.mounts[:1]] or _image_line(container)
+        beside = [other.origin for other in container.mounts[:1]] or _image_line(container)
         return known(text, directory.node.anchor, *_written_origins(directory), *beside)
     if len(deepest) > len(normal(mount.target.data)):
         return known("hidden", mount.origin, directory.node.anchor)
@@ -197,7 +207,7 @@ def storage_kind(directory: Directory) -> Value[str]:
 
 @fact
 def is_persistent(directory: Directory) -> Value[bool]:
-    """Whether its data outlives the process, the container and the pod."""
+    """Return whether the directory's data outlives the process, the container and the pod."""
     kept = storage_kind(directory).map(lambda kind: kind in ("volume", "host", "disk"))
     temporary = is_temporary(directory)
     return negate(temporary) if kept.or_else(False) and temporary.or_else(False) else kept
@@ -208,7 +218,7 @@ def _image_line(container: Container) -> tuple[Origin, ...]:
 
 
 def _has_name_of_container(directory: Directory, container: Container) -> bool:
-    """Whether the path has the host name in it, which Docker makes up for each container."""
+    """Return whether the path contains the host name that Docker generates per container."""
     written = directory.node.settings.get("log.dirs")
     text = written.or_else("") if written is not None and directory.path.is_unknown else ""
     is_docker = directory.node.cluster.platform in ("compose", "swarm")
@@ -217,7 +227,7 @@ def _has_name_of_container(directory: Directory, container: Container) -> bool:
 
 
 def _has_one_mount(directory: Directory, container: Container) -> bool:
-    """Whether its literal folder decides where the data is: nothing is mounted below it."""
+    """Return whether nothing is mounted below the known part of the directory's path."""
     folder = directory.folder
     if not folder or any(not mount.target.is_known for mount in container.mounts):
         return False
@@ -226,7 +236,7 @@ def _has_one_mount(directory: Directory, container: Container) -> bool:
 
 
 def _storage_of_unknown_path(directory: Directory, container: Container) -> Value[str]:
-    """The storage of a directory with an unknown path: the container if nothing is mounted."""
+    """Return "container" if nothing persistent is mounted, otherwise an unknown value."""
     if container.partial:
         return unknown(container.partial, directory.node.anchor)
     if not any(mount.kind in KEPT for mount in container.mounts):
@@ -239,7 +249,7 @@ def _written_origins(directory: Directory) -> tuple[Origin, ...]:
 
 
 def mount_of(directory: Directory) -> Mount | None:
-    """The deepest mount whose target is the directory or above it."""
+    """Return the deepest mount whose target is the directory or above it."""
     container = directory.node.container
     if container is None or not (directory.path.is_known or directory.folder):
         return None
@@ -257,14 +267,14 @@ def mount_of(directory: Directory) -> Mount | None:
 
 
 def innermost(directory: Directory) -> str:
-    """The directory with the files: for ZooKeeper, version-2 inside (FileTxnSnapLog)."""
+    """Return the directory with the files: for ZooKeeper, version-2 inside (FileTxnSnapLog)."""
     path: str = directory.path.data if directory.path.is_known else directory.folder
     return posixpath.join(path, "version-2") if directory.node.software == "zookeeper" else path
 
 
 @fact
 def misplaced_mount(directory: Directory) -> Value[str]:
-    """The target of a mount meant for data that contains no data directory; "" if none."""
+    """Return the target of a mount meant for data that contains no data directory; "" if none."""
     node, container = directory.node, directory.node.container
     if container is None or storage_kind(directory).or_else("") not in (
         "container",
@@ -273,16 +283,16 @@ def misplaced_mount(directory: Directory) -> Value[str]:
     ):
         return known("", node.anchor)
     own = directories(node)
-    if any(not each.path.is_known for each in own):
+    if any(not other.path.is_known for other in own):
         return known("", node.anchor)
-    targets = [innermost(each) for each in own]
+    targets = [innermost(other) for other in own]
     for mount in container.mounts:
         if mount.kind not in KEPT or not mount.target.is_known:
             continue
         target = normal(mount.target.data)
         if storage_kind(directory).data == "hidden" and mount_of(directory) is mount:
             return known(target, mount.origin)
-        is_exchange = str(mount.source.data) in _shared_folders(node.cluster)
+        is_exchange = str(mount.source.data) in _shared_host_directories(node.cluster)
         if is_exchange or not _is_for_data(mount, target):
             continue
         if not any(is_within(path, target) for path in targets):
@@ -291,8 +301,8 @@ def misplaced_mount(directory: Directory) -> Value[str]:
 
 
 @once
-def _shared_folders(cluster: Cluster) -> frozenset[str]:
-    """Folders of the host that several containers have: none of them keeps its own data there."""
+def _shared_host_directories(cluster: Cluster) -> frozenset[str]:
+    """Return the host directories that several containers mount, which hold no node's data."""
     containers = [node.container for node in cluster.nodes]
     containers += [service.container for service in cluster.related_services]
     sources = Counter(
@@ -305,7 +315,7 @@ def _shared_folders(cluster: Cluster) -> frozenset[str]:
 
 
 def _is_for_data(mount: Mount, target: str) -> bool:
-    """Whether a mount is meant for data, not for certificates, configuration or plug-ins."""
+    """Return whether a mount is meant for data, not for certificates, configuration or plug-ins."""
     if posixpath.splitext(target)[1] or target.endswith(".sock"):
         return False
     parts = [part for part in target.lower().split("/") if part]
@@ -318,11 +328,11 @@ def _is_for_data(mount: Mount, target: str) -> bool:
 
 @fact
 def log_directory_count(node: Node) -> Value[int]:
-    """Number of log directories (JBOD) of the broker."""
-    own = [each for each in directories(node) if each.purpose == "log"]
-    for each in own:
-        if not each.path.is_known:
-            return unknown(each.path.reason, *each.path.origins)
+    """Return the number of log directories (JBOD) of the broker."""
+    own = [directory for directory in directories(node) if directory.purpose == "log"]
+    for log_directory in own:
+        if not log_directory.path.is_known:
+            return unknown(log_directory.path.reason, *log_directory.path.origins)
     if not own:
         return absent(node.anchor)
     return known(len(own), *own[0].path.origins)
@@ -330,12 +340,12 @@ def log_directory_count(node: Node) -> Value[int]:
 
 @fact
 def has_one_copy(node: Node) -> Value[bool]:
-    """Whether only one process runs from this description."""
+    """Return whether only one process runs from this description."""
     return copies(node).map(lambda number: number == 1)
 
 
 @fact
 def shown_path(directory: Directory) -> str:
-    """Its path, or as much of it as is known; "" for nothing."""
+    """Return the directory's path, or as much of it as is known; "" for nothing."""
     anywhere = f"{directory.folder}/*" if directory.folder else ""
     return str(directory.path.or_else("") or anywhere)

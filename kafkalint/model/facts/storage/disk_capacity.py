@@ -1,4 +1,4 @@
-"""Whether the disks of a broker hold what its topics may grow to."""
+"""Disk capacity of a broker compared with the maximum size of its topics."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ from kafkalint.model.facts.topics.topic_list import (
     topics,
 )
 
-_SLOW = 50_000
-"""Bytes a second that any broker in production has to expect."""
-_SEVERAL = 10
-"""Partitions of described topics with which it has to expect twice as much."""
+_MIN_WRITE_RATE = 50_000
+"""Minimum write rate assumed for a production broker, in bytes per second."""
+_BUSY_PARTITION_COUNT = 10
+"""Partition count from which the assumed write rate doubles."""
 _WEEK = 7 * 86_400
-_TRICKLE = 5_000
-"""What it has to expect for longer than a week."""
+_LONG_TERM_WRITE_RATE = 5_000
+"""Write rate assumed for retention beyond a week, in bytes per second."""
 
 
 class _Share(NamedTuple):
@@ -42,7 +42,7 @@ class _Share(NamedTuple):
 
 @fact
 def retained_bytes(node: Node) -> Value[int]:
-    """Maximum size of its replicas that have one, with the open segments of one other topic.
+    """Return the maximum bytes of size-limited replicas, plus one other topic's open segments.
 
     Absent if there are none.
     """
@@ -61,7 +61,7 @@ def retained_bytes(node: Node) -> Value[int]:
 
 @fact
 def needed_bytes(node: Node) -> Value[int]:
-    """`retained_bytes`, or what a slow stream of records comes to until Kafka deletes them.
+    """Return the larger of `retained_bytes` and the bytes retained at a low write rate.
 
     The second is for topics without a size limit.
     """
@@ -69,13 +69,15 @@ def needed_bytes(node: Node) -> Value[int]:
     if not kept.is_known:
         return retained
     partitions = (_replicas(x, node).or_else(0) or 0 for x in topics(node.cluster) if x.partitions)
-    slow = _SLOW if sum(partitions) < _SEVERAL else 2 * _SLOW
-    streamed = kept.map(lambda age: max(slow * min(age // 1000, _WEEK), _TRICKLE * (age // 1000)))
+    slow = _MIN_WRITE_RATE if sum(partitions) < _BUSY_PARTITION_COUNT else 2 * _MIN_WRITE_RATE
+    streamed = kept.map(
+        lambda age: max(slow * min(age // 1000, _WEEK), _LONG_TERM_WRITE_RATE * (age // 1000))
+    )
     return streamed if retained.or_else(0) < streamed.data else retained
 
 
 def longest_retention(node: Node) -> Value[int]:
-    """The longest time for which records are kept whatever their size; absent if there is none."""
+    """Return the longest retention in ms among topics without a size limit; absent if none."""
     longest: Value[int] = absent(node.anchor)
     if node.cluster.running is not None or node.replicas.or_else(1) == 0:
         return longest
@@ -90,11 +92,11 @@ def longest_retention(node: Node) -> Value[int]:
 
 @fact
 def disk_bytes(node: Node) -> Value[int]:
-    """Total size of the disks with its log directories; absent where one has none."""
+    """Return the total size of the disks with its log directories; absent if one has none."""
     managed = node.cluster.managed
     if managed is not None:
         return managed.storage_size
-    disks = [_disk(each) for each in directories(node) if each.purpose == "log"]
+    disks = [_disk(directory) for directory in directories(node) if directory.purpose == "log"]
     if not disks or any(size.is_absent for size in disks):
         return absent(node.anchor)
     return derive(lambda *sizes: sum(sizes), *disks)
@@ -107,7 +109,7 @@ def _disk(directory: Directory) -> Value[int]:
 
 @once
 def _shares(node: Node) -> list[_Share]:
-    """Of each topic that the broker has, as far as is known."""
+    """Return the replica count and maximum replica size of each topic on the broker."""
     shares = []
     for topic in topics(node.cluster):
         replicas = _replicas(topic, node)
@@ -117,7 +119,7 @@ def _shares(node: Node) -> list[_Share]:
 
 
 def _replicas(topic: Topic, node: Node) -> Value[int]:
-    """Replicas on one broker: placed ones, else its equal share."""
+    """Return the replicas on one broker: placed ones, else its equal share."""
     if topic.placement.is_known:
         mine = [part for part in topic.placement.data if broker_id(node) in part.replicas]
         return known(len(mine), topic.anchor)
@@ -130,7 +132,7 @@ def _replicas(topic: Topic, node: Node) -> Value[int]:
 
 
 def _bytes_of_a_replica(topic: Topic) -> Value[Any]:
-    """retention.bytes and an open segment, of a compacted topic only that; else absent.
+    """Return retention.bytes plus one segment, only the segment if compacted, or absent.
 
     Compaction leaves the open segment alone, and one group that commits often fills it.
     """

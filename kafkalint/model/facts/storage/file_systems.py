@@ -1,4 +1,4 @@
-"""File systems of data directories: those of other machines, and what a new one contains."""
+"""Network file systems and lost+found in data directories."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from kafkalint.model.facts.storage.data_directories import directories, mount_of
 
 _SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
 _REMOTE = regex(r"nfs4?|efs|cifs|smb3?|smbfs|glusterfs|ceph|lustre|fuse\.\w+")
-"""What fstab and mount(8) call file systems of other machines."""
+"""Network file system types in fstab and mount(8)."""
 _WITH_LOST_FILES = regex(r"ext[234]")
-"""Those that are created with a folder lost+found."""
+"""File system types that are created with a lost+found directory."""
 
 
 @fact
 def network_share(directory: Directory) -> Value[str]:
-    """The kind of file server that its files are on: "nfs"; absent where they are on none.
+    """Return the directory's network file system type, such as "nfs"; absent if it is local.
 
-    On a machine, its own files tell it, such as fstab, or the name of the path: /mnt/nfs/kafka.
+    On a VM, the type comes from files such as fstab, or from a path such as /mnt/nfs/kafka.
     """
     mount = mount_of(directory)
     is_on_machine = mount is None and directory.node.container is None
@@ -36,7 +36,7 @@ def network_share(directory: Directory) -> Value[str]:
 
 
 def _mounts(directory: Directory) -> dict[str, Value[str]]:
-    """The types of the file systems above a path of a machine, as its other files say."""
+    """Return the types of the host file systems that contain the directory, by mount point."""
     path = str(directory.path.or_else("") or "")
     return {
         normal(mount_point): value.at((*value.origins, *directory.path.origins))
@@ -48,7 +48,7 @@ def _mounts(directory: Directory) -> dict[str, Value[str]]:
 
 @fact
 def is_volume_root(directory: Directory) -> Value[bool]:
-    """Kafka's log directory is the top folder of a file system that is made with lost+found.
+    """Return whether the log directory is the root of a file system that has lost+found.
 
     Block volumes of Kubernetes have ext4 unless their class says otherwise.
     """
@@ -69,8 +69,8 @@ def is_volume_root(directory: Directory) -> Value[bool]:
 
 @fact
 def paths_below_root(directory: Directory) -> Value[str]:
-    """log.dirs of its node with a folder below each disk's own: "/disk1/logs,/disk2/logs"."""
-    own = (each for each in directories(directory.node) if each.purpose == "log")
+    """Return log.dirs with a subdirectory below each volume root: "/disk1/logs,/disk2/logs"."""
+    own = (other for other in directories(directory.node) if other.purpose == "log")
     return derive(lambda *paths: ",".join(paths), *map(_path_below_root, own))
 
 

@@ -1,4 +1,4 @@
-"""What the loss of a directory means for the next start: another broker, or another cluster."""
+"""Brokers that fail to start after ZooKeeper loses the cluster ID."""
 
 from __future__ import annotations
 
@@ -16,22 +16,26 @@ _KEPT = ("volume", "host")
 
 @fact
 def locked_out_broker(directory: Directory) -> str:
-    """A broker that refuses to start once ZooKeeper has lost this directory; "" for none."""
+    """Return a broker that fails to start once ZooKeeper loses this directory, or "" if none."""
     node = directory.node
-    return _keeper_of_id(node.cluster) if node.software == "zookeeper" and _forgets(node) else ""
+    return (
+        _broker_with_stored_id(node.cluster)
+        if node.software == "zookeeper" and _loses_cluster_id(node)
+        else ""
+    )
 
 
-def _forgets(node: Node) -> bool:
-    """Whether no server knows the cluster any more when the containers are made anew."""
+def _loses_cluster_id(node: Node) -> bool:
+    """Return whether recreating the container loses the only copy of ZooKeeper's data."""
     is_alone = len(zookeepers(node.cluster)) == 1 and copies(node).or_else(0) == 1
-    snapshots = [each for each in directories(node) if each.purpose == "snapshot"]
-    return is_alone and any(storage_kind(each).or_else("") in _LOST for each in snapshots)
+    snapshots = [directory for directory in directories(node) if directory.purpose == "snapshot"]
+    return is_alone and any(storage_kind(directory).or_else("") in _LOST for directory in snapshots)
 
 
 @once
-def _keeper_of_id(cluster: Cluster) -> str:
+def _broker_with_stored_id(cluster: Cluster) -> str:
     for node in brokers(cluster):
-        kinds = [storage_kind(each).or_else("") for each in directories(node)]
+        kinds = [storage_kind(directory).or_else("") for directory in directories(node)]
         is_kept = bool(kinds) and all(kind in _KEPT for kind in kinds)
         if is_kept and versions.at_least(node.version, _COMPARES_IDS).or_else(True):
             return node.name

@@ -1,4 +1,4 @@
-"""Timestamps that producers may give their records, by which Kafka deletes them."""
+"""Limits on record timestamps, which determine when Kafka deletes records."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _LONGEST = 366 * 86_400_000
 
 @fact
 def refuses_future_records(node: Node) -> Value[bool]:
-    """Whether it refuses records whose timestamp is more than a year ahead.
+    """Return whether the broker rejects records whose timestamp is more than a year ahead.
 
     No release before 4.0 does by default.
     """
@@ -37,13 +37,13 @@ def _is_short(limit: int) -> bool:
 
 @fact
 def knows_limit_ahead(node: Node) -> bool:
-    """Whether it has a limit for the future alone, as Kafka 3.6 and later have."""
+    """Return whether the broker supports log.message.timestamp.after.max.ms (Kafka 3.6)."""
     return versions.at_least(node.version, "3.6").or_else(False) is True
 
 
 @fact
 def days_ahead(topic: Topic) -> Value[int]:
-    """How many days its latest timestamp is after the audit; absent if that was not read."""
+    """Return how many days its latest timestamp is after the audit; absent if that was not read."""
     running = topic.cluster.running
     if running is None or running.taken_at is None:
         return absent(topic.anchor)

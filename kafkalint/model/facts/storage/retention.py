@@ -24,7 +24,7 @@ _UNITS = {"ms": 1, "minutes": 60_000, "hours": 3_600_000}
 
 @fact
 def retention_ms(topic: Topic) -> Value[int]:
-    """retention.ms, or the first of log.retention.ms/minutes/hours that is set; -1 is unlimited.
+    """Return retention.ms, or else log.retention.ms/minutes/hours, in ms; -1 is unlimited.
 
     A topic that only sets its cleanup policy to delete relies on Kafka's default.
     """
@@ -39,7 +39,7 @@ def retention_ms(topic: Topic) -> Value[int]:
 
 @fact
 def segment_ms(topic: Topic) -> Value[int]:
-    """segment.ms, or the first of log.roll.ms/hours that is set."""
+    """Return segment.ms, or the first of log.roll.ms/hours that is set."""
     if "segment.ms" in topic.settings:
         return topic_setting(topic, "segment.ms")
     return duration(topic.cluster, "log.roll")
@@ -47,45 +47,45 @@ def segment_ms(topic: Topic) -> Value[int]:
 
 @fact
 def retention_time(topic: Topic) -> str:
-    """`retention_ms` as people write it: "7 days"."""
+    """Return `retention_ms` as text, such as "7 days"."""
     return shown_time(retention_ms(topic).or_else(0))
 
 
 @fact
 def is_retention_in_seconds(topic: Topic) -> bool:
-    """Whether its milliseconds are whole hours only as seconds, as 604800 is a week."""
+    """Return whether retention.ms looks like a number of seconds, such as 604800 for a week."""
     age = retention_ms(topic).or_else(0)
     return bool(0 < age < _DAY and age % 3600 == 0 and age % 60_000 != 0)
 
 
 @fact
 def intended_retention_ms(topic: Topic) -> int:
-    """What such a number of seconds is in milliseconds; else three days."""
+    """Return a retention given in seconds converted to milliseconds, or else three days."""
     return retention_ms(topic).or_else(0) * 1000 if is_retention_in_seconds(topic) else 3 * _DAY
 
 
 @fact
 def intended_retention_time(topic: Topic) -> str:
-    """The same as people write it: "7 days"."""
+    """Return `intended_retention_ms` as text, such as "7 days"."""
     return shown_time(intended_retention_ms(topic))
 
 
 @fact
 def retention_bytes(topic: Topic) -> Value[int]:
-    """Retention size of a partition in bytes; -1 is unlimited."""
+    """Return the retention size of a partition in bytes; -1 is unlimited."""
     return topic_setting(topic, "retention.bytes")
 
 
 @fact
 def size_limit(topic: Topic) -> Value[int]:
-    """The same, at the place where its records' age is limited if only that is written."""
+    """Return `retention_bytes`, located at the retention time if only that is set."""
     size, age = retention_bytes(topic), retention_ms(topic)
     return size.at(age.origins) if size.is_default and not age.is_default else size
 
 
 @fact
 def cleanup_policy(topic: Topic) -> Value[tuple[str, ...]]:
-    """ "delete", "compact" or both.
+    """Return the cleanup policies: "delete", "compact" or both.
 
     A topic that only limits its retention relies on Kafka's default, wherever the brokers are.
     """
@@ -99,7 +99,7 @@ def cleanup_policy(topic: Topic) -> Value[tuple[str, ...]]:
 
 @fact
 def deletes_by_time(topic: Topic) -> Value[bool]:
-    """Whether records are deleted at a certain age, as who sets one for a topic wants it."""
+    """Return whether records are deleted by age; assumed if only retention.ms is known."""
     policy, age = cleanup_policy(topic), retention_ms(topic)
     if policy.is_unknown and _POLICY not in topic.settings and "retention.ms" in topic.settings:
         return age.map(lambda limit: limit >= 0)
@@ -108,17 +108,17 @@ def deletes_by_time(topic: Topic) -> Value[bool]:
 
 @fact
 def deletes_in_time(topic: Topic) -> Value[bool]:
-    """Whether it has a retention time that anyone lives to see."""
+    """Return whether the retention time is limited and shorter than a century."""
     return retention_ms(topic).map(lambda age: 0 <= age < _CENTURY)
 
 
 def written(value: Value[Any]) -> tuple[Origin, ...]:
-    """Where a value is written; nowhere if it is a default."""
+    """Return the locations at which a value is set, or none for a default."""
     return () if value.is_default else value.origins
 
 
 def duration(cluster: Cluster, stem: str) -> Value[Any]:
-    """Milliseconds of `stem`.ms, .minutes or .hours: the first that is set, else the default.
+    """Return the first set of `stem`.ms, .minutes and .hours, or the default, in milliseconds.
 
     The order is Kafka's own (ServerTopicConfigSynonyms): a finer unit wins.
     """
@@ -147,7 +147,7 @@ def _scaled(value: Value[Any], unit: str) -> Value[Any]:
 
 @fact
 def is_kept_twice(topic: Topic) -> Value[bool]:
-    """Whether a topic in tiered storage stays on the brokers' disks for as long as there."""
+    """Return whether a tiered topic has no separate local retention limit."""
     tiered = topic.settings.get("remote.storage.enable", known("false", topic.anchor))
     members = brokers(topic.cluster)
     if topic.partial or any(node.partial for node in members):

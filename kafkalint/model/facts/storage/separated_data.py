@@ -35,7 +35,7 @@ class DataLocation(NamedTuple):
 
 @once
 def data_places(cluster: Cluster) -> Mapping[DataLocation, Value[str]]:
-    """Where the data of its brokers is, each with its broker's ID; {} if that is not known.
+    """Map the brokers' data locations to broker IDs; empty if any location is unknown.
 
     Another namespace of Kubernetes or another name in Amazon MSK is another cluster.
     """

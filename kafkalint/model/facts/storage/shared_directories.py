@@ -14,7 +14,7 @@ from kafkalint.model.facts.storage.data_directories import KEPT, directories, in
 
 @fact
 def shared_with(directory: Directory) -> Value[str]:
-    """Another node with the same data directory; "" if there is none."""
+    """Return another node with the same data directory; "" if there is none."""
     node = directory.node
     mine = place(directory)
     if mine is None:
@@ -31,7 +31,7 @@ def shared_with(directory: Directory) -> Value[str]:
 
 
 def _has_own_machine(directory: Directory, other: Node) -> bool:
-    """Whether the volume is on a machine where `other` does not run, as far as is written."""
+    """Return whether the files place the volume on a host where `other` does not run."""
     mount = mount_of(directory)
     is_claim = mount is not None and mount.kind == "volume" and directory.node.pod is not None
     if is_claim or (mount is not None and mount.shared_storage):
@@ -42,11 +42,11 @@ def _has_own_machine(directory: Directory, other: Node) -> bool:
 
 def _constraints(node: Node) -> set[str]:
     written = node.container.constraints if node.container else ()
-    return {" ".join(str(each.data).split()) for each in written}
+    return {" ".join(str(constraint.data).split()) for constraint in written}
 
 
 def place(directory: Directory) -> tuple[str, str, str] | None:
-    """Machine, volume or host path, and the path inside, to compare directories."""
+    """Return a comparable (storage kind, host or volume, path) identity of a directory."""
     node = directory.node
     if not directory.path.is_known or node.cluster.running is not None:
         return None  # running nodes lock their directories

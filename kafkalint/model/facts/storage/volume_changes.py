@@ -1,4 +1,4 @@
-"""Where data should go that is lost or shared now, for fixes: paths, and volumes to mount."""
+"""Suggested paths and volumes for data that is ephemeral or shared."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from kafkalint.model.facts.swarm.services import is_pinned
 
 @fact
 def usual_path(directory: Directory) -> str:
-    """Its path, or the usual data directory if the path is temporary or unknown."""
+    """Return its path, or the usual data directory if the path is temporary or unknown."""
     path = directory.path.or_else("")
     if path and not is_temporary(directory).or_else(True):
         return str(path)
@@ -37,11 +37,10 @@ def usual_path(directory: Directory) -> str:
 
 @fact
 def kept_path(directory: Directory) -> Value[str]:
-    """Where its data should go instead of a directory that is cleared.
+    """Return a persistent path to replace a temporary data directory.
 
-    That is the mount meant for it, else the volume that the image has for it; absent where
-    nothing here says it. A folder named after the container's host name is a new one in each
-    container, so it gets a name that stays.
+    This is the intended mount, or else the image's data volume; absent if neither is known.
+    A directory named after the container's host name gets a fixed name.
     """
     node, container = directory.node, directory.node.container
     is_only = len(directories(node)) == 1 and directory.purpose == "log"
@@ -63,7 +62,7 @@ def kept_path(directory: Directory) -> Value[str]:
 
 @fact
 def new_mount(directory: Directory) -> Value[str]:
-    """A volume that keeps its data, as Compose writes it; absent where that takes another change.
+    """Return a Compose volume entry that persists the data; absent if a volume is not enough.
 
     It is mounted where the image declares one, since the image's user may write there.
     """
@@ -83,20 +82,20 @@ def new_mount(directory: Directory) -> Value[str]:
 
 
 def _keeps_volumes(node: Node) -> bool:
-    """Whether its next container gets the same local volumes: Swarm may choose another machine."""
+    """Return whether a new container gets the same local volumes; Swarm may change the host."""
     platform = node.cluster.platform
     return platform == "compose" or (platform == "swarm" and is_pinned(node).or_else(False))
 
 
 def _own_volume(node: Node, target: str) -> str:
-    """A named volume of one node, as Compose writes it: "kafka-1-data:/var/lib/kafka/data"."""
+    """Return a Compose volume entry for one node, such as "kafka-1-data:/var/lib/kafka/data"."""
     folder = posixpath.basename(normal(target))
     return f"{node.name}-{'data' if folder in node.name else folder}:{target}"
 
 
 @fact
 def unshared_mount(directory: Directory) -> Value[str]:
-    """A volume of its own in the place of one that another node uses, as Compose writes it.
+    """Return a Compose entry for a dedicated volume to replace a shared one.
 
     Absent for the first of these nodes, which keeps what is there.
     """
@@ -110,7 +109,7 @@ def unshared_mount(directory: Directory) -> Value[str]:
 
 @fact
 def mount_target(directory: Directory) -> Value[str]:
-    """Where `misplaced_mount` should be mounted; absent where the data should move instead."""
+    """Return where `misplaced_mount` should be mounted; absent if the data should move instead."""
     if is_temporary(directory).or_else(True) or not misplaced_mount(directory).or_else(""):
         return absent(directory.node.anchor)
     return directory.path

@@ -24,7 +24,7 @@ _HARMLESS = frozenset({"container_name", "depends_on", "domainname", "restart"})
 
 @fact
 def has_many_copies(node: Node) -> Value[bool]:
-    """Whether the service has more than one replica."""
+    """Return whether the service has more than one replica."""
     mode = node.container.deploy_mode if node.container else absent()
     if mode.data == "global":
         return known(True, *mode.origins)
@@ -33,32 +33,40 @@ def has_many_copies(node: Node) -> Value[bool]:
 
 @fact
 def is_pinned(node: Node) -> Value[bool]:
-    """Whether a constraint ties it to a machine, or to a label that no other node uses."""
-    others = [each for each in node.cluster.nodes if each.software == node.software]
-    common = Counter(_SPACE.sub("", each.data) for other in others for each in _labels(other))
+    """Return whether a constraint ties it to a machine, or to a label that no other node uses."""
+    others = [other for other in node.cluster.nodes if other.software == node.software]
+    common = Counter(_SPACE.sub("", label.data) for other in others for label in _labels(other))
     constraints = node.container.constraints if node.container else ()
-    own = [each for each in _labels(node) if common[_SPACE.sub("", each.data)] == 1]
-    own += [each for each in constraints if each.is_known and _MACHINE.match(each.data)]
+    own = [label for label in _labels(node) if common[_SPACE.sub("", label.data)] == 1]
+    own += [
+        constraint
+        for constraint in constraints
+        if constraint.is_known and _MACHINE.match(constraint.data)
+    ]
     if own:
         return known(True, *own[0].origins)
-    return any_of([each.map(lambda _: False) for each in constraints])
+    return any_of([constraint.map(lambda _: False) for constraint in constraints])
 
 
 @fact
 def has_placement_label(node: Node) -> bool:
-    """Whether a label limits it to some machines, even if other nodes use the same label."""
+    """Return whether a label limits it to some machines, even if other nodes use the same label."""
     return bool(_labels(node))
 
 
 def _labels(node: Node) -> list[Value[str]]:
-    """The constraints by labels of machines."""
+    """Return the constraints by labels of machines."""
     constraints = node.container.constraints if node.container else ()
-    return [each for each in constraints if each.is_known and _LABEL.match(each.data)]
+    return [
+        constraint
+        for constraint in constraints
+        if constraint.is_known and _LABEL.match(constraint.data)
+    ]
 
 
 @fact
 def unsupported_options(node: Node) -> Value[tuple[str, ...]]:
-    """Options of the service that `docker stack deploy` ignores or rejects."""
+    """Return the options of the service that `docker stack deploy` ignores or rejects."""
     written = node.container.ignored_options if node.container else {}
     places = [value.origins[0] for value in written.values() if value.origins]
     return known(tuple(written), *places or (node.anchor,))
@@ -66,13 +74,13 @@ def unsupported_options(node: Node) -> Value[tuple[str, ...]]:
 
 @fact
 def rejected_options(node: Node) -> tuple[str, ...]:
-    """Options of the service that make `docker stack deploy` fail."""
+    """Return the options of the service that make `docker stack deploy` fail."""
     return tuple(key for key in unsupported_options(node).data if key in _REJECTED)
 
 
 @fact
 def works_without_unsupported_options(node: Node) -> bool:
-    """Whether the service works the same without the unsupported options."""
+    """Return whether the service works the same without the unsupported options."""
     container = node.container
     written = container.ignored_options if container else {}
     if container is None or ("build" in written and container.image is None):
@@ -84,9 +92,9 @@ def works_without_unsupported_options(node: Node) -> bool:
 
 
 def _is_addressed(cluster: Cluster, name: str) -> bool:
-    """Whether something connects to this container name, which Swarm does not resolve."""
+    """Return whether something connects to this container name, which Swarm does not resolve."""
     texts = [value for node in cluster.nodes for value in node.settings.values()]
-    containers = [each.container for each in cluster.related_services if each.container]
-    texts += [variable.value for each in containers for variable in each.variables]
+    containers = [service.container for service in cluster.related_services if service.container]
+    texts += [variable.value for container in containers for variable in container.variables]
     pattern = rf"(?<![\w.-]){re.escape(name)}:\d"
     return any(value.is_known and re.search(pattern, str(value.data)) for value in texts)

@@ -9,9 +9,9 @@ from kafkalint.model.facts import fact
 
 @fact
 def unlimited_writers(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Users who may write as much as they want beside others with a quota: "orders, audit".
+    """Return the users who may write without a producer quota while other users have one.
 
-    None where no client has a quota, as in most clusters, or where one holds for all.
+    Empty if no client has a quota, as in most clusters, or if a default quota applies.
     """
     limits = {
         name: rate

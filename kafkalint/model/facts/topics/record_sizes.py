@@ -1,4 +1,4 @@
-"""Records that one part of a deployment sends and the next one refuses, because of their size."""
+"""Record size limits of producers, mirrors and brokers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _DEFAULT = 1 << 20
 
 
 class RecordFlow(Entity):
-    """Records up to the size `sent` that `name` writes, through a producer that takes `request`."""
+    """A producer's largest record, its request size limit and the broker's limit, in bytes."""
 
     sent: Value[int] = field(kw_only=True)
     request: Value[int] = field(kw_only=True)
@@ -31,7 +31,7 @@ class RecordFlow(Entity):
 
 @subject("record-flow")
 def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
-    """What MirrorMaker copies here, and the producers whose largest request these files set."""
+    """Yield the flows from MirrorMaker and from producers with a known request size limit."""
     if not brokers(cluster):
         return
     accepted = agreed(cluster, _ACCEPTED)
@@ -66,7 +66,7 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
 
 
 def _largest_record(cluster: Cluster) -> Value[int]:
-    """What the brokers accept, or a topic that is known to take more."""
+    """Return the largest record size that the brokers or any declared topic accept."""
     own = [agreed(cluster, _ACCEPTED)]
     for topic in cluster.declared_topics if own[0].is_known else ():
         if (size := topic_setting(topic, "max.message.bytes")).is_known:
@@ -83,7 +83,7 @@ def _size(written: Value[str]) -> Value[int]:
 
 @fact
 def largest(record_flow: RecordFlow) -> Value[int]:
-    """The largest record that gets through."""
+    """Return the largest record size that both the producer and the brokers accept."""
     limits = [record_flow.accepted, record_flow.request]
     if record_flow.is_likely and not record_flow.request.is_default:
         limits.reverse()  # the limit that is too low is set explicitly

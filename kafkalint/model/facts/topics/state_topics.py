@@ -1,4 +1,4 @@
-"""Topics in which programs keep their state: they read them whole at every start."""
+"""Topics that store application state and are read in full at every start."""
 
 from __future__ import annotations
 
@@ -15,10 +15,13 @@ from kafkalint.model.facts.storage.retention import duration
 
 
 class Program(NamedTuple):
-    """Whose topics have such names, or the one that a setting of `keys` has.
+    """An application that stores its state in topics.
 
-    `is_log` where it needs every record, not the last of a key. `expires_by_design` where it
-    deletes old keys itself, from topics that are compacted as well.
+    Attributes:
+        topics: The pattern of its usual topic names.
+        is_log: Whether it needs every record, not only the latest per key.
+        expires_by_design: Whether it deliberately expires old keys of compacted topics.
+        keys: The settings that contain its topic names.
     """
 
     name: str
@@ -83,12 +86,14 @@ _PROGRAMS = (
 def state_program(topic: Topic) -> Program | None:
     """Return the program that keeps its state in the topic, if one is known to."""
     named = _by_setting(topic.cluster).get(topic.name)
-    return named or next((each for each in _PROGRAMS if each.topics.fullmatch(topic.name)), None)
+    return named or next(
+        (program for program in _PROGRAMS if program.topics.fullmatch(topic.name)), None
+    )
 
 
 @once
 def _by_setting(cluster: Cluster) -> dict[str, Program]:
-    """The programs beside a cluster by the topics that their own settings name."""
+    """Map the state topics in the settings of related services to their applications."""
     return {
         service.settings[key].or_else("") or "": program
         for program in _PROGRAMS
@@ -100,14 +105,16 @@ def _by_setting(cluster: Cluster) -> dict[str, Program]:
 
 @fact
 def needs_single_partition(topic: Topic) -> bool:
-    """Whether the program that keeps its state in the topic takes no more than one partition."""
+    """Return whether the application that owns the state topic requires a single partition."""
     program = state_program(topic)
     return program is not None and program.has_one_partition
 
 
 @fact
 def state_owner(topic: Topic) -> str:
-    """The program that keeps its state in the topic: "Kafka Connect"; "" if none is known to.
+    """Return the program that keeps its state in the topic: "Kafka Connect".
+
+    The result is "" if none is known to.
 
     Internal topics that do not exist yet are created as they have to be.
     """
@@ -122,18 +129,18 @@ _WEEK = 604_800_000
 
 @fact
 def offsets_retention_ms(node: Node) -> Value[int]:
-    """offsets.retention.minutes, 7 days by default since 2.0 (KIP-186)."""
+    """Return offsets.retention.minutes, 7 days by default since 2.0 (KIP-186)."""
     return effective(node, "offsets.retention.minutes").map(lambda minutes: minutes * 60_000)
 
 
 @fact
 def offsets_retention_time(node: Node) -> str:
-    """The same as people write it: "1 day"."""
+    """Return `offsets_retention_ms` as text, such as "1 day"."""
     return shown_time(offsets_retention_ms(node).or_else(0))
 
 
 @fact
 def needed_offsets_retention_ms(node: Node) -> Value[int]:
-    """As long as topics keep their records by default, if that has an end; a week at least."""
+    """Return the default topic retention in ms if it is limited, but at least one week."""
     kept = duration(node.cluster, "log.retention")
     return kept.map(lambda age: age if _WEEK < age < _MOST_MINUTES * 60_000 else _WEEK)

@@ -1,4 +1,4 @@
-"""How many copies a topic can have on these brokers, for fixes: never more than there are."""
+"""Suggested replication factors and min.insync.replicas, limited by the broker count."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from kafkalint.model.facts.topics.topic_list import (
 
 DURABLE = 3
 """Replicas with which one broker may be down and another one fail, without loss."""
-_SHARED = "min.insync.replicas"
-"""What all topics take from the brokers but those with a value of their own."""
-_MOST_NAMED = 3
+_MIN_ISR = "min.insync.replicas"
+"""The broker setting that topics inherit unless they override it."""
+_MAX_LISTED = 3
 
 
 @fact
 def durable_replicas(topic: Topic) -> Value[int]:
-    """Three replicas, or as many more as it has; absent where there may be too few brokers."""
+    """Return a suggested replication factor of at least 3; absent if brokers may be too few."""
     present = replication_factor(topic)
     wanted = present.or_else(DURABLE)
     # An operator refuses a cluster with fewer brokers than replicas.
@@ -37,17 +37,19 @@ def durable_replicas(topic: Topic) -> Value[int]:
 
 
 def _is_on_one_machine(cluster: Cluster) -> bool:
-    """Whether the only broker described here finds ZooKeeper on its own machine."""
+    """Return whether the only broker described here finds ZooKeeper on its own machine."""
     servers = [node.settings.get("zookeeper.connect", absent()) for node in brokers(cluster)]
     hosts = [
-        each.partition(":")[0] for text in servers for each in (text.or_else("") or "").split(",")
+        address.partition(":")[0]
+        for text in servers
+        for address in (text.or_else("") or "").split(",")
     ]
     return len(servers) == 1 and all(map(is_loopback, hosts))
 
 
 @fact
 def possible_replicas(topic: Topic) -> int:
-    """The same, and where brokers are few, as many replicas as they can hold."""
+    """Return `durable_replicas`, or else the replication factor capped at the broker count."""
     wanted = replication_factor(topic).or_else(DURABLE)
     most = broker_count(topic.cluster).or_else(wanted)
     durable: int = durable_replicas(topic).or_else(max(1, min(wanted, most)))
@@ -56,7 +58,7 @@ def possible_replicas(topic: Topic) -> int:
 
 @fact
 def possible_min_isr(topic: Topic) -> int:
-    """min.insync.replicas that leaves one of `possible_replicas` to spare, close to today's."""
+    """Return a min.insync.replicas below `possible_replicas`, close to the current value."""
     replicas: int = possible_replicas(topic)
     present: int = min_isr(topic).or_else(1)
     if 2 <= present < replicas:
@@ -67,27 +69,27 @@ def possible_min_isr(topic: Topic) -> int:
 
 @fact
 def durable_min_isr(topic: Topic) -> Value[int]:
-    """Two replicas in sync, or as many more as it asks for; absent without `durable_replicas`."""
+    """Return a suggested min.insync.replicas of at least 2; absent without `durable_replicas`."""
     replicas, present = durable_replicas(topic), min_isr(topic).or_else(1)
     return replicas.map(lambda most: max(2, min(present, most - 1)))
 
 
 @fact
 def replication_keys(topic: Topic) -> str:
-    """Its replication factor, and those of the topics that `durable_min_isr` would block."""
+    """Return the replication factor keys to raise before applying `durable_min_isr`."""
     blocked = _blocked_by(durable_min_isr(topic).or_else(0), topic)
     return ", ".join(dict.fromkeys(["replication.factor", *(key for key, _ in blocked)]))
 
 
 @fact
 def topics_to_copy_first(topic: Topic) -> tuple[str, ...]:
-    """Up to three topics with too few replicas for `durable_min_isr`, which applies to them too."""
+    """Return up to three other topics that have too few replicas for `durable_min_isr`."""
     groups = [others for _, others in _blocked_by(durable_min_isr(topic).or_else(0), topic)]
-    return tuple(other.name for others in groups for other in others[:_MOST_NAMED])[:_MOST_NAMED]
+    return tuple(other.name for others in groups for other in others[:_MAX_LISTED])[:_MAX_LISTED]
 
 
 def _blocked_by(least: int, topic: Topic) -> list[tuple[str, list[Topic]]]:
-    """Other topics that would refuse writes with the new min.insync.replicas of this one.
+    """Return the other topics that would reject writes with this topic's new min.insync.replicas.
 
     They take it from the same place, and have fewer replicas, or none to spare. Each group of them
     comes with the key of its replication factor, and may have `topic` among others.
@@ -105,14 +107,14 @@ def _blocked_by(least: int, topic: Topic) -> list[tuple[str, list[Topic]]]:
 
 
 def _shares_min_isr(topic: Topic) -> bool:
-    return min_isr_key(topic) == _SHARED and _SHARED not in topic.settings
+    return min_isr_key(topic) == _MIN_ISR and _MIN_ISR not in topic.settings
 
 
 @once
 def _sharing_by_replicas(cluster: Cluster) -> dict[tuple[int, str], list[Topic]]:
-    """The topics that take min.insync.replicas from the brokers, by how many replicas they have.
+    """Group the topics that inherit min.insync.replicas by replication factor and its key.
 
-    There can be many thousands, which no fact of one of them may go through.
+    Cached so that per-topic facts do not iterate over thousands of topics.
     """
     groups: dict[tuple[int, str], list[Topic]] = {}
     for topic in topics(cluster):

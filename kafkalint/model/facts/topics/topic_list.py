@@ -43,16 +43,16 @@ DEFAULT_TOPIC = "topics using broker defaults"
 @subject("topic")
 @fact
 def topics(cluster: Cluster) -> tuple[Topic, ...]:
-    """Declared topics, then one for all that use broker defaults, then the internal ones.
+    """Return the declared topics, a stand-in for broker defaults, and the internal topics.
 
     Existing internal topics of a running cluster are among the declared.
     """
     if not brokers(cluster):
         return cluster.declared_topics
-    expected = [_make(cluster, DEFAULT_TOPIC, "default")]
+    expected = [_implicit_topic(cluster, DEFAULT_TOPIC, "default")]
     existing = {topic.name for topic in cluster.declared_topics if topic.kind == "internal"}
     expected += [
-        _make(cluster, name, "internal")
+        _implicit_topic(cluster, name, "internal")
         for name in INTERNAL
         if name not in existing and _exists(cluster, name)
     ]
@@ -61,7 +61,7 @@ def topics(cluster: Cluster) -> tuple[Topic, ...]:
 
 @fact
 def is_used(topic: Topic) -> bool:
-    """Whether it counts: the topics of transactions and share groups only if something uses them.
+    """Return whether the topic is in use; transaction and share group topics need a client.
 
     Kafka creates these two when a client first needs them.
     """
@@ -83,18 +83,21 @@ def is_used(topic: Topic) -> bool:
 
 @fact
 def used_topics(cluster: Cluster) -> tuple[Topic, ...]:
-    """The topics without those internal ones that nothing uses."""
+    """Return the topics without those internal ones that nothing uses."""
     return tuple(filter(is_used, topics(cluster)))
 
 
-def _make(cluster: Cluster, name: str, kind: str) -> Topic:
+def _implicit_topic(cluster: Cluster, name: str, kind: str) -> Topic:
     topic = Topic(name, brokers(cluster)[0].anchor, kind=kind)
     object.__setattr__(topic, "cluster", cluster)
     return topic
 
 
 def _exists(cluster: Cluster, name: str) -> bool:
-    """Whether the version has the topic; share groups are on by default from 4.2 (KIP-932)."""
+    """Return whether the version has the topic.
+
+    Share groups are on by default from 4.2 (KIP-932).
+    """
     members = brokers(cluster)
     if name != "__share_group_state":
         return not all(effective(node, INTERNAL[name][0]).is_absent for node in members)
@@ -105,15 +108,17 @@ def _exists(cluster: Cluster, name: str) -> bool:
 
 @fact
 def unprotected_topics(cluster: Cluster) -> Value[tuple[str, ...]]:
-    """Topics that Terraform or the like deletes with their records when it replaces them."""
-    topics = [each for each in cluster.declared_topics if each.is_protected.or_else(True) is False]
-    places = all_origins(each.is_protected for each in topics) or (cluster.anchor,)
-    return known(tuple(each.name for each in topics), *places)
+    """Return the topics that a tool such as Terraform may delete when it replaces them."""
+    topics = [
+        topic for topic in cluster.declared_topics if topic.is_protected.or_else(True) is False
+    ]
+    places = all_origins(topic.is_protected for topic in topics) or (cluster.anchor,)
+    return known(tuple(topic.name for topic in topics), *places)
 
 
 @fact
 def replication_factor(topic: Topic) -> Value[int]:
-    """Replicas of each partition; `_default_number` applies if it is -1 or not set.
+    """Return the replication factor; the cluster's default applies if it is -1 or not set.
 
     For a diskless topic it is unknown: brokers create one replica but store no records.
     """
@@ -122,14 +127,14 @@ def replication_factor(topic: Topic) -> Value[int]:
         if kept.is_unknown or kept.or_else("").strip().lower() == "true":
             return unknown(kept.reason or "a diskless topic is in object storage", *kept.origins)
     if _is_not_created_yet(topic):
-        return _possible(topic, agreed(topic.cluster, INTERNAL[topic.name][0]))
+        return _cap_legacy_replicas(topic, agreed(topic.cluster, INTERNAL[topic.name][0]))
     if topic.replicas.is_unknown or (topic.replicas.is_known and topic.replicas.data != -1):
         return topic.replicas
     return _default_number(topic, "default.replication.factor")
 
 
-def _possible(topic: Topic, wanted: Value[int]) -> Value[int]:
-    """`wanted`, or fewer replicas if so few brokers ran: how Kafka made __consumer_offsets to 0.10.
+def _cap_legacy_replicas(topic: Topic, wanted: Value[int]) -> Value[int]:
+    """Cap the replicas of __consumer_offsets at the broker count, as Kafka did up to 0.10.
 
     Since 0.11 it waits for enough brokers (KIP-115).
     """
@@ -142,7 +147,7 @@ def _possible(topic: Topic, wanted: Value[int]) -> Value[int]:
 
 
 def _default_number(topic: Topic, key: str) -> Value[int]:
-    """The default for a topic created without this number.
+    """Return the default for a topic created without this number.
 
     Automatic creation uses the brokers' value (AutoTopicCreationManager). In KRaft, topics that are
     created deliberately get the controllers' value.
@@ -153,7 +158,7 @@ def _default_number(topic: Topic, key: str) -> Value[int]:
 
 @fact
 def min_isr(topic: Topic) -> Value[int]:
-    """min.insync.replicas of the topic, before it is capped at the replication factor.
+    """Return min.insync.replicas of the topic, before it is capped at the replication factor.
 
     With eligible leader replicas (new clusters since 4.1) the controllers decide it (KIP-966).
     """
@@ -165,13 +170,13 @@ def min_isr(topic: Topic) -> Value[int]:
 
 
 def _is_not_created_yet(topic: Topic) -> bool:
-    """Whether it is an internal topic that does not exist yet, as far as is known."""
+    """Return whether the topic is an internal topic that does not exist yet, as far as is known."""
     return topic.kind == "internal" and topic.placement.is_absent
 
 
 @fact
 def unclean_election(topic: Topic) -> Value[bool]:
-    """Whether an out-of-sync replica may become leader and lose acknowledged records.
+    """Return whether an out-of-sync replica may become leader and lose acknowledged records.
 
     In KRaft, the active controller elects leaders by its own configuration, and each may become it.
     """
@@ -188,7 +193,7 @@ def unclean_election(topic: Topic) -> Value[bool]:
 
 @fact
 def partition_count(topic: Topic) -> Value[int]:
-    """Number of partitions; `_default_number` applies if it is -1 or not set."""
+    """Return the partition count; the cluster's default applies if it is -1 or not set."""
     if not topic.partitions.is_absent and topic.partitions.or_else(0) != -1:
         return topic.partitions
     if _is_not_created_yet(topic):
@@ -199,12 +204,12 @@ def partition_count(topic: Topic) -> Value[int]:
 
 @fact
 def most_partitions(topic: Topic) -> int:
-    """The partitions that a topic can reasonably have; less for a number that all topics get."""
+    """Return the highest reasonable partition count, which is lower for the broker default."""
     return 100 if topic.kind == "default" else 4000
 
 
 def topic_setting(topic: Topic, key: str) -> Value[Any]:
-    """Value of a topic setting: its own, else that of the brokers' synonyms, else the default."""
+    """Return a topic setting's value, from the topic, the brokers' synonyms or the default."""
     written = topic.settings.get(key)
     if written is not None:
         return kafka_settings.parse(key, written, "topic")
@@ -217,7 +222,7 @@ def topic_setting(topic: Topic, key: str) -> Value[Any]:
 
 
 def _inherited(cluster: Cluster, key: str) -> Value[Any]:
-    """The value for all topics that do not set the key, cached for thousands of them."""
+    """Return the value for all topics that do not set the key, cached for thousands of them."""
     memo_key = f"inherited {key}"
     value: Value[Any] | None = cluster.memo.get(memo_key)
     if value is None:
@@ -228,7 +233,7 @@ def _inherited(cluster: Cluster, key: str) -> Value[Any]:
 
 
 def decided(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[Any]:
-    """The effective value of a key that controllers decide, while brokers have `value`.
+    """Return the effective value of a key that controllers decide, while brokers have `value`.
 
     Controllers decide it in clusters created with version `since` or later, or always if `since` is
     "". If the two differ and the cluster may be that new, the value is unknown.
@@ -254,12 +259,12 @@ def decided(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[
 
 
 def _is_set_for_all_brokers(value: Value[Any]) -> bool:
-    """Whether it is a dynamic default of all brokers, which controllers know as well."""
+    """Return whether it is a dynamic default of all brokers, which controllers know as well."""
     return bool(value.origins) and value.origins[0].logical.startswith("all brokers · ")
 
 
 def agreed(cluster: Cluster, key: str) -> Value[Any]:
-    """The brokers' value of `key`: the lowest if they differ, unknown if one is unknown.
+    """Return the brokers' value of `key`: the lowest if they differ, unknown if one is unknown.
 
     Replica counts cannot be lower than 1, so a known 1 decides even if others are unknown.
     False counts as lower than true; different texts give an unknown value.
@@ -296,25 +301,25 @@ def _agree(cluster: Cluster, key: str) -> Value[Any]:
 
 @fact
 def replication_key(topic: Topic) -> str:
-    """The broker setting for its replication factor."""
+    """Return the broker setting for its replication factor."""
     return INTERNAL[topic.name][0] if _is_not_created_yet(topic) else "default.replication.factor"
 
 
 @fact
 def min_isr_key(topic: Topic) -> str:
-    """The broker setting for its min.insync.replicas."""
+    """Return the broker setting for its min.insync.replicas."""
     return INTERNAL[topic.name][1] if _is_not_created_yet(topic) else _MIN_ISR
 
 
 @fact
 def is_internal(topic: Topic) -> bool:
-    """Whether it is an internal topic of Kafka."""
+    """Return whether the topic is an internal topic of Kafka."""
     return topic.kind == "internal"
 
 
 @fact
 def effective_min_isr(topic: Topic) -> Value[int]:
-    """min.insync.replicas capped at the replicas, as Kafka enforces it since 3.7 (KAFKA-15583)."""
+    """Return min.insync.replicas capped at the replica count, as since Kafka 3.7 (KAFKA-15583)."""
     m, rf = min_isr(topic), replication_factor(topic)
     if not m.is_known or not rf.is_known:
         return unknown((m.reason if not m.is_known else rf.reason) or "not set", *m.origins)

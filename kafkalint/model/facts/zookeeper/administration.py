@@ -1,4 +1,4 @@
-"""What ZooKeeper shows to administrators: four-letter commands and the AdminServer."""
+"""ZooKeeper's four-letter commands and AdminServer."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from kafkalint.syntax.numbers import whole_number
 
 @fact
 def allows_every_command(node: Node) -> Value[bool]:
-    """Whether every client may use all four-letter commands (4lw.commands.whitelist=*)."""
+    """Return whether every client may use all four-letter commands (4lw.commands.whitelist=*)."""
     return zookeeper_setting(node, "4lw.commands.whitelist", "srvr").map(lambda text: text == "*")
 
 
 def admin_port(node: Node) -> int | None:
-    """The port that ZooKeeper opens for the AdminServer, which is on since 3.5.
+    """Return the port that ZooKeeper opens for the AdminServer, which is on since 3.5.
 
     Other images than the official one turn it off, or are too old.
     """
@@ -35,20 +35,20 @@ def admin_port(node: Node) -> int | None:
 
 
 def _is_file(node: Node) -> bool:
-    """Whether its own file describes it, and no container or operator."""
+    """Return whether a complete configuration file on a VM describes the server."""
     return node.container is None and node.cluster.platform == "vm" and not node.partial
 
 
 @fact
 def admin_port_of_host(node: Node) -> int:
-    """The port of the host that the AdminServer takes for itself; 0 if it takes none."""
+    """Return the port of the host that the AdminServer takes for itself; 0 if it takes none."""
     is_there = _is_file(node) or is_on_host_network(node.container)
     return (admin_port(node) or 0) if is_there else 0
 
 
 @fact
 def publishes_admin_server(node: Node) -> Value[bool]:
-    """Whether the AdminServer is enabled and other machines can reach its port."""
+    """Return whether the AdminServer is enabled and other machines can reach its port."""
     enabled = zookeeper_setting(node, "admin.enableServer", "true").map(
         lambda text: text.strip().lower() in ("true", "yes", "1", "on")
     )

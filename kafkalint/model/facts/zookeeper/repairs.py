@@ -1,4 +1,4 @@
-"""ZooKeeper's settings as they were meant, where the rest of the deployment shows it, for fixes."""
+"""Corrected ZooKeeper settings for fixes, inferred from the rest of the deployment."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ _SERVERS = {
     "zookeeper": (" ", f"server.{{number}}={{host}}{_PORTS};2181"),
     "bitnami-zookeeper": (",", f"{{host}}{_PORTS}::{{number}}"),
 }
-"""What stands between the servers in ZOO_SERVERS, and how each is written, by image."""
+"""The separator and entry format of ZOO_SERVERS, by image."""
 
 
 @fact
 def corrected_connect(node: Node) -> Value[str]:
-    """zookeeper.connect with every server that is described, and its chroot once at the end.
+    """Return zookeeper.connect with every server that is described, and its chroot once at the end.
 
     Absent where the chroots differ, or the servers' addresses are not known.
     """
@@ -44,14 +44,14 @@ def corrected_connect(node: Node) -> Value[str]:
 
 @fact
 def reachable_zookeeper(node: Node) -> str:
-    """zookeeper.connect with the servers that are described here; "" where they are not."""
+    """Return zookeeper.connect with the servers that are described here; "" if they are not."""
     is_missing = node in brokers(node.cluster) and "zookeeper.connect" not in node.settings
     is_lost = is_missing or connection_failures(node)
     return ",".join(_client_addresses(node.cluster)) if is_lost else ""
 
 
 def _client_addresses(cluster: Cluster) -> list[str]:
-    """Where other containers reach the servers; empty if that is not known of one."""
+    """Return the client addresses of the ZooKeeper containers; empty if any is unknown."""
     addresses = []
     for server in zookeepers(cluster):
         port = server.settings.get("clientPort")
@@ -63,12 +63,17 @@ def _client_addresses(cluster: Cluster) -> list[str]:
 
 @fact
 def repaired_server_list(node: Node) -> str:
-    """ZOO_SERVERS with each server under its own ID; "" unless all of them are described here."""
+    """Return ZOO_SERVERS with each server under its own ID.
+
+    The result is "" unless all of them are described here.
+    """
     container, servers_here = node.container, zookeepers(node.cluster)
     family = container.image.family if container and container.image else ""
     variables = container.variables if container else ()
-    listed = "".join(each.value.or_else("") or "" for each in variables if each.name == _LIST)
-    members = {node_id(each).or_else("") or "": host_name(each) for each in servers_here}
+    listed = "".join(
+        variable.value.or_else("") or "" for variable in variables if variable.name == _LIST
+    )
+    members = {node_id(server).or_else("") or "": host_name(server) for server in servers_here}
     is_whole = all(members) and all(members.values()) and len(members) == len(servers_here)
     is_usual = listed.count(_PORTS) == len(members) and family in _SERVERS
     if not is_whole or not is_usual:

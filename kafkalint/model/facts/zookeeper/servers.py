@@ -24,7 +24,7 @@ _TRUE = frozenset({"true", "yes", "1", "on"})
 
 
 def zookeeper_setting(node: Node, key: str, default: str) -> Value[str]:
-    """The value of `key` in zoo.cfg, or ZooKeeper's `default` if it is not set."""
+    """Return the value of `key` in zoo.cfg, or ZooKeeper's `default` if it is not set."""
     written = text_of(node, key)
     if not written.is_absent:
         return written
@@ -34,9 +34,9 @@ def zookeeper_setting(node: Node, key: str, default: str) -> Value[str]:
 
 @fact
 def purge_interval(node: Node) -> Value[int]:
-    """autopurge.purgeInterval in hours; 0 disables purging.
+    """Return autopurge.purgeInterval in hours; 0 disables purging.
 
-    Where it is not set, it is a matter of the folder that grows.
+    If it is not set, the value is located at dataDir, the directory that grows.
     """
     hours = zookeeper_setting(node, "autopurge.purgeInterval", "0")
     folder = text_of(node, "dataDir")
@@ -47,15 +47,15 @@ def purge_interval(node: Node) -> Value[int]:
 
 @fact
 def has_secure_port(node: Node) -> Value[bool]:
-    """Whether the server has a TLS port for clients."""
+    """Return whether the server has a TLS port for clients."""
     return zookeeper_setting(node, "secureClientPort", "").map(bool)
 
 
 @fact
 def authenticates(node: Node) -> Value[bool]:
-    """Whether the ZooKeeper server authenticates clients, with SASL or certificates."""
+    """Return whether the ZooKeeper server authenticates clients, with SASL or certificates."""
     means = [value for key, value in node.settings.items() if key.startswith("authProvider")]
-    logins = [each for each in node.jvm_options if _LOGIN in (each.or_else("") or "")]
+    logins = [option for option in node.jvm_options if _LOGIN in (option.or_else("") or "")]
     if means:
         return known(True, *all_origins(means))
     scheme = zookeeper_setting(node, "requireClientAuthScheme", "")
@@ -68,12 +68,13 @@ def authenticates(node: Node) -> Value[bool]:
 
 
 def is_true(text: str) -> bool:
+    """Return whether the text is "true", "yes", "1" or "on", ignoring case."""
     return text.strip().lower() in _TRUE
 
 
 @fact
 def connects_with_tls(node: Node) -> Value[bool]:
-    """Whether the broker connects to ZooKeeper with TLS."""
+    """Return whether the broker connects to ZooKeeper with TLS."""
     value = effective(node, "zookeeper.ssl.client.enable")
     if value.is_absent:
         return known(False, *value.origins, reason="Kafka supports TLS to ZooKeeper since 2.5")
@@ -82,7 +83,7 @@ def connects_with_tls(node: Node) -> Value[bool]:
 
 @fact
 def has_plaintext_zookeeper_traffic(cluster: Cluster) -> Value[bool]:
-    """Whether brokers and ZooKeeper servers connect without TLS."""
+    """Return whether brokers and ZooKeeper servers connect without TLS."""
     parts = [negate(connects_with_tls(node)) for node in brokers(cluster)]
     parts += [negate(has_secure_port(node)) for node in zookeepers(cluster)]
     return all_of(parts)
@@ -90,14 +91,14 @@ def has_plaintext_zookeeper_traffic(cluster: Cluster) -> Value[bool]:
 
 @fact
 def has_zookeeper(cluster: Cluster) -> Value[bool]:
-    """Whether the cluster uses ZooKeeper, or consists only of ZooKeeper servers."""
+    """Return whether the cluster uses ZooKeeper, or consists only of ZooKeeper servers."""
     if not brokers(cluster):
         return known(bool(zookeepers(cluster)), cluster.anchor)
     return is_zookeeper_mode(cluster)
 
 
 def chroots(cluster: Cluster) -> set[str]:
-    """The different chroots of the brokers in zookeeper.connect."""
+    """Return the different chroots of the brokers in zookeeper.connect."""
     texts = [
         node.settings.get("zookeeper.connect", absent()).or_else("") for node in brokers(cluster)
     ]
