@@ -12,6 +12,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge.images import Family
+from kafkalint.syntax import shell
 
 _OWN = (
     r"/etc/(?:confluent|kafka)/docker/(?:run|launch)|start-kafka(?:\.sh)?\b"
@@ -42,17 +43,11 @@ _ONE_OFF_SCRIPT = regex(
     r"|bootstrap|gener|import|export|migrat|register|client)[\w.-]{0,80}(?:\.(?:sh|py|bash))?"
     r"(?:\s|$|[\"';&])"
 )
-_OPENED = regex(r"^(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh(?:\s+|$)(?:-\w+\s+)*|\$\{(\w+)\}|\\\n")
-_SEPARATOR = regex(r"[;&|\n(){}`]+")
-_BEFORE_PROGRAM = regex(
-    r"[\s\"'$!]+|(?:do|then|else|if|elif|while|until|time)\s+|\w+=(?:\"[^\"$`]*\"|[^\s\"'$`]*)(?=\s|$)"
-)
 _ENDS = regex(
-    r"(?:\d*|[>#\[].*|(?:/opt/[\w.-]+/bin/|/(?:usr/)?(?:local/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
+    r"(?:|\[\[?|(?:/opt/[\w.-]+/bin/|/(?:usr/)?(?:local/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
     r"|kafka-(?:topics|configs|acls|console-\w+|consumer-groups|broker-api-versions|storage)(?:\.sh)?"
-    r"|echo|printf|sleep|exit|true|false|test|set|for|done|fi|wait|grep|cat|tail|head|date|mkdir"
-    r"|chown|chmod|keytool|openssl|export|local|read|break|continue|return))[\"']*\Z",
-    re.DOTALL,
+    r"|echo|printf|sleep|exit|true|false|test|set|for|wait|grep|cat|tail|head|date|mkdir"
+    r"|chown|chmod|keytool|openssl|export|local|read|break|continue|return))\Z"
 )
 """Programs that do their work and end, and nothing else: none of them can start a server."""
 _SHELL = regex(r"^(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh$|^cat$")
@@ -80,11 +75,6 @@ _APPEND = regex(
     rf"echo\s+(?:-\w+\s+)?(?:\"([^\"]*)\"|'([^']*)'|([^\s>;&|]*))\s*(?:\\\s*)?>>{_FILE}"
 )
 
-_QUOTED = regex(r"\s*([\"'])(.*?)\1", re.DOTALL)
-_STATEMENT = regex(
-    r"(?:\"(?:[^\"\\]|\\.)*\"|'[^']*'|\$\((?:[^()]|\([^()]*\))*\)|`[^`]*`|\\.|[^;&|\n\"'`\\])+",
-    re.DOTALL,
-)
 _FOLLOWED = regex(rf"(?:exec\s+)?[\w./]*(?:{_OWN}|kafka-server-start)|\w+=(?:\"[^\"]*\"|\S*)\s*\Z")
 _NAMED_LATER = regex(r"(?:export|declare)\s+[^=]*[$`]")
 
@@ -196,25 +186,7 @@ def _one_off(line: str, text: str) -> str:
 
 def only_ends(start: Start) -> bool:
     """Whether every program of the command line is known to end, so that it starts no server."""
-    return all(map(_is_harmless, _SEPARATOR.split(_unwrapped(start))))
-
-
-def _unwrapped(start: Start) -> str:
-    """The script that a shell is given, without what is only there to write it."""
-    return _OPENED.sub(lambda match: f"${match[1]}" if match[1] else " ", start.text.or_else(""))
-
-
-def _program_of(command: str) -> str:
-    """The command from its program on."""
-    at = 0
-    while match := _BEFORE_PROGRAM.match(command, at):
-        at = match.end()
-    return command[at:]
-
-
-def _is_harmless(command: str) -> bool:
-    words = _program_of(command).split(maxsplit=1)
-    return _ENDS.match(words[0] if words else "") is not None
+    return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
 
 
 def unfollowed(start: Start) -> Iterator[str]:
@@ -222,13 +194,11 @@ def unfollowed(start: Start) -> Iterator[str]:
 
     Programs that only end, exports with a plain name and the server's own start do not.
     """
-    line = _APPEND.sub("", _unwrapped(start))
-    quoted = _QUOTED.match(line)
-    for match in _STATEMENT.finditer(quoted[2] + line[quoted.end() :] if quoted else line):
-        program = _program_of(f"{match[0]} ")
-        is_open = _NAMED_LATER.match(program) or _EDIT.search(program)
-        if is_open or not (_FOLLOWED.match(program) or _is_harmless(program)):
-            yield match[0].strip()
+    for command in shell.commands(start.text.or_else("")):
+        is_open = _NAMED_LATER.match(command.text) or _EDIT.search(_APPEND.sub("", command.text))
+        is_followed = _FOLLOWED.match(" ".join(command.words)) or _ENDS.match(command.program)
+        if not command.is_substituted and (is_open or not is_followed):
+            yield command.text
 
 
 def properties_file(text: str) -> str:

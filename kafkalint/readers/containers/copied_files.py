@@ -7,13 +7,14 @@ import re
 from collections.abc import Callable, Collection, Iterator
 
 from kafkalint.core.regex import regex
+from kafkalint.syntax import shell
 from kafkalint.syntax.text import Text
 
 _COPY = regex(
-    r"\b(?:cp|cat|sed|envsubst)\s[^;&|\n]*?(?<![\w./*-])([\w./*-]+)[\"']?\s+(?:>\s*)?[\"']?"
-    r"([\w./-]+)[\"']?\s*(?=[;&|\n\"']|\Z)"
+    r"\b(?:cp|cat|sed|envsubst)\s.*?(?<![\w./*-])([\w./*-]+)[\"']?\s+(?:>\s*)?[\"']?"
+    r"([\w./-]+)[\"']?\s*\Z"
 )
-_EDIT = regex(r"\bsed\s[^;\n]*")
+_EDIT = regex(r"(?s)\bsed\s.*")
 _SUBSTITUTION = regex(r"(?<![\w])s([/|#,%])((?:(?!\1)[^\n])+)\1((?:(?!\1)[^\n])*)\1")
 _LITERAL = regex(r"[\w@{}%<>:=.,/ -]+\Z")
 _BEGINNING = regex(r"\^?(?P<text>(?:[\w@%:/ -]|\\[.=/-]){4,})")
@@ -43,8 +44,7 @@ def copied(script: str, target: str, text_at: Callable[[str], Text | None]) -> T
     None where it copies none that is here, or edits it in other ways.
     """
     folder, name = posixpath.split(target)
-    for match in _COPY.finditer(script):
-        source, to = match.groups()
+    for source, to in _copies(script):
         if to.rstrip("/") == folder and posixpath.basename(source) != name:
             source = posixpath.join(source.rstrip("*"), name)
         elif to != target and to.rstrip("/") != folder:
@@ -57,7 +57,7 @@ def copied(script: str, target: str, text_at: Callable[[str], Text | None]) -> T
 
 def targets(script: str, present: Collection[str]) -> Iterator[str]:
     """The paths of the files that a script copies; `*` is those that are `present`."""
-    for source, to in _COPY.findall(script):
+    for source, to in _copies(script):
         folder, name = posixpath.split(source)
         if name == "*":
             names = [each for each in present if posixpath.dirname(each) == folder]
@@ -67,9 +67,17 @@ def targets(script: str, present: Collection[str]) -> Iterator[str]:
         yield posixpath.join(to, name) if is_folder and name != posixpath.basename(to) else to
 
 
+def _search_commands(pattern: re.Pattern[str], script: str) -> Iterator[re.Match[str]]:
+    return filter(None, (pattern.search(command.text) for command in shell.commands(script)))
+
+
+def _copies(script: str) -> list[tuple[str, str]]:
+    return [(match[1], match[2]) for match in _search_commands(_COPY, script)]
+
+
 def _edited(text: Text, script: str) -> Text | None:
     content = text.content
-    for edit in _EDIT.findall(script):
+    for edit in (match[0] for match in _search_commands(_EDIT, script)):
         substitutions = _SUBSTITUTION.findall(edit)
         if _BY_PROGRAM.match(edit):  # made by the script: it changes what the script names
             keys = dict.fromkeys(_ASSIGNED.findall(script))

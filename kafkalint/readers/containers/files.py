@@ -12,6 +12,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.model import Mount
 from kafkalint.readers.containers.command_lines import Start
+from kafkalint.syntax import shell
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
 
@@ -136,26 +137,15 @@ def join(folder: str, relative: str) -> str:
     return posixpath.normpath(posixpath.join(folder, relative.replace("\\", "/")))
 
 
-_SEPARATOR = regex(r"(\n|;|&&|\|\||\s#[^\n]*)")
-_SHELL = regex(r"\A\S*\bsh\s+-\w+\s+")
-_OPENING, _CLOSING = ("if", "case", "for", "while", "until"), ("fi", "esac", "done")
-_CONDITION = ("[", "[[", "test", "grep", "!")
-
-
 def read(start: Start) -> Iterator[Value[str]]:
     """The folders of every `rm -r` that no condition guards, as they are written."""
-    depth, guarded = 0, False
-    parts = _SEPARATOR.split(_SHELL.sub("", start.text.or_else("") or ""))
-    for statement, separator in zip(parts[::2], [*parts[1::2], ""], strict=True):
-        words = [word.strip("\"'") for word in statement.split()]
-        first = words[0] if words else ""
-        depth += (first in _OPENING) - (first in _CLOSING)
-        if first == "rm" and not depth and not guarded:
-            yield from (Value(folder, start.text.origins) for folder in _removed(words[1:]))
-        guarded = separator == "||" or (separator == "&&" and (guarded or first in _CONDITION))
+    script = start.text.or_else("") or ""
+    for command in shell.commands(script) if "rm" in script else ():
+        if command.program == "rm" and not command.in_block and not command.is_guarded:
+            yield from (Value(path, start.text.origins) for path in _removed(command.words[1:]))
 
 
-def _removed(words: list[str]) -> Iterator[str]:
+def _removed(words: Sequence[str]) -> Iterator[str]:
     options = [word for word in words if word.startswith("-")]
     if any(option == "--recursive" or "r" in option.lower().strip("-") for option in options):
         for word in words:

@@ -10,13 +10,11 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Topic
 from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.syntax import shell
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.text import Lines, Text
 
-_STEP = regex(
-    r"\bkafka-(?:topics|configs)(?:\.sh)?\b(?P<arguments>[^;&|\n]*)"
-    r"|\bfor\s+(?P<variable>\w+)\s+in\s(?P<words>[^;\n]*)"
-)
+_TOOL = regex(r"\bkafka-(?:topics|configs)(?:\.sh)?\b")
 _OPTION = regex(r"--([a-z-]+)(?:[\s=]+(?!--)(\"[^\"]*\"|'[^']*'|[^\s\"']+))?")
 _NAME = regex(r"[\w.-]+\Z")
 _VARIABLE = regex(r"\$\{?(\w+)\}?\Z")
@@ -53,21 +51,25 @@ def of_script(script: Text) -> Iterator[Topic]:
 
 def _commands(text: str) -> Iterator[tuple[int, str, dict[str, str], list[str]]]:
     """Where each command begins, its topic, options and the topic's settings."""
-    if "kafka-" not in text:
+    if not _TOOL.search(text):
         return
     words: dict[str, list[str]] = {}  # that each loop so far goes through, by its variable
-    for step in _STEP.finditer(text):
-        if step["variable"]:
-            words[step["variable"]] = step["words"].split()
+    seen: set[int] = set()  # A substitution is also part of the text of its outer command.
+    for command in shell.commands(text):
+        if command.program == "for" and len(command.words) > 1:
+            words[command.words[1]] = list(command.words[3:])
+        tool = _TOOL.search(command.text)
+        if tool is None or (start := command.start + tool.start()) in seen:
             continue
-        options, configs = _options(step["arguments"])
+        seen.add(start)
+        options, configs = _options(command.text[tool.end() :])
         name = options.get("topic", "") if "create" in options else ""
         if "alter" in options and options.get("entity-type") == "topics":
             name, configs = options.get("entity-name", ""), options.get("add-config", "").split(",")
         variable = _VARIABLE.match(name)
         for topic in words.get(variable[1], ()) if variable else (name,):
             if _NAME.match(topic):
-                yield step.start(), topic, options, configs
+                yield start, topic, options, configs
 
 
 def _options(arguments: str) -> tuple[dict[str, str], list[str]]:

@@ -9,21 +9,16 @@ from __future__ import annotations
 import re
 
 from kafkalint.core.regex import regex
+from kafkalint.syntax import shell
 from kafkalint.syntax.numbers import whole_number
 
 MAX_SCRIPT = 100_000
 
-_PIECE = regex(
-    r"(?:\"(?:[^\"\\]|\\.)*\"|'[^']*'|\\\n|[^;&|\n\"'\\]|\\.|&(?!&)|\|(?!\|))+|[\s\S]", re.DOTALL
-)
 _ASSIGNMENT = regex(
-    r"(?P<export>(?:^|.*\s)export\s+|(?:\S*sh\s+-\w+\s+)?\s*)"
+    r"(?P<export>(?:export\s+)?)"
     r"(?P<name>[A-Za-z_]\w*)=(?P<text>\"[^\"]*\"|'[^']*'|\S*)(?P<command>\s+\S.*)?\s*\Z",
     re.DOTALL,
 )
-_UNSET = regex(r"(?>(?:.*\s)?unset\s+)(?:-v\s+)?(?P<names>[\w\s]+)\Z", re.DOTALL)
-_OPENS = regex(r"\s*(?:if|for|while|until|case)\b")
-_CLOSES = regex(r"\s*(?:fi|done|esac)\b")
 _HOST = r"hostname(?:\s+-s)?"
 _COMMAND = regex(rf"\$\(\s*{_HOST}\s*\)|`\s*{_HOST}\s*`")
 _PIPED = regex(
@@ -53,7 +48,6 @@ class Shell:
         if hostname:
             self._known.setdefault("HOSTNAME", hostname)
         self._from_outside = frozenset(variables)
-        self._depth = 0
         self._room = MAX_SCRIPT  # for text that variables stand for
         self.exported: dict[str, str] = {}
         self.unset: set[str] = set()
@@ -62,25 +56,25 @@ class Shell:
         """The script with what can be worked out in its place."""
         if len(script) > MAX_SCRIPT or ("$" not in script and "unset" not in script):
             return script
-        return "".join(self._step(match[0]) for match in _PIECE.finditer(script))
+        pieces, end = [], 0
+        for command in shell.commands(script):
+            if not command.is_substituted and command.start >= end:
+                pieces += [self._expand(script[end : command.start]), self._step(command)]
+                end = command.start + len(command.text)
+        return "".join(pieces) + self._expand(script[end:])
 
-    def _step(self, piece: str) -> str:
-        if _CLOSES.match(piece):
-            self._depth = max(0, self._depth - 1)
-        elif _OPENS.match(piece):
-            self._depth += 1
-        piece = self._expand(piece)
-        assignment = _ASSIGNMENT.match(piece)
-        if assignment:
-            self._assign(assignment)
-        elif (names := _UNSET.match(piece)) and not self._depth:
-            self.unset.update(names["names"].split())
-        return piece
+    def _step(self, command: shell.Command) -> str:
+        text = self._expand(command.text)
+        if assignment := _ASSIGNMENT.match(text):
+            self._assign(assignment, command.in_block)
+        elif command.program == "unset" and not command.in_block:
+            self.unset.update(filter(str.isidentifier, text.split()[1:]))
+        return text
 
-    def _assign(self, assignment: re.Match[str]) -> None:
+    def _assign(self, assignment: re.Match[str], is_conditional: bool) -> None:
         name, text = assignment["name"], assignment["text"]
         value = text.strip("\"'")
-        if self._depth or "$" in value or "`" in value:
+        if is_conditional or "$" in value or "`" in value:
             self._known.pop(name, None)
             self.exported.pop(name, None)
             return

@@ -1,0 +1,167 @@
+"""Split shell scripts into simple commands with tree-sitter-bash, without running them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cache, lru_cache
+from typing import TYPE_CHECKING
+
+from kafkalint.core.regex import regex
+
+if TYPE_CHECKING:
+    from tree_sitter import Node, Parser
+
+MAX_CHARACTERS, MAX_OPERATORS, MAX_HEREDOCS = 100_000, 2_000, 50
+"""Limits for parsing: the grammar needs quadratic time for long runs of operators."""
+_MAX_NESTED_SHELLS = 4
+
+_SHELL = r"(?<![\w./-])(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh"
+_SHELL_CALL = regex(rf"(?:{_SHELL}\s+|\A)(?:(?:-\w+|pipefail)\s+){{0,5}}-(?=\w*c)\w+\s+")
+_SHELL_READS_INPUT = regex(rf"{_SHELL}(?: -\w+)? *\Z")
+_TEMPLATE_TAG = regex(r"\{\{[^{}\n]*\}\}")
+_CONTINUATION = regex(r"\\[ \t\r]*\n|\r")
+_ASSIGNMENTS = ("variable_assignment", "variable_assignments")
+_COMMANDS = ("command", "declaration_command", "unset_command", "test_command", *_ASSIGNMENTS)
+_BLOCKS = ("if_statement", "case_statement", "while_statement", "do_group", "ERROR")
+_SUBSTITUTIONS = ("command_substitution", "process_substitution")
+_STRAY_WORDS = ("word", "command_name", "concatenation", "string_content")
+_TESTS = ("test_command", "negated_command", "||")
+_TEST_PROGRAMS = ("test", "grep")
+
+
+@dataclass(frozen=True)
+class Command:
+    """A simple command, an assignment or the header of a `for` loop.
+
+    Attributes:
+        start: The offset of `text` in the script, in characters.
+        text: The source text, including assignments and redirections to files.
+        words: The program and its arguments, unexpanded and without outer quotes. Text that
+            cannot be parsed is a single word.
+        in_block: Whether it is in a branch, a loop or text that cannot be parsed.
+        is_guarded: Whether it follows `||`, or a test and `&&`.
+        is_substituted: Whether it is in a substitution such as `$(...)`.
+    """
+
+    start: int = 0
+    text: str = ""
+    words: tuple[str, ...] = ()
+    in_block: bool = False
+    is_guarded: bool = False
+    is_substituted: bool = False
+
+    @property
+    def program(self) -> str:
+        """The first word, or "" for an assignment."""
+        return self.words[0] if self.words else ""
+
+
+@lru_cache(maxsize=64)
+def commands(script: str) -> tuple[Command, ...]:
+    """Return the commands of a script in source order.
+
+    `sh -c SCRIPT` is replaced by the commands of SCRIPT, which may be unquoted because readers
+    join a container's arguments with spaces. A script over the limits is only split into lines.
+    """
+    if (
+        len(script) > MAX_CHARACTERS
+        or sum(map(script.count, "|()<>")) > MAX_OPERATORS
+        or script.count("<<") > MAX_HEREDOCS
+    ):
+        return tuple(_unparsed_lines(script))
+    return tuple(_Script(script, 0).commands(Command())) if script.strip() else ()
+
+
+def _unparsed_lines(script: str) -> Iterator[Command]:
+    start = 0
+    for line in script.split("\n"):
+        yield Command(start, line, (line,), in_block=True)
+        start += len(line) + 1
+
+
+@cache
+def _parser() -> Parser:
+    import tree_sitter_bash
+    from tree_sitter import Language, Parser
+
+    return Parser(Language(tree_sitter_bash.language()))
+
+
+class _Script:
+    def __init__(self, source: str, depth: int) -> None:
+        self._source, self._depth = source, depth
+        # Every replacement keeps the length, so byte offsets are offsets into `source`.
+        masked = _TEMPLATE_TAG.sub(lambda tag: "_" * len(tag[0]), source)
+        masked = _CONTINUATION.sub(lambda match: " " * len(match[0]), masked)
+        self._script_starts = {call.end() for call in _SHELL_CALL.finditer(masked)}
+        masked = _SHELL_CALL.sub(lambda call: " " * len(call[0]), masked)
+        self._tree = _parser().parse(masked.encode("ascii", "replace") + b"\n")
+        self._redirect_ends: dict[int, int] = {}
+
+    def commands(self, outer: Command) -> Iterator[Command]:
+        """Yield the commands, with the offset and the flags of `outer` applied."""
+        root, last_test = self._tree.root_node, -1
+        pending = [(root, root, outer)]
+        while pending:
+            node, parent, context = pending.pop()
+            # Operands are visited from left to right, so a test in this list precedes `node`.
+            if parent.type == "list" and last_test >= parent.start_byte:
+                context = replace(context, is_guarded=True)
+            if node.type in _TESTS or (
+                node.type == "command_name" and self._text(node) in _TEST_PROGRAMS
+            ):
+                last_test = node.start_byte
+            if self._depth < _MAX_NESTED_SHELLS and (span := self._nested_script(node)):
+                nested = _Script(self._source[span], self._depth + 1)
+                yield from nested.commands(replace(context, start=outer.start + span.start))
+                continue
+            if node.type == "redirected_statement":
+                self._record_redirects(node)
+            if parts := _command_parts(node, parent.type):
+                yield self._command(parts, context)
+            if node.type in _BLOCKS:
+                context = replace(context, in_block=True)
+            elif node.type in _SUBSTITUTIONS:
+                context = replace(context, is_substituted=True)
+            pending += [(child, node, context) for child in reversed(node.children)]
+
+    def _text(self, node: Node) -> str:
+        return self._source[node.start_byte : node.end_byte]
+
+    def _nested_script(self, node: Node) -> slice | None:
+        """Return the span of a quoted script or a here-document that is passed to a shell."""
+        if node.type == "heredoc_body" and node.parent:
+            is_script = _SHELL_READS_INPUT.search(self._source[: node.parent.start_byte])
+            return slice(node.start_byte, node.end_byte) if is_script else None
+        for child in node.children if node.type == "command" else ():
+            quote = self._text(child)[:1]
+            if child.start_byte in self._script_starts and quote in ("'", '"'):
+                return slice(child.start_byte + 1, self._source.rfind(quote, 0, node.end_byte))
+        return None
+
+    def _command(self, parts: list[Node], context: Command) -> Command:
+        start, end = parts[0].start_byte, parts[-1].end_byte
+        words = (part for part in parts if part.type not in (*_ASSIGNMENTS, "file_redirect"))
+        return replace(
+            context,
+            start=context.start + start,
+            text=self._source[start : self._redirect_ends.get(end, end)],
+            words=tuple(self._text(word).strip("\"'") for word in words),
+        )
+
+    def _record_redirects(self, statement: Node) -> None:
+        # The grammar attaches the redirection of `a && b > file` to the whole list.
+        for child in statement.children:
+            if child.type == "file_redirect":
+                self._redirect_ends[statement.children[0].end_byte] = child.end_byte
+
+
+def _command_parts(node: Node, parent: str) -> list[Node]:
+    if node.type == "for_statement":
+        return [child for child in node.children if child.type not in (";", "do_group", "comment")]
+    if node.type in _ASSIGNMENTS:
+        return [] if parent in _COMMANDS else [node]
+    if node.type in _COMMANDS:
+        return node.children
+    return [node] if parent == "ERROR" and node.type in _STRAY_WORDS else []
