@@ -1,5 +1,5 @@
-"""Containers that run Kafka, whatever starts them: what Docker Compose, Swarm and Kubernetes share.
+"""Container logic shared by the Docker Compose, Swarm and Kubernetes readers.
 
-A source describes each container (`DescribedContainer`) and the files in it; these modules tell
-what it runs, what its image makes of its variables, and which containers form one cluster.
+A reader builds a `DescribedContainer` for each container. These modules determine its role, the
+settings that its image derives from the environment, and the cluster that it belongs to.
 """

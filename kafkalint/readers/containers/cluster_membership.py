@@ -1,4 +1,4 @@
-"""Which nodes of a deployment are one cluster, by what they themselves say of each other."""
+"""Group the nodes of a deployment into clusters by their quorum and ZooKeeper settings."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from kafkalint.syntax.placeholders import placeholder
 
 
 class Group:
-    """Members that serve one set of topics, and the ZooKeeper servers that they use."""
+    """The Kafka nodes of one cluster and the ZooKeeper servers that they use."""
 
     def __init__(
         self, members: list[ContainerMember], ensemble: Sequence[ContainerMember] = ()
@@ -29,16 +29,19 @@ class Group:
 
     @property
     def everyone(self) -> list[ContainerMember]:
+        """The Kafka nodes followed by the ZooKeeper servers."""
         return [*self.members, *self.ensemble]
 
 
 def groups(members: list[ContainerMember], names: NetworkNames) -> list[Group]:
-    """The clusters' members: brokers and controllers with their ensembles, then lone ensembles."""
+    """Return one group per Kafka cluster, followed by one per unused ZooKeeper ensemble."""
     zookeepers = [m for m in members if m.node is not None and m.node.software == "zookeeper"]
     brokers = [m for m in members if m.node is not None and m.node.software == "kafka"]
     ensembles = _ensembles(zookeepers, names)
     groups = [
-        part for together in _kafka(brokers, ensembles, names) for part in _alternatives(together)
+        part
+        for together in _kafka_groups(brokers, ensembles, names)
+        for part in _split_by_profile(together)
     ]
     for group in groups:
         group.ensemble = _ensemble_of(group, ensembles, names, len(groups))
@@ -70,20 +73,20 @@ def _ensembles(
     return linked(zookeepers, links)
 
 
-def _kafka(
+def _kafka_groups(
     brokers: list[ContainerMember], ensembles: list[list[ContainerMember]], names: NetworkNames
 ) -> list[Group]:
     ensemble_of = {m.name: index for index, servers in enumerate(ensembles) for m in servers}
-    ties = {member.name: [*_ties(member, ensemble_of, names)] for member in brokers}
+    ties = {member.name: [*_membership_keys(member, ensemble_of, names)] for member in brokers}
     tied = {name for name, own in ties.items() if own}
-    for identity, members in _torn_apart(brokers, names).items():
+    for identity, members in _split_quorums(brokers, names).items():
         for member in members:
             ties[member.name].append(("id", identity))
     sets = linked(brokers, lambda member: [member.name, *ties[member.name]])
     firm = [members for members in sets if any(m.name in tied for m in members)]
     loose = [m for members in sets for m in members if m.name not in tied]
-    open_ended = [member for member in loose if _may_say_more(member)]
-    alone = [member for member in loose if not _may_say_more(member)]
+    open_ended = [member for member in loose if _has_unknown_membership(member)]
+    alone = [member for member in loose if not _has_unknown_membership(member)]
     if open_ended and len(firm) == 1:
         firm[0].extend(open_ended)
     elif open_ended:
@@ -91,10 +94,10 @@ def _kafka(
     return [Group(members) for members in (*firm, *([member] for member in alone))]
 
 
-def _torn_apart(
+def _split_quorums(
     brokers: list[ContainerMember], names: NetworkNames
 ) -> dict[str, list[ContainerMember]]:
-    """Nodes that share a cluster ID, each with an ID of its own and itself as its only voter."""
+    """Return, by shared cluster ID, nodes with distinct IDs that are their own only voter."""
     alone: dict[str, list[ContainerMember]] = {}
     for member in brokers:
         identity, voters = member.metadata.get("cluster.id"), quorum_addresses(member)
@@ -104,12 +107,12 @@ def _torn_apart(
     return {
         identity: members
         for identity, members in alone.items()
-        if len({quorum_addresses(each)[0].id for each in members}) == len(members) > 1
+        if len({quorum_addresses(member)[0].id for member in members}) == len(members) > 1
     }
 
 
-def _may_say_more(member: ContainerMember) -> bool:
-    """Its cluster may be set where we cannot look."""
+def _has_unknown_membership(member: ContainerMember) -> bool:
+    """Return whether unknown settings could determine the node's cluster."""
     node = member.node
     assert node is not None
     keys = (*QUORUM_KEYS, "zookeeper.connect")
@@ -118,10 +121,10 @@ def _may_say_more(member: ContainerMember) -> bool:
     )
 
 
-def _ties(
+def _membership_keys(
     member: ContainerMember, ensemble_of: dict[str, int], names: NetworkNames
 ) -> Iterator[Hashable]:
-    """What every member of the same cluster has in common with this one."""
+    """Yield keys that the member shares with the other members of its cluster."""
     yielded = False
     if member.workload:
         yield ("workload", member.workload)
@@ -151,12 +154,12 @@ def _ties(
 
 
 def quorum_addresses(member: ContainerMember) -> list[Address]:
-    """The voters, or the bootstrap servers, that a node names."""
+    """Return the node's quorum voters and controller bootstrap servers."""
     return [a for key in QUORUM_KEYS if (text := text_of(member, key)) for a in voters(text)]
 
 
-def _alternatives(group: Group) -> list[Group]:
-    """Containers with the same id in different profiles never run together."""
+def _split_by_profile(group: Group) -> list[Group]:
+    """Split a group by Compose profile if nodes in disjoint profiles share a node ID."""
     seen: dict[str, ContainerMember] = {}
     clash = False
     for member in group.members:
@@ -175,7 +178,7 @@ def _alternatives(group: Group) -> list[Group]:
 def _ensemble_of(
     group: Group, ensembles: list[list[ContainerMember]], names: NetworkNames, groups: int
 ) -> list[ContainerMember]:
-    """The ZooKeeper servers that the brokers connect to."""
+    """Return the ZooKeeper servers that the group's brokers connect to."""
     used: dict[str, ContainerMember] = {}
     unclear = False
     for member in group.members:
@@ -183,7 +186,7 @@ def _ensemble_of(
         if ignores_zookeeper(member):
             continue
         if value is None:
-            unclear = unclear or _is_open_about_mode(member)
+            unclear = unclear or _may_use_zookeeper(member)
             continue
         listed = servers(str(value.data))[0] if value.is_known else []
         unclear = unclear or not listed or any(not address.is_literal for address in listed)
@@ -196,14 +199,14 @@ def _ensemble_of(
 
 
 def ignores_zookeeper(member: ContainerMember) -> bool:
-    """Whether zookeeper.connect means nothing to it: Kafka 4 has no code left to connect."""
+    """Return whether the node ignores zookeeper.connect, as KRaft nodes do since Kafka 4."""
     node = member.node
     is_new = node is not None and versions.at_least(node.version, "4.0").or_else(False)
     return bool(is_new and text_of(member, "process.roles"))
 
 
-def _is_open_about_mode(member: ContainerMember) -> bool:
-    """An unknown image may connect to ZooKeeper by variables of its own."""
+def _may_use_zookeeper(member: ContainerMember) -> bool:
+    """Return whether an unknown image could configure ZooKeeper through custom variables."""
     node = member.node
     return bool(
         node and node.partial and not {"process.roles", *QUORUM_KEYS} & node.settings.keys()
@@ -211,7 +214,7 @@ def _is_open_about_mode(member: ContainerMember) -> bool:
 
 
 def unknown_nodes_reason(group: Group, names: NetworkNames) -> str:
-    """Why there may be more nodes than are described here."""
+    """Return why the cluster may have nodes outside the audited files, or ""."""
     ids = {text for m in group.members for key in ID_KEYS if (text := text_of(m, key))}
     for member in group.members:
         if member.incomplete:
@@ -224,7 +227,7 @@ def unknown_nodes_reason(group: Group, names: NetworkNames) -> str:
 
 
 def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: NetworkNames) -> str:
-    """A voter that is none of the nodes here, which are `count` and have these `ids`."""
+    """Return why a voter may be missing from the `count` known nodes with `ids`, or ""."""
     for key in QUORUM_KEYS:
         value = setting(member, key)
         if key != QUORUM_KEYS[0] and text_of(member, QUORUM_KEYS[0]):
@@ -255,6 +258,6 @@ def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
 
 
 def unseen_ensemble(host: str) -> str:
-    """Why there may be more brokers where a server of their ensemble is described elsewhere."""
+    """Return the message that an external ZooKeeper server may serve more brokers."""
     where = placeholder(host) or host
     return f"ZooKeeper at {where} is not in these files, and other brokers may use it"

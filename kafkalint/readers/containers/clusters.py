@@ -1,4 +1,4 @@
-"""The clusters of a deployment, from the groups that its members form."""
+"""Build clusters from the containers of a deployment."""
 
 from __future__ import annotations
 
@@ -26,8 +26,10 @@ ON_THE_MACHINE = "Kafka runs on the machine itself, beside these containers"
 class Deployment(NamedTuple):
     """Containers that are started together.
 
-    `programs` are all of them, whatever they run. `partial` says why there may be more than
-    `files` describe; `overlay` is the file that changes a base which stands by itself too.
+    Attributes:
+        programs: All containers, including those unrelated to Kafka.
+        partial: Why there may be more containers than `files` describe.
+        overlay: The override file, if its base is also audited separately.
     """
 
     platform: str
@@ -40,7 +42,7 @@ class Deployment(NamedTuple):
 def clusters(
     deployment: Deployment, members: list[ContainerMember], notices: list[Notice]
 ) -> list[Cluster]:
-    """The clusters that `members` form, each with what runs beside it."""
+    """Return the clusters that `members` form, with their related services."""
     members = _running(members, notices)
     names = NetworkNames(members)
     for member in members:
@@ -50,47 +52,57 @@ def clusters(
     )
     if not groups:
         platform, clients, reason = deployment.platform, members, NOT_HERE
-        if not any(_is_stranded(each, members, names, platform) for each in members):
-            clients, reason = [each for each in members if _visits_machine(each)], ON_THE_MACHINE
+        if not any(
+            _needs_audit_without_brokers(member, members, names, platform) for member in members
+        ):
+            clients, reason = (
+                [member for member in members if _connects_to_docker_host(member)],
+                ON_THE_MACHINE,
+            )
             clients = clients if platform == "compose" else []
-        if not clients and any(map(_is_open_console, members)):
-            clients, reason = [each for each in members if _is_open_console(each)], NOT_HERE
-        services = [related_services.read(each, members) for each in clients]
+        if not clients and any(map(_is_exposed_console, members)):
+            clients, reason = (
+                [member for member in members if _is_exposed_console(member)],
+                NOT_HERE,
+            )
+        services = [related_services.read(client, members) for client in clients]
         return [of_clients(services, platform, deployment.files, reason)] if services else []
-    beside = related_services.attach(groups, members, names)
+    related = related_services.attach(groups, members, names)
     shared: set[str] = set()
     return [
-        _cluster(deployment, group, beside[index], names, shared, groups)
+        _cluster(deployment, group, related[index], names, shared, groups)
         for index, group in enumerate(groups)
     ]
 
 
-def _is_stranded(
+def _needs_audit_without_brokers(
     client: ContainerMember, members: list[ContainerMember], names: NetworkNames, platform: str
 ) -> bool:
-    """Whether it may exit at once, or not find a server: in its own container, or another one here.
+    """Return whether a client may fail to start or to reach a server of this deployment.
 
-    In a pod, another container may be that server.
+    In a pod, a loopback address may belong to another container.
     """
     targets = related_services.addresses(client)
     is_alone = platform == "compose" and any(
-        is_loopback(each.host) or names.find(each, client) not in ([], [client]) for each in targets
+        is_loopback(target.host) or names.find(target, client) not in ([], [client])
+        for target in targets
     )
     is_alone = is_alone or any(
-        is_loopback(each.host) and each.host in client.container.service_ports for each in targets
+        is_loopback(target.host) and target.host in client.container.service_ports
+        for target in targets
     )
     is_alone = is_alone or any(client_security.client_settings(client.container))
     service = related_services.read(client, members)
     return is_alone or related_services.is_auditable_alone(service)
 
 
-def _is_open_console(client: ContainerMember) -> bool:
-    """Whether other machines may reach a program that controls the cluster."""
+def _is_exposed_console(client: ContainerMember) -> bool:
+    """Return whether the client is a UI or Connect worker that other hosts can reach."""
     ports = client.container.ports if client.described.role in _CONSOLES else ()
     return any(not is_loopback(port.host_ip.or_else("") or "") for port in ports)
 
 
-def _visits_machine(client: ContainerMember) -> bool:
+def _connects_to_docker_host(client: ContainerMember) -> bool:
     return any(address.host in DOCKER_HOST for address in related_services.addresses(client))
 
 
@@ -100,7 +112,7 @@ def of_clients(
     files: tuple[str, ...],
     reason: str = NOT_HERE,
 ) -> Cluster:
-    """A cluster that runs somewhere else, with the clients that are described here."""
+    """Return a cluster without nodes for clients whose brokers are defined elsewhere."""
     names, anchor = ", ".join(service.name for service in services), services[0].anchor
     return Cluster(
         names,
@@ -114,7 +126,7 @@ def of_clients(
 
 
 def _running(members: list[ContainerMember], notices: list[Notice]) -> list[ContainerMember]:
-    """The members without those that have no copies; notices for servers among these."""
+    """Drop members with zero replicas and add a notice for each dropped server."""
     running = []
     for member in members:
         if member.container.replicas.or_else(1) != 0:
@@ -129,7 +141,7 @@ def _running(members: list[ContainerMember], notices: list[Notice]) -> list[Cont
 def _cluster(
     deployment: Deployment,
     group: Group,
-    beside: list[ContainerMember],
+    related: list[ContainerMember],
     network: NetworkNames,
     shared: set[str],
     groups: Sequence[Group],
@@ -142,21 +154,21 @@ def _cluster(
     names = [node.name for node in nodes]
     # An address list that spans clusters is recorded once, with the first cluster.
     compared = groups if len(groups) > 1 and group is groups[0] else ()
-    declared = list(_declared(group, beside, network))
+    declared = list(_declared_topics(group, related, network))
     return Cluster(
         ", ".join(names),
         nodes[0].anchor,
         id=f"{_file(deployment, nodes[0])}#{','.join(names)}",
         platform=deployment.platform,
         nodes=tuple(nodes),
-        declared_topics=tuple(_once(declared)),
+        declared_topics=tuple(_unique_topics(declared)),
         related_services=tuple(
             related_services.read(
                 member,
-                beside,
+                related,
                 related_services.mixed_brokers(member, compared, network) if compared else (),
             )
-            for member in beside
+            for member in related
         ),
         unknown_nodes_reason=deployment.partial or unknown_nodes_reason(group, network),
         files=deployment.files,
@@ -165,19 +177,19 @@ def _cluster(
 
 
 def _file(deployment: Deployment, node: Node) -> str:
-    """The file that names the cluster, with the overlay that changes it."""
+    """Return the file part of a cluster's ID, including the name of any override file."""
     path = node.anchor.path
     if deployment.overlay in ("", path):
         return path
     return f"{path}+{posixpath.basename(deployment.overlay)}"
 
 
-def _declared(
-    group: Group, beside: list[ContainerMember], network: NetworkNames
+def _declared_topics(
+    group: Group, related: list[ContainerMember], network: NetworkNames
 ) -> Iterator[Topic]:
-    """The topics of the nodes' own variables, and of jobs that are pointed to one of the nodes."""
+    """Yield the topics declared by the nodes' variables and by jobs that target the group."""
     names = {member.name for member in group.everyone}
-    for member in (*group.members, *beside):
+    for member in (*group.members, *related):
         yield from member.topics
         for created in member.created:
             meant = {
@@ -189,7 +201,7 @@ def _declared(
                 yield created.topic
 
 
-def _once(topics: list[Topic]) -> Iterator[Topic]:
+def _unique_topics(topics: list[Topic]) -> Iterator[Topic]:
     seen: set[str] = set()
     for topic in topics:
         if topic.name not in seen:
@@ -198,7 +210,7 @@ def _once(topics: list[Topic]) -> Iterator[Topic]:
 
 
 def _metadata(group: Group) -> dict[str, Value[str]]:
-    """The first cluster id as "cluster.id", and each node's own as "cluster.id@node"."""
+    """Return metadata with the first value as "key" and each node's value as "key@node"."""
     metadata: dict[str, Value[str]] = {}
     for member in group.everyone:
         for key, value in member.metadata.items():

@@ -1,6 +1,6 @@
-"""What a container runs, read from its `entrypoint` and `command`, or from a script of theirs.
+"""Determine what a container runs from its `entrypoint`, its `command` and their scripts.
 
-Brokers, topic-creating jobs and shells share one image: only this text tells them apart.
+Brokers, topic-creating jobs and shells share one image, so only the command distinguishes them.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _OWN = (
     r"/etc/(?:confluent|kafka)/docker/(?:run|launch)|start-kafka(?:\.sh)?\b"
     r"|/opt/bitnami/scripts/\w+/(?:run|entrypoint)\.sh|docker-entrypoint\.sh"
 )
-_OWN_START = regex(_OWN)
+_IMAGE_START = regex(_OWN)
 _SERVER = regex(r"kafka-server-start|kafka\.Kafka\b")
 _ZOOKEEPER = regex(r"zookeeper-server-start|zkServer\.sh|QuorumPeerMain")
 _PROGRAMS = (
@@ -33,7 +33,7 @@ _TOOL = regex(
     r"|reassign|leader|cluster|storage|get-offsets|dump-log|features|metadata|delegation|avro|json"
     r"|protobuf|run-class|ready)[\w-]{0,40}(?:\.sh\b|(?=[\"']?\s+\S))|\bcub\b|\bkcat\b|kafkacat|zookeeper-shell|zkCli|\brpk\b"
 )
-"""Kafka's own tools, which all take arguments: a host or a lone argument may have such a name."""
+"""Kafka's CLI tools. An argument is required because a host may have the same name."""
 _ONE_OFF = regex(
     r"\bsleep\b|\btail\s+-f|wait[-_]for|\bcurl\b|\bwget\b|\bnc\b|\bkeytool\b|\bopenssl\b"
     r"|\bchown\b|\bmkdir\b|confluent-hub"
@@ -49,7 +49,7 @@ _ENDS = regex(
     r"|echo|printf|sleep|exit|true|false|test|set|for|wait|grep|cat|tail|head|date|mkdir"
     r"|chown|chmod|keytool|openssl|export|local|read|break|continue|return))\Z"
 )
-"""Programs that do their work and end, and nothing else: none of them can start a server."""
+"""Programs that cannot start a server."""
 _SHELL = regex(r"^(?:/usr)?(?:/bin/)?(?:ba|z|a|da)?sh$|^cat$")
 _NOTHING = regex(r"^(?:echo|true|/bin/true|exit 0|:)(?:\s[^;&|]*)?$")
 _SCRIPT = regex(r"(?<![\w./-])((?:/[\w.-]+){2,}|(?:\.{0,2}/)?[\w./-]+\.(?:sh|bash))(?![\w/])")
@@ -79,17 +79,21 @@ _FOLLOWED = regex(rf"(?:exec\s+)?[\w./]*(?:{_OWN}|kafka-server-start)|\w+=(?:\"[
 _NAMED_LATER = regex(r"(?:export|declare)\s+[^=]*[$`]")
 
 MAX_LINE, MAX_TEXT = 10_000, 200_000
-"""Characters that are looked through: many patterns take time for what could go on."""
+"""Limits in characters, which bound the backtracking of the patterns above."""
 MAX_SCRIPTS = 20
-"""Files read to learn what one container runs."""
+"""The maximum number of scripts loaded for one container."""
 
 
 class Start(NamedTuple):
-    """`runs`: "image" (its own start, which turns variables into settings), "kafka" or
-    "zookeeper" (started by hand), a related service's role, "tool" (Kafka's own, a job), "errand"
-    (a shell that starts nothing), "nothing" (an overlay that switches a service off), or
-    "unknown" (`script`, which is not here, decides). `text` is the command line, with the
-    scripts that it names."""
+    """The classified start command of a container.
+
+    Attributes:
+        runs: "image" (the image's start script, which turns variables into settings), "kafka" or
+            "zookeeper" (started manually), a related service's role, "tool" (a Kafka CLI tool),
+            "one_off" (starts no server), "nothing" (disabled by an override file) or "unknown".
+        text: The command line followed by the scripts that it calls.
+        script: The missing script that makes `runs` unknown.
+    """
 
     runs: str
     text: Value[str]
@@ -102,13 +106,13 @@ def read(
     family: Family | None,
     script_at: Callable[[str], str | None],
 ) -> Start:
-    """What runs; `script_at` gives the text of a script by its path in the container."""
+    """Classify a container's start command; `script_at` loads a script by container path."""
     parts = [value for value in (entrypoint, command) if value.is_known and value.data.strip()]
     if not parts:
         return Start("image", absent(*command.origins))
     line = " ".join(value.data for value in parts).strip()
     origins = all_origins(parts)
-    if _is_endless(line):
+    if _is_too_long(line):
         return Start("unknown", unknown("the command is too long", *origins), "the command")
     if _NOTHING.match(line):
         return Start("nothing", Value(line, origins))
@@ -124,16 +128,16 @@ def read(
     return Start(runs, value) if runs else Start("unknown", value, missing or line.split()[0])
 
 
-def _is_endless(text: str) -> bool:
+def _is_too_long(text: str) -> bool:
     return len(text) > MAX_TEXT or any(len(line) > MAX_LINE for line in text.split("\n"))
 
 
 def _scripts(line: str, read: Callable[[str], str | None]) -> dict[str, str | None]:
-    """The scripts that the command names, None for one that is not here, and those they run."""
+    """Load the scripts that a command calls, transitively; a missing script maps to None."""
 
     def script_at(path: str) -> str | None:
         text = read(path)
-        return None if text is None or _is_endless(text) else text
+        return None if text is None or _is_too_long(text) else text
 
     named = [path for path in _SCRIPT.findall(line) if not _INTERPRETER.match(path)]
     scripts = {path: script_at(path) for path in named}
@@ -148,15 +152,15 @@ def _scripts(line: str, read: Callable[[str], str | None]) -> dict[str, str | No
 
 
 def _starts_an_image(text: str, scripts: Mapping[str, str | None]) -> bool:
-    """It ends in an image's own start; a script that is here is what it says, not its name."""
+    """Return whether an image's start script is called, and not a local script of that name."""
     for path, script in scripts.items():
         if script is not None:
             text = text.replace(path, "")
-    return _OWN_START.search(text) is not None
+    return _IMAGE_START.search(text) is not None
 
 
 def _reads_variables(script: str | None) -> bool:
-    """It starts a broker with what it makes of every KAFKA_* variable, as images do."""
+    """Return whether a script starts a broker configured from all KAFKA_* variables."""
     return (
         script is not None
         and "KAFKA_" in script
@@ -185,7 +189,7 @@ def _one_off(line: str, text: str) -> str:
 
 
 def only_ends(start: Start) -> bool:
-    """Whether every program of the command line is known to end, so that it starts no server."""
+    """Return whether the command runs only programs that cannot start a server."""
     return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
 
 
@@ -202,13 +206,13 @@ def unfollowed(start: Start) -> Iterator[str]:
 
 
 def properties_file(text: str) -> str:
-    """The configuration that a server's start script is given, "" where it is given none."""
+    """Return the path of the properties file passed to a server's start script, or ""."""
     match = _PROPERTIES.search(text)
     return match[1] if match and not match[1].startswith("--") else ""
 
 
 def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:
-    """The `--override key=value` of a server's command line, as it is written."""
+    """Yield the unexpanded `--override key=value` options of a server's command line."""
     for match in _OVERRIDE.finditer(start.text.or_else("")):
         written = next(group for group in match.groups() if group is not None)
         key, equals, text = written.partition("=")
@@ -217,7 +221,7 @@ def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:
 
 
 def exports(start: Start) -> dict[str, Value[str]]:
-    """The variables that the command itself sets before the start, or for it alone."""
+    """Return the environment variables that the start command sets."""
     return {
         name: Value(text.strip("\"'"), start.text.origins)
         for name, text in _EXPORT.findall(start.text.or_else(""))
@@ -225,7 +229,7 @@ def exports(start: Start) -> dict[str, Value[str]]:
 
 
 def appended(start: Start) -> dict[str, Value[str]]:
-    """The lines that it appends to a property file with `echo`."""
+    """Return the settings that the command appends to a properties file with `echo`."""
     lines = {}
     for match in _APPEND.finditer(start.text.or_else("")):
         key, equals, text = next(g for g in match.groups() if g is not None).partition("=")
@@ -240,6 +244,6 @@ def alters_broker(command: str) -> bool:
 
 
 def edits_configuration(start: Start) -> bool:
-    """It changes a property file in ways that cannot be followed."""
+    """Return whether the command edits a properties file other than by appending with `echo`."""
     rest = _APPEND.sub("", start.text.or_else(""))
     return _EDIT.search(rest) is not None

@@ -18,30 +18,30 @@ _EDIT = regex(r"(?s)\bsed\s.*")
 _SUBSTITUTION = regex(r"(?<![\w])s([/|#,%])((?:(?!\1)[^\n])+)\1((?:(?!\1)[^\n])*)\1")
 _LITERAL = regex(r"[\w@{}%<>:=.,/ -]+\Z")
 _BEGINNING = regex(r"\^?(?P<text>(?:[\w@%:/ -]|\\[.=/-]){4,})")
-"""What each match of a pattern begins with."""
-_BY_PROGRAM = regex(r"\bsed\s+(?:-\w+\s+)*-f\s")
+"""The literal prefix of a sed pattern."""
+_SED_SCRIPT_FILE = regex(r"\bsed\s+(?:-\w+\s+)*-f\s")
 _ASSIGNED = regex(r"(?<![\w.-])([a-z]+(?:\.[a-z0-9]+)+)=")
 _LINKED = regex(r"\bln\s+-\w+\s+([\w./-]+)\s+([\w./-]+)")
 _MOVED = regex(r"\bmv\s+([\w./-]+)\s+([\w./-]+)")
-_OPEN = "${filled in when the container starts}"
+_PLACEHOLDER = "${filled in when the container starts}"
 
 
 def settled(script: str) -> str:
-    """The script with the last name of each file that it moves."""
+    """Return the script with the path of every moved file replaced by its destination."""
     for before, after in _MOVED.findall(script):
         script = script.replace(before, after)
     return script
 
 
 def links(script: str) -> list[tuple[str, str]]:
-    """Files with the other names that a script gives them."""
+    """Return the (target, link name) pairs of a script's `ln` commands."""
     return _LINKED.findall(script)
 
 
 def copied(script: str, target: str, text_at: Callable[[str], Text | None]) -> Text | None:
-    """The file that a script makes `target` of, with what it replaces there.
+    """Return the file that a script copies to `target`, with its sed substitutions applied.
 
-    None where it copies none that is here, or edits it in other ways.
+    Return None if the source is missing or an edit cannot be evaluated.
     """
     folder, name = posixpath.split(target)
     for source, to in _copies(script):
@@ -56,12 +56,12 @@ def copied(script: str, target: str, text_at: Callable[[str], Text | None]) -> T
 
 
 def targets(script: str, present: Collection[str]) -> Iterator[str]:
-    """The paths of the files that a script copies; `*` is those that are `present`."""
+    """Yield the destination paths of a script's copies, expanding `*` against `present`."""
     for source, to in _copies(script):
         folder, name = posixpath.split(source)
         if name == "*":
-            names = [each for each in present if posixpath.dirname(each) == folder]
-            yield from (posixpath.join(to, posixpath.basename(each)) for each in names)
+            names = [path for path in present if posixpath.dirname(path) == folder]
+            yield from (posixpath.join(to, posixpath.basename(path)) for path in names)
             continue
         is_folder = to.endswith("/") or "." not in posixpath.basename(to)
         yield posixpath.join(to, name) if is_folder and name != posixpath.basename(to) else to
@@ -79,9 +79,11 @@ def _edited(text: Text, script: str) -> Text | None:
     content = text.content
     for edit in (match[0] for match in _search_commands(_EDIT, script)):
         substitutions = _SUBSTITUTION.findall(edit)
-        if _BY_PROGRAM.match(edit):  # made by the script: it changes what the script names
+        if _SED_SCRIPT_FILE.match(
+            edit
+        ):  # A generated sed program may change any key in the script.
             keys = dict.fromkeys(_ASSIGNED.findall(script))
-            content = "\n".join([content, *(f"{key}={_OPEN}" for key in keys)])
+            content = "\n".join([content, *(f"{key}={_PLACEHOLDER}" for key in keys)])
             continue
         if not substitutions:
             return None
@@ -90,17 +92,17 @@ def _edited(text: Text, script: str) -> Text | None:
                 beginning = _BEGINNING.match(pattern)
                 if beginning is None:
                     return None
-                content = _opened(content, beginning["text"].replace("\\", ""))
+                content = _with_unknown_values(content, beginning["text"].replace("\\", ""))
                 continue
-            is_open = re.search(r"[$`&\\]", replacement)
-            content = content.replace(pattern, _OPEN if is_open else replacement)
+            is_computed = re.search(r"[$`&\\]", replacement)
+            content = content.replace(pattern, _PLACEHOLDER if is_computed else replacement)
     return text._replace(content=content)
 
 
-def _opened(content: str, text: str) -> str:
-    """The settings, without the values in those lines that have `text`."""
+def _with_unknown_values(content: str, text: str) -> str:
+    """Replace the value with a placeholder in every settings line that contains `text`."""
     lines = content.splitlines(keepends=True)
     return "".join(
-        f"{line.partition('=')[0]}={_OPEN}\n" if text in line and "=" in line else line
+        f"{line.partition('=')[0]}={_PLACEHOLDER}\n" if text in line and "=" in line else line
         for line in lines
     )

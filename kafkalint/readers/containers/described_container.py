@@ -1,4 +1,4 @@
-"""A container that has to do with Kafka, as its source describes it."""
+"""The platform-independent description of a Kafka-related container."""
 
 from __future__ import annotations
 
@@ -16,14 +16,17 @@ from kafkalint.syntax.tree_node import Scalar
 
 
 class DescribedContainer(NamedTuple):
-    """`role` is "kafka", "zookeeper" or a related service's; `missing` says what is not in the
-    files.
+    """A container as its deployment files declare it.
 
-    `expand` puts the container's variables into a text of its command line; `command_line` holds
-    the words of that where they are written, each with its logical place. `written_image` is the
-    reference as its file has it, with open variables. `image_volumes` are those that the project's
-    own Dockerfile declares, and `is_built` says that there is one. It `may_be_partial` where
-    another file may have the rest.
+    Attributes:
+        role: "kafka", "zookeeper" or the role of a related service.
+        expand: Substitutes the container's variables in a part of its command line.
+        command_line: The source scalars of the command, with their logical paths.
+        written_image: The image reference, including unresolved variables.
+        image_volumes: The volumes that the project's Dockerfile declares.
+        missing: Why the description is incomplete, or "".
+        is_built: Whether the project builds the image.
+        may_be_partial: Whether another file may hold the rest of the description.
     """
 
     name: str

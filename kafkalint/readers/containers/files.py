@@ -1,4 +1,4 @@
-"""Files inside a container: what is mounted, copied by its Dockerfile, or written inline."""
+"""Files that are mounted into a container, copied by its Dockerfile or declared inline."""
 
 from __future__ import annotations
 
@@ -24,16 +24,16 @@ class MountedFiles(Protocol):
     """The files that a project mounts, by the `source` of a mount or a path below it."""
 
     def has(self, source: str) -> bool:
-        """Whether there is such a file."""
+        """Return whether the file exists."""
 
     def lacks(self, source: str) -> bool:
-        """Whether there is none, and nothing suggests that it stays on another machine."""
+        """Return whether the file is missing with no sign that it exists only on another host."""
 
     def text(self, source: str) -> Text | None:
-        """Its text, None where it is not here or no text."""
+        """Return the file's text, or None if it is missing or binary."""
 
     def properties(self, source: str) -> list[Property] | None:
-        """The entries of a property file, None where it is not here or cannot be read."""
+        """Parse a properties file; return None if it is missing or invalid."""
 
 
 class ContainerFiles:
@@ -45,20 +45,21 @@ class ContainerFiles:
     def __init__(
         self, files: MountedFiles, mounts: Sequence[Mount], copies: Iterable[tuple[str, str]] = ()
     ) -> None:
+        """Index the mounts and Dockerfile copies by container path."""
         self._files = files
-        self._placed = [
+        self._provided = [
             (mount.target.data, mount.source.data)
             for mount in mounts
             if mount.kind in ("bind", "config", "secret")
             and mount.target.is_known
             and mount.source.is_known
         ]
-        self._placed += [(target, source) for source, target in copies]
+        self._provided += [(target, source) for source, target in copies]
 
     def source(self, path: str) -> str:
-        """What the container's file at `path` is a copy of; "" where nothing is placed there."""
+        """Return the project path that provides the container's file at `path`, or ""."""
         deepest, sources = 0, [""]
-        for target, source in self._placed:
+        for target, source in self._provided:
             folder = target.rstrip("/")
             if folder == path:
                 return source
@@ -73,49 +74,49 @@ class ContainerFiles:
         return next(filter(self._files.has, sources), sources[0])
 
     def has(self, path: str) -> bool:
-        """Whether there is a file at `path`."""
+        """Return whether the project provides a file at the container path."""
         source = self.source(path)
         return bool(source) and self._files.has(source)
 
     def lacks(self, path: str) -> bool:
-        """Whether what is placed around `path` has no such file."""
+        """Return whether a mount or copy covers `path` but does not contain that file."""
         source = self.source(path)
         return bool(source) and self._files.lacks(source)
 
     def named(self, name: str) -> list[str]:
-        """The single files among what is placed whose paths match the expression `name`."""
-        return [target for target, _ in self._placed if re.search(name, target)]
+        """Return the mount and copy targets that match the regular expression `name`."""
+        return [target for target, _ in self._provided if re.search(name, target)]
 
     def in_folders(self, name: str, rivals: Iterable[str] = ()) -> list[str]:
-        """Paths of the files called `name` in folders that are placed, but beside no rival."""
+        """Return the paths of files called `name` in mounted directories without any `rivals`."""
         has = self._files.has
         return [
             join(target, name)
-            for target, source in self._placed
+            for target, source in self._provided
             if has(join(source, name)) and not any(has(join(source, rival)) for rival in rivals)
         ]
 
     def script(self, path: str) -> str | None:
-        """The text of a script, None where it is not here or no text.
+        """Return the text of a script, or None if it is missing or binary.
 
-        A name without a folder is looked for where a shell looks for programs.
+        A name without a directory is looked up in the default PATH.
         """
         source = self.source(path) if "/" in path else self._program(path)
         text = self._files.text(source) if source else None
         return text.content if text else None
 
     def text(self, path: str) -> Text | None:
-        """The file at `path`, None where it is not here or no text."""
+        """Return the file at a container path, or None if it is missing or binary."""
         source = self.source(path)
         return self._files.text(source) if source else None
 
     def properties(self, path: str) -> list[Property] | None:
-        """The entries of a property file, None where it is not here or cannot be read."""
+        """Parse the properties file at a container path; return None if missing or invalid."""
         source = self.source(path)
         return self._files.properties(source) if source else None
 
     def _program(self, name: str) -> str:
-        for target, source in self._placed:
+        for target, source in self._provided:
             folder, _, last = target.rstrip("/").rpartition("/")
             if last == name and folder in _PATH:
                 return source
@@ -125,7 +126,7 @@ class ContainerFiles:
 
 
 def _below(source: str, relative: str) -> str:
-    """The file `relative` of what `source` names, "" if its pattern (`conf/*.sh`) excludes it."""
+    """Resolve `relative` in `source`; return "" if a glob such as `conf/*.sh` excludes it."""
     folder, pattern = posixpath.split(source)
     if not _PATTERN.search(pattern):
         return join(source, relative)
@@ -133,12 +134,12 @@ def _below(source: str, relative: str) -> str:
 
 
 def join(folder: str, relative: str) -> str:
-    """`relative` as seen from `folder`, normalised; absolute paths stay."""
+    """Join and normalise two paths; an absolute second path replaces the first."""
     return posixpath.normpath(posixpath.join(folder, relative.replace("\\", "/")))
 
 
 def read(start: Start) -> Iterator[Value[str]]:
-    """The folders of every `rm -r` that no condition guards, as they are written."""
+    """Yield the directories that the start command unconditionally deletes with `rm -r`."""
     script = start.text.or_else("") or ""
     for command in shell.commands(script) if "rm" in script else ():
         if command.program == "rm" and not command.in_block and not command.is_guarded:

@@ -1,4 +1,4 @@
-"""Image references ("registry/repository:tag@digest") taken apart."""
+"""Parse image references of the form "registry/repository:tag@digest"."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _DIGEST = regex(r"@(sha\d+:[0-9a-fA-F]+)\Z")
 
 
 def parse_image(reference: Value[str]) -> Image:
-    """Repository, tag and digest of a reference; open variables stay in the repository."""
+    """Parse an image reference, keeping unresolved variables in the repository."""
     origins = reference.origins
     parts = _image_parts(reference.or_else("") or "")
     tag: Value[str] = absent(*origins)
@@ -30,12 +30,12 @@ def parse_image(reference: Value[str]) -> Image:
 
 
 def repository_of(reference: str) -> str:
-    """The repository of an image reference, "" where its name is open."""
+    """Return the repository of an image reference, or "" if it is an unresolved variable."""
     return _image_parts(reference).repository
 
 
 class _Parts(NamedTuple):
-    """An image reference taken apart; `unresolved` is an open variable that may hold the tag."""
+    """A parsed image reference; `unresolved` is a variable that may hold the tag."""
 
     repository: str
     tag: str
@@ -52,8 +52,8 @@ def _image_parts(text: str) -> _Parts:
     if not colon or "/" in tag or "}" in tag.split("{", 1)[0]:
         head, tag = name, ""
     repository = "" if placeholder(head) == head else _without_registry(head)
-    is_open = placeholder(head) == head or placeholder(head.rpartition("/")[2])
-    unresolved = head if is_open else ""
+    is_unresolved = placeholder(head) == head or placeholder(head.rpartition("/")[2])
+    unresolved = head if is_unresolved else ""
     bare = _LAST_VARIABLE.sub("", head)  # cp-kafka${TAG}, with the colon in the variable
     if bare != head and recognise(_without_registry(bare)):
         repository = _without_registry(bare)

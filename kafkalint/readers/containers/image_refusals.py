@@ -1,4 +1,4 @@
-"""Reasons for which an image exits before its program starts, where nothing can be in their way.
+"""Errors that make an unmodified image exit before its program starts.
 
 Source: `configure` and `ensure` of confluentinc/kafka-images, ClusterStatus and cub.py of
 confluentinc/common-docker, `configure` of schema-registry-images, kafka-rest-images and
@@ -24,36 +24,35 @@ _SCRIPTS = regex(
     r"/etc/(?:confluent|kafka)/docker(?:/|\Z)|/opt/bitnami/scripts(?:/|\Z)|initdb\.d(?:/|\Z)"
     r"|\.sh\Z|/usr/bin(?:/|\Z)|/(?:run|launch|configure|ensure)\Z"
 )
-_OWN_START = regex(r"(?:^|[\s;&|(])/etc/confluent/docker/run\b")
+_IMAGE_START = regex(r"(?:^|[\s;&|(])/etc/confluent/docker/run\b")
 _PREPARES = regex(
     r"\b(?:export|sed|source|unset)\b|\b(?:CONNECT|KAFKA|SCHEMA|KSQL|CLUSTER|CONTROL)_\w+="
     r"|\.sh\b|\s\.\s|/etc/confluent/docker/(?!run\b)"
 )
-"""What a command may do first to the variables or the scripts of its image."""
+"""Commands that may change the image's variables or scripts before it starts."""
 _CERTIFICATES = tuple(
     f"{home}/{config}/certs"
     for home in ("/opt/bitnami/kafka", "/bitnami/kafka")
     for config in ("config", "conf")
 )
 
-_FILE_OF_JAVA = regex(
+_JVM_OPTION_FILE = regex(
     r"(?:-javaagent:|java\.security\.auth\.login\.config=|jmxremote\.(?:password|access)\.file=)"
     r"(/[\w./-]+)"
 )
-_OF_IMAGES = ("/usr/share", "/opt/bitnami", "/opt/kafka", "/opt/java")
-_FOR_TLS = ("KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS")
-_FOR_CLIENTS = ("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS")
+_IMAGE_DIRECTORIES = ("/usr/share", "/opt/bitnami", "/opt/kafka", "/opt/java")
+_KEYSTORE_VARIABLES = ("KEYSTORE_FILENAME", "KEYSTORE_CREDENTIALS", "KEY_CREDENTIALS")
+_TRUSTSTORE_VARIABLES = ("TRUSTSTORE_FILENAME", "TRUSTSTORE_CREDENTIALS")
 _JARS = regex(r"\.jar\b|/(?:java|libs|plugins|jars)\b")
 _REPORTER = regex(r"\b(?:io\.confluent|com\.linkedin)\.[\w.]+\.(\w+)")
 _DATA = ("/bitnami", "/bitnami/kafka")
-"""Volumes for data, in which a folder with certificates may lie as well."""
+"""Data volumes, which may also contain a certificate directory."""
 
 
 def starts_unmodified(described: DescribedContainer) -> bool:
     """Return whether only the image and the known configuration determine how it starts.
 
-    An image built on it, a command of the container's own, a missing env file or a
-    mounted script may each change or set what the image looks at.
+    A derived image, a custom command, a missing env file or a mounted script can change the start.
     """
     family = described.family
     if described.missing or described.may_be_partial or family is None:
@@ -61,18 +60,18 @@ def starts_unmodified(described: DescribedContainer) -> bool:
     if described.is_built or not (family.is_known and family.repository):
         return False
     line = (described.start.text.or_else("") or "").strip()
-    if line and line not in family.starts and not _passes_on(line):
+    if line and line not in family.starts and not _delegates_to_image(line):
         return False
     return not any(_SCRIPTS.search(mount.target.or_else("") or "") for mount in described.mounts)
 
 
-def _passes_on(line: str) -> bool:
-    """Whether a script of the user's runs the image's own in the end, as it is."""
-    return _OWN_START.search(line) is not None and not _PREPARES.search(line)
+def _delegates_to_image(line: str) -> bool:
+    """Return whether a custom command runs the image's start script without affecting it."""
+    return _IMAGE_START.search(line) is not None and not _PREPARES.search(line)
 
 
 def of_mounts(described: DescribedContainer) -> Iterator[StartupError]:
-    """Files that the start script replaces, or writes, and cannot because they are mounted so."""
+    """Yield errors for undeclared volumes and for files that the start script cannot write."""
     family, tag = described.family, _tag(described)
     if family is None:
         return
@@ -87,19 +86,19 @@ def of_mounts(described: DescribedContainer) -> Iterator[StartupError]:
     folder = posixpath.dirname(next(iter(family.writes), ""))
     if not described.read_only.or_else(False) or not folder or "(" in folder:
         return
-    writable = (f"{each.target.data}/" for each in described.mounts if not each.read_only)
+    writable = (f"{mount.target.data}/" for mount in described.mounts if not mount.read_only)
     if not f"{folder}/".startswith((*writable,)):
         yield StartupError("filesystem-read-only", folder, described.read_only.origins)
 
 
 def _tag(described: DescribedContainer) -> str:
-    """The image's tag, "latest" without one; "" where it is not known."""
+    """Return the image's tag: "latest" if omitted, "" if unknown."""
     image = described.image
     return (image.tag.data or "latest") if image and not image.tag.is_unknown else ""
 
 
 def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
-    """Whether one of them matches; "PATTERN<3.3" is for the image's tags before 3.3."""
+    """Return whether a pattern matches `path`; "PATTERN<3.3" applies to tags before 3.3."""
     limited = (pattern.partition("<") for pattern in patterns)
     return any(
         re.fullmatch(pattern, path) and (not end or (tag and _is_older(tag, end)))
@@ -110,21 +109,21 @@ def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
 def of_missing_files(
     described: DescribedContainer, needed: Iterable[Value[str]]
 ) -> Iterator[StartupError]:
-    """Files without which the image exits, where no mount may have them."""
+    """Yield an error for each required keystore or truststore that no mount can provide."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
     for file in needed:
         paths = [f"{folder}/{file.data}" for folder in _CERTIFICATES]
-        elsewhere = _named_elsewhere(described, file.data)
-        holding = [each for each in targets if not elsewhere or each not in _DATA]
+        elsewhere = _ignored_store_location(described, file.data)
+        holding = [target for target in targets if not elsewhere or target not in _DATA]
         if not any(
-            path == each or path.startswith(f"{each}/") for path in paths for each in holding
+            path == target or path.startswith(f"{target}/") for path in paths for target in holding
         ):
             origins, details = (elsewhere or file).origins, {"directory": _CERTIFICATES[0]}
             yield StartupError("store-not-mounted", file.data, origins, details)
 
 
 def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
-    """Variables that name no file in the image's folder of secrets, although others do."""
+    """Yield errors for TLS files missing from a secrets directory that has the other ones."""
     family, variables = described.family, described.environment
     advertised, wanted = (
         str(variables[name].or_else("")) if name in variables else ""
@@ -132,10 +131,13 @@ def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
     )
     if family is None or family.behaviour not in ("cp_kafka", "apache"):
         return
-    names = (*_FOR_TLS, *(_FOR_CLIENTS if wanted in ("required", "requested") else ()))
+    names = (
+        *_KEYSTORE_VARIABLES,
+        *(_TRUSTSTORE_VARIABLES if wanted in ("required", "requested") else ()),
+    )
     paths = {
         name: confluent_security.SECRETS + str(variables[name].data).strip()
-        for name in (f"KAFKA_SSL_{each}" for each in names if "SSL://" in advertised)
+        for name in (f"KAFKA_SSL_{suffix}" for suffix in names if "SSL://" in advertised)
         if name in variables and variables[name].data and not placeholder(variables[name].data)
     }
     if any(map(described.files.has, paths.values())):
@@ -144,11 +146,11 @@ def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
 
 
 def of_options(described: DescribedContainer) -> Iterator[StartupError]:
-    """Files that Java's options name, and that neither a mount nor the image may have."""
+    """Yield errors for files in JVM options that neither a mount nor the image can provide."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
-    folders = tuple(f"{each}/" for each in (*targets, *_OF_IMAGES))
+    folders = tuple(f"{path}/" for path in (*targets, *_IMAGE_DIRECTORIES))
     for name, value in described.environment.items():
-        file = _FILE_OF_JAVA.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
+        file = _JVM_OPTION_FILE.search(str(value.or_else(""))) if name.endswith("_OPTS") else None
         if file and not f"{file[1]}/".startswith(folders):
             yield StartupError("file-not-mounted", file[1], value.origins, {"variable": name})
 
@@ -156,7 +158,7 @@ def of_options(described: DescribedContainer) -> Iterator[StartupError]:
 def of_missing_classes(
     described: DescribedContainer, settings: Mapping[str, Value[str]]
 ) -> Iterator[StartupError]:
-    """Metrics reporters of others than Apache Kafka, of which only Confluent Server has any."""
+    """Yield an error for a third-party metrics reporter, which only Confluent Server includes."""
     family, reporters = described.family, settings.get("metric.reporters")
     has_classes = family is not None and family.name in ("cp-server", "cp-enterprise-kafka")
     targets = " ".join(str(mount.target.or_else("")) for mount in described.mounts)
@@ -169,10 +171,13 @@ def of_missing_classes(
 def of_zookeeper_login(
     described: DescribedContainer, settings: Mapping[str, Value[str]], login: Value[str]
 ) -> Iterator[StartupError]:
-    """Confluent's check of ZooKeeper, which waits for a login as soon as there is a JAAS file."""
+    """Yield an error if the JAAS file has no Client section for ZooKeeper.
+
+    Confluent's readiness check waits for SASL authentication whenever a JAAS file is set.
+    """
     family, options = described.family, described.environment.get("KAFKA_OPTS")
     sasl_enabled = described.environment.get("ZOOKEEPER_SASL_ENABLED")
-    confluent_security = settings.get("zookeeper.ssl.client.enable")
+    zookeeper_tls = settings.get("zookeeper.ssl.client.enable")
     if family is None or family.behaviour != "cp_kafka" or "zookeeper.connect" not in settings:
         return
     if options is None or "login.config" not in (text := str(options.or_else(""))):
@@ -181,15 +186,15 @@ def of_zookeeper_login(
         sasl_enabled is not None and str(sasl_enabled.or_else("false")).strip().lower() == "false"
     )
     is_skipped = "process.roles" in settings or (
-        confluent_security and confluent_security.or_else("true") == "true"
+        zookeeper_tls and zookeeper_tls.or_else("true") == "true"
     )
     is_named = "sasl.clientconfig" in text or "Client" in jaas.sections(login.or_else("Client{}"))
     if not (is_off or is_skipped or is_named):
         yield StartupError("zookeeper-jaas-missing", "", (*options.origins, *login.origins))
 
 
-def _named_elsewhere(described: DescribedContainer, file: str) -> Value[str] | None:
-    """The setting that says that this store lies in another folder, which the image ignores."""
+def _ignored_store_location(described: DescribedContainer, file: str) -> Value[str] | None:
+    """Return the setting that locates a store in a directory that the image ignores."""
     owner, store, *_ = file.upper().split(".")
     key = f"{'ZOOKEEPER_' if owner == 'ZOOKEEPER' else ''}SSL_{store}_LOCATION"
     value = described.environment.get(f"KAFKA_CFG_{key}")
@@ -198,11 +203,11 @@ def _named_elsewhere(described: DescribedContainer, file: str) -> Value[str] | N
 
 
 def of_related_service(described: DescribedContainer) -> tuple[StartupError, ...]:
-    """Why a program beside the brokers exits: a variable that its image needs, or refuses."""
-    return tuple(_refusals(described)) if starts_unmodified(described) else ()
+    """Return a related service's startup errors for missing, forbidden or misquoted variables."""
+    return tuple(_variable_errors(described)) if starts_unmodified(described) else ()
 
 
-def _refusals(described: DescribedContainer) -> Iterator[StartupError]:
+def _variable_errors(described: DescribedContainer) -> Iterator[StartupError]:
     family, variables, tag = described.family, described.environment, _tag(described)
     for need in family.needs if family else ():
         names, _, condition = need.partition(" if ")
@@ -210,8 +215,8 @@ def _refusals(described: DescribedContainer) -> Iterator[StartupError]:
         if cause is None:
             continue
         choices = (name.partition("<") for name in names.split("|"))
-        heard = [name for name, _, end in choices if not end or _is_older(tag, end)]
-        values = [variables[name] for name in heard if name in variables]
+        supported = [name for name, _, end in choices if not end or _is_older(tag, end)]
+        values = [variables[name] for name in supported if name in variables]
         if not any(value.is_unknown or value.data for value in values):
             former = (name.partition("<")[0] for name in names.split("|"))
             written = [variables[name] for name in former if name in variables]
@@ -224,7 +229,7 @@ def _refusals(described: DescribedContainer) -> Iterator[StartupError]:
 
 
 def _cause(condition: str, variables: Mapping[str, Value[str]]) -> tuple[Origin, ...] | None:
-    """Where a variable makes another one necessary: "A=x", or "A!=x" for any other text."""
+    """Return the origins of variable A if the condition "A=x" or "A!=x" holds, else None."""
     name, is_other, text = re.split("(!?)=", condition)
     value = variables.get(name)
     written = str(value.data or "").strip() if value is not None and value.is_known else ""

@@ -1,4 +1,4 @@
-"""Servers that a command starts itself, past the image's own start: a file and no variables."""
+"""Configuration of servers whose command bypasses the image's start script."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SHIPPED = ("kraft/server.properties", "server.properties", "zookeeper.propertie
 def apply(
     described: DescribedContainer, environment: dict[str, Value[str]], version: Value[str]
 ) -> ImageConfiguration:
-    """The settings of the file that the command names, and nothing of the variables."""
+    """Load settings from the command's properties file instead of the environment variables."""
     family = described.family or Family("", described.role.replace("kafka", "broker"), "its image")
     draft = ImageConfiguration(
         family, environment, version, {}, described.hostname, described.anchor
@@ -30,13 +30,13 @@ def apply(
     if entries is not None:
         draft.copy(entries)
     else:
-        draft.partial = _shipped(draft, path)
+        draft.partial = _load_distribution_file(draft, path)
     jvm.read(draft)
     return draft.finish()
 
 
 def _copied(described: DescribedContainer, path: str) -> list[Property] | None:
-    """The entries of a file that the command makes of one that is here."""
+    """Parse the properties file that the command copies to `path` from a project file."""
     text = copied(described.start.text.data or "", path, described.files.text)
     try:
         return properties.read(text) if text is not None else None
@@ -44,8 +44,8 @@ def _copied(described: DescribedContainer, path: str) -> list[Property] | None:
         return None
 
 
-def _shipped(draft: ImageConfiguration, path: str) -> str:
-    """Start from a file of Kafka's own release; says why that cannot be."""
+def _load_distribution_file(draft: ImageConfiguration, path: str) -> str:
+    """Load a file of the Kafka distribution into `draft`; return the reason on failure, or ""."""
     for name in _SHIPPED:
         if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
             try:

@@ -1,4 +1,4 @@
-"""The containers of a deployment as members of clusters: nodes, and what runs beside them."""
+"""Containers as cluster members: nodes and related services."""
 
 from __future__ import annotations
 
@@ -14,16 +14,18 @@ from kafkalint.readers.containers.topic_jobs import CreatedTopic
 
 SERVERS = ("kafka", "zookeeper")
 MAX_SERVERS = 200
-"""Brokers and ZooKeeper servers of one deployment; the rules take milliseconds for each."""
+"""The maximum number of servers per deployment; the rules take milliseconds for each."""
 _PORT = regex(r":(\d{2,5})(?!\d)")
 
 
 class ContainerMember(NamedTuple):
-    """A container that has to do with Kafka; `node` where it is a broker or ZooKeeper server.
+    """A Kafka-related container.
 
-    `links` are (container, alias) pairs: names that only it knows others by. `incomplete` says
-    why other nodes of its cluster must be described elsewhere, "" where nothing says so; members
-    with the same `workload` are copies of one description.
+    Attributes:
+        node: The Kafka node or ZooKeeper server, or None for a related service.
+        links: (container, alias) pairs that only this container can resolve.
+        incomplete: Why other nodes of its cluster must be defined elsewhere, or "".
+        workload: An identifier shared by replicas of one definition.
     """
 
     name: str
@@ -38,7 +40,7 @@ class ContainerMember(NamedTuple):
     workload: str = ""
 
     def open_ports(self) -> set[str]:
-        """The ports that the process opens, as far as its settings say."""
+        """Return the ports that the node listens on according to its settings."""
         settings = self.node.settings if self.node else {}
         ports: set[str] = set()
         for key in ("clientPort", "listeners", "advertised.listeners"):
@@ -60,9 +62,9 @@ def member(
     links: tuple[tuple[str, str], ...] = (),
     incomplete: str = "",
 ) -> ContainerMember:
-    """The member that a described container is; `container` says how it is run.
+    """Build a cluster member from a container's description and runtime options.
 
-    `files` are those that describe its deployment, `host` is the machine that it runs on.
+    `files` define its deployment, and `host` is the machine that it runs on.
     """
     created = tuple(topic_jobs.read(described))
     if described.role not in SERVERS:

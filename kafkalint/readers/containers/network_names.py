@@ -11,20 +11,20 @@ ID_KEYS = ("node.id", "broker.id")
 
 
 def setting(member: ContainerMember, key: str) -> Value[str] | None:
-    """What the member's node has for a key."""
+    """Return a setting of the member's node, or None if it is not set."""
     return member.node.settings.get(key) if member.node else None
 
 
 def text_of(member: ContainerMember, key: str) -> str:
-    """The same as text, "" where it is not set or not known."""
+    """Return a setting of the member's node as text, or "" if it is unset or unknown."""
     value = setting(member, key)
     return str(value.data).strip() if value is not None and value.is_known else ""
 
 
 def is_itself(address: Address, member: ContainerMember) -> bool:
-    """In a container with a network of its own, loopback reaches only that container."""
+    """Return whether `address` is loopback in a network namespace that only `member` uses."""
     mode: str = member.container.network_mode.or_else("")
-    return mode != "host" and not mode.startswith("pod:") and _is_here(address.host)
+    return mode != "host" and not mode.startswith("pod:") and _is_local(address.host)
 
 
 class NetworkNames:
@@ -34,10 +34,11 @@ class NetworkNames:
     """
 
     def __init__(self, members: list[ContainerMember]) -> None:
+        """Index the members by host name and published port."""
         self._names: dict[str, list[ContainerMember]] = {}
         self._published: dict[str, list[ContainerMember]] = {}
         self._members = members
-        self._open: dict[str, list[ContainerMember]] | None = None
+        self._host_ports: dict[str, list[ContainerMember]] | None = None
         self._servers = [name for each in members if each.node for name in each.container.names]
         for member in members:
             for name in member.container.names:
@@ -47,18 +48,18 @@ class NetworkNames:
                     self._published.setdefault(str(port.published.data), []).append(member)
 
     def add_links(self, member: ContainerMember) -> None:
-        """Names that only this member's own links give to others."""
+        """Register the aliases that the member's `links` define."""
         for target, alias in member.links:
             members = self._names.get(target.lower(), [])
             self._names.setdefault(alias.lower(), members)
 
     def find(self, address: Address, seen_from: ContainerMember) -> list[ContainerMember]:
-        """The members behind `address`: by name, or by what they publish on the machine."""
+        """Return the members that `address` reaches, by host name or by published port."""
         named = self._names.get(address.host)
         if named:
             return named
         mode: str = seen_from.container.network_mode.or_else("")
-        if mode.startswith("pod:") and _is_here(address.host):
+        if mode.startswith("pod:") and _is_local(address.host):
             return [
                 member
                 for member in self._members
@@ -66,22 +67,22 @@ class NetworkNames:
                 and address.port in member.open_ports()
             ]
         shares = mode == "host"
-        if shares and (_is_here(address.host) or not address.is_literal):
-            return self._on_machine(address.port)
+        if shares and (_is_local(address.host) or not address.is_literal):
+            return self._on_host_port(address.port)
         if address.host in (*DOCKER_HOST, "172.17.0.1") or not address.is_literal:
             return self._published.get(address.port, [])
         return self._names.get(misspelt(address.host, self._servers), [])
 
-    def _on_machine(self, port: str) -> list[ContainerMember]:
-        """Those that listen on a port of the machine: published, or in its own network."""
-        if self._open is None:
-            self._open = {}
+    def _on_host_port(self, port: str) -> list[ContainerMember]:
+        """Return the members that listen on a host port, published or with host networking."""
+        if self._host_ports is None:
+            self._host_ports = {}
             for member in self._members:
                 if member.container.network_mode.or_else("") == "host":
                     for number in member.open_ports():
-                        self._open.setdefault(number, []).append(member)
-        return self._published.get(port) or self._open.get(port, [])
+                        self._host_ports.setdefault(number, []).append(member)
+        return self._published.get(port) or self._host_ports.get(port, [])
 
 
-def _is_here(host: str) -> bool:
+def _is_local(host: str) -> bool:
     return is_loopback(host) or host == "0.0.0.0"

@@ -1,4 +1,4 @@
-"""A broker's or ZooKeeper server's container as a node: what its process finally reads."""
+"""Build the node and effective configuration of a Kafka or ZooKeeper container."""
 
 from __future__ import annotations
 
@@ -32,19 +32,19 @@ _CONFIG = {
     "broker": r"/(?:server|kafka|broker|controller)\.properties\Z",
     "zookeeper": r"/(?:zoo\.cfg|zookeeper\.properties)\Z",
 }
-_KEPT = ("volume", "bind")
+_PERSISTENT_MOUNTS = ("volume", "bind")
 """Kinds of mounts that outlive the container."""
 _FOR_DATA = regex(r"(?:data|kafka|zookeeper)[^/.]*\Z")
 _RANDOM_ID = regex(r"\bformat\b[^\n]*(?:\$\(|`)[^\n)`]*\brandom-uuid\b")
 _NUMBERS = regex(r"([0-4]\.\d{1,2})(?:\.\d+)*\Z")
 _IN_FOLDERS = {"broker": "server.properties", "zookeeper": "zoo.cfg"}
-_RIVALS = ("kraft/server.properties", "broker.properties", "controller.properties")
+_ALTERNATIVE_FILES = ("kraft/server.properties", "broker.properties", "controller.properties")
 """Files in Kafka's own configuration folder; which one an image reads is unknown."""
 _NEEDED_AT_START = frozenset(
     "process.roles node.id controller.listener.names controller.quorum.voters listeners "
     "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
 )
-"""Without these Kafka may not start: an image that is only guessed may set them by itself."""
+"""Settings that Kafka may need to start, and that an unidentified image may set itself."""
 _LOGIN_CONFIG = regex(r"-Djava\.security\.auth\.login\.config==?[\"']?([^\s\"']+)")
 _LOGIN = regex(r"\b(password|user_\w+)\s*=")
 _LOGIN_FILES = (
@@ -57,13 +57,13 @@ _LOGIN_FILES = (
 def build(
     described: DescribedContainer, container: Container, files: tuple[str, ...], host: Value[str]
 ) -> tuple[Node, ImageConfiguration]:
-    """The node, and all else that its image makes of its description.
+    """Return a container's node and the configuration that its image generates.
 
-    `container` says how it is run; the variables and volumes of the image are added to it.
+    The image's variables and volumes are added to the runtime options in `container`.
     """
     described = _identified(described)
     version = _version(described)
-    applied = _applied(described, version)
+    applied = _image_configuration(described, version)
     declared = described.family.volumes if described.family else ()
     container = replace(
         container,
@@ -96,7 +96,7 @@ def build(
         certificates=certificates.expiries(settings, described.files.text),
         jaas=login,
         client_logins=login_files.read(described.files.named(""), described.files.text),
-        refusals=_refusals(described, applied, login),
+        refusals=_startup_errors(described, applied, login),
         not_found=_not_found(described, applied),
         programs=tuple(unfollowed_programs.read(described)),
         discards_defaults=applied.discards_defaults,
@@ -107,9 +107,9 @@ def build(
 
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
-    """Where its command, or a script that this runs, formats the storage with an id of its own."""
+    """Return where the command or its scripts format storage with a random cluster ID."""
     line = described.start.text.or_else("") or ""
-    if not _RANDOM_ID.search(line):  # it holds the scripts that it runs
+    if not _RANDOM_ID.search(line):  # The text includes the called scripts.
         return ()
     scripts = (described.files.text(path) for path in described.files.named(r"\.sh\Z"))
     for text in filter(None, scripts):
@@ -118,7 +118,7 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
     return described.start.text.origins
 
 
-def _refusals(
+def _startup_errors(
     described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
 ) -> tuple[StartupError, ...]:
     refusals = [*image_refusals.of_mounts(described), *image_refusals.of_secrets(described)]
@@ -139,7 +139,7 @@ def _not_found(
 
 
 def _identified(described: DescribedContainer) -> DescribedContainer:
-    """With the family that its variables and mounts give away where the image's name does not."""
+    """Infer the image family from variables and mounts if the image name is inconclusive."""
     family, image = described.family, described.image
     name = image.repository.rpartition("/")[2] if image else ""
     is_named = name not in ("", "kafka", "zookeeper") or bool(family and family.is_known)
@@ -156,17 +156,17 @@ def _shows_dockerfile(described: DescribedContainer) -> bool:
 
 
 def _is_guessed(family: Family | None) -> bool:
-    """Whether only variables or a part of its name tell what the image does."""
+    """Return whether the family is inferred only from variables or a part of the image name."""
     return family is None or not family.repository or not family.is_known
 
 
 def _without_guesses(
     described: DescribedContainer, settings: dict[str, Value[str]]
 ) -> dict[str, Value[str]]:
-    """The settings without what an image that is only guessed may do in its own way.
+    """Mark settings as unknown if an unidentified image may handle them differently.
 
-    Such are values that Kafka refuses, and the data directory of the family that the variables
-    suggest, where a volume is mounted somewhere else.
+    This covers values that Kafka rejects, and the inferred default data directory when a volume
+    is mounted elsewhere.
     """
     family, key = described.family, "log.dirs" if described.role == "kafka" else "dataDir"
     if described.role == "kafka" and _is_guessed(family):
@@ -180,9 +180,13 @@ def _without_guesses(
     path = settings.get(key, absent())
     if family is None or family.repository or not (path.is_known and path.is_default):
         return settings
-    kept = [mount.target.or_else("") or "" for mount in described.mounts if mount.kind in _KEPT]
-    for_data = [each for each in kept if _FOR_DATA.search(each.rstrip("/"))]
-    if not for_data or any(f"{path.data}/".startswith(f"{each.rstrip('/')}/") for each in kept):
+    kept = [
+        mount.target.or_else("") or ""
+        for mount in described.mounts
+        if mount.kind in _PERSISTENT_MOUNTS
+    ]
+    for_data = [target for target in kept if _FOR_DATA.search(target.rstrip("/"))]
+    if not for_data or any(f"{path.data}/".startswith(f"{target.rstrip('/')}/") for target in kept):
         return settings
     reason = f"the data directory of {described.written_image or 'its image'} is not known"
     return {**settings, key: unknown(reason, described.anchor)}
@@ -191,7 +195,7 @@ def _without_guesses(
 def _with_command_line(
     described: DescribedContainer, settings: dict[str, Value[str]]
 ) -> dict[str, Value[str]]:
-    """The settings, and over them what the command appends to the file or overrides."""
+    """Return the settings with the command's appended lines and `--override` options applied."""
     written = [
         *command_lines.appended(described.start).items(),
         *command_lines.overrides(described.start),
@@ -199,12 +203,12 @@ def _with_command_line(
     return {**settings, **_resolved(described, written)} if written else settings
 
 
-def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfiguration:
+def _image_configuration(described: DescribedContainer, version: Value[str]) -> ImageConfiguration:
     family, start = described.family, described.start
     environment = {**described.environment, **_exported(start)}
     if start.runs in ("kafka", "zookeeper"):
         return manual_starts.apply(described, environment, version)
-    family = family or _nameless(described)
+    family = family or _generic_family(described)
     tag = described.image.tag if described.image else absent()
     mounted = _mounted(described.files, family)
     applied = images.apply(
@@ -227,17 +231,19 @@ def _applied(described: DescribedContainer, version: Value[str]) -> ImageConfigu
 
 
 def _mounted(files: ContainerFiles, family: Family) -> dict[str, list[Property] | None]:
-    """The files that the image reads, or those named like them; None for one that is broken."""
+    """Parse the mounted configuration files by path; an invalid file maps to None."""
     paths: Iterable[str] = family.config_files
     if not family.is_known:
         paths = files.named(_CONFIG[family.role])
-        paths = paths or files.in_folders(_IN_FOLDERS[family.role], _RIVALS)
+        paths = paths or files.in_folders(_IN_FOLDERS[family.role], _ALTERNATIVE_FILES)
     read = {path: files.properties(path) for path in paths}
-    return {path: each for path, each in read.items() if each is not None or files.text(path)}
+    return {
+        path: entries for path, entries in read.items() if entries is not None or files.text(path)
+    }
 
 
 def _exported(start: Start) -> dict[str, Value[str]]:
-    """Variables that the command line itself sets before the image's start."""
+    """Return the variables that the command sets, with computed values marked unknown."""
     exported = command_lines.exports(start)
     return {name: _shell_text(value, name) for name, value in exported.items()}
 
@@ -251,7 +257,7 @@ def _shell_text(value: Value[str], name: str) -> Value[str]:
 def _resolved(
     described: DescribedContainer, written: Iterable[tuple[str, Value[str]]]
 ) -> dict[str, Value[str]]:
-    """Settings of a command line; the shell variables in them are the container's own."""
+    """Expand the container's environment variables in command-line settings."""
     resolved = {key: described.expand(value) for key, value in written}
     return {
         key: conceal(key, _shell_text(value, key) if placeholder(value.data) is None else value)
@@ -265,8 +271,8 @@ def _edited(described: DescribedContainer) -> str:
     return ""
 
 
-def _nameless(described: DescribedContainer) -> Family:
-    """The family of an unknown image, or of one whose name is a placeholder."""
+def _generic_family(described: DescribedContainer) -> Family:
+    """Return a generic family for an unknown or unresolved image."""
     written = described.written_image
     role = "broker" if described.role == "kafka" else "zookeeper"
     return Family("", role, f"the image {written}" if written else "its image")
@@ -274,10 +280,10 @@ def _nameless(described: DescribedContainer) -> Family:
 
 def _version(described: DescribedContainer) -> Value[str]:
     family, image = described.family, described.image
-    if family is not None and not (family.is_known and _has_its_tags(image, family)):
+    if family is not None and not (family.is_known and _uses_family_tags(image, family)):
         family = None
     if family is None:
-        written = described.environment.get("KAFKA_VERSION")  # what such images put in by it
+        written = described.environment.get("KAFKA_VERSION")  # Such images install this version.
         numbers = _NUMBERS.match(written.data) if written and written.is_known else None
         if written is not None and numbers and described.role == "kafka":
             return Value(numbers[1], written.origins)
@@ -296,16 +302,16 @@ def _version(described: DescribedContainer) -> Value[str]:
     return unknown(f"the tag {image.tag.data} does not identify a Kafka version", *origins)
 
 
-def _has_its_tags(image: Image | None, family: Family) -> bool:
-    """Whether the tag is one of the family's: a derived image may have its own version numbers."""
+def _uses_family_tags(image: Image | None, family: Family) -> bool:
+    """Return whether the tag follows the family's versioning, which a derived image may not."""
     return bool(family.repository) or image is None or not image.repository
 
 
 def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[str]:
-    """The text of the JAAS file; absent where there is none, unknown where it cannot be read."""
+    """Return the JAAS file's text: absent if there is none, unknown if it cannot be loaded."""
     for option in applied.jvm_options:
         if option.is_known and (match := _LOGIN_CONFIG.search(option.data)):
-            return _login_text(described.files, match[1].removeprefix("file:"), option)
+            return _jaas_text(described.files, match[1].removeprefix("file:"), option)
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
             is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
@@ -316,11 +322,11 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
         for path in _LOGIN_FILES:
             if described.files.source(path):
                 anchor = Value(path, (described.anchor,))
-                return _login_text(described.files, path, anchor)
+                return _jaas_text(described.files, path, anchor)
     return absent(described.anchor)
 
 
-def _login_text(files: ContainerFiles, path: str, named: Value[str]) -> Value[str]:
+def _jaas_text(files: ContainerFiles, path: str, named: Value[str]) -> Value[str]:
     unresolved = placeholder(path)
     if unresolved:
         return unknown(f"{unresolved} has no value in these files", *named.origins)

@@ -1,4 +1,4 @@
-"""ZooKeeper servers that other programs than Kafka keep their state in: Pinot, HBase, an app."""
+"""Exclude ZooKeeper servers that serve other programs, such as Pinot or HBase."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from kafkalint.readers.containers.cluster_membership import Group, ignores_zooke
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import NetworkNames, text_of
 
-_OF_KAFKA = frozenset(
+_KAFKA_ROLES = frozenset(
     ("connect", "schema-registry", "ksqldb", "rest-proxy", "cruise-control", "init")
 )
 
 
 class Program(NamedTuple):
-    """Any container of a deployment: what it waits for, and the texts that it is configured by."""
+    """Any container of a deployment, with its dependencies and configuration values."""
 
     name: str
     waits_for: tuple[str, ...]
@@ -33,10 +33,10 @@ def without_unrelated(
     names: NetworkNames,
     notices: list[Notice],
 ) -> list[Group]:
-    """The groups that Kafka has to do with; notices for the others.
+    """Drop ZooKeeper ensembles that are unrelated to Kafka and add a notice for each.
 
-    A ZooKeeper that other programs use is not Kafka's where no broker is here, or none that may
-    need one. An unused one is checked, as its brokers may be described elsewhere.
+    An ensemble is unrelated if other programs use it and no broker here can need it. An unused
+    ensemble is kept because its brokers may be defined elsewhere.
     """
     if not all(_is_kraft(member) for group in groups for member in group.members):
         return list(groups)
@@ -44,9 +44,9 @@ def without_unrelated(
         return list(groups)
     programs = list(programs)
     kept = []
-    left = _left_behind(groups, names)
+    left = _obsolete_servers(groups, names)
     for group in groups:
-        if group.members or _is_named_by_kafkas_programs(group, members, programs, names):
+        if group.members or _is_used_by_related_service(group, members, programs, names):
             kept.append(group)
         elif any(_users(group, members, programs)):
             notices.append(_notice(group, "serves programs other than Kafka"))
@@ -65,8 +65,8 @@ def _is_kraft(member: ContainerMember) -> bool:
     return bool(text_of(member, "process.roles")) or any(key in settings for key in QUORUM_KEYS)
 
 
-def _left_behind(groups: Sequence[Group], names: NetworkNames) -> set[str]:
-    """The servers that zookeeper.connect names where Kafka ignores it."""
+def _obsolete_servers(groups: Sequence[Group], names: NetworkNames) -> set[str]:
+    """Return the servers in zookeeper.connect of nodes that ignore that setting."""
     return {
         server.name
         for group in groups
@@ -77,15 +77,19 @@ def _left_behind(groups: Sequence[Group], names: NetworkNames) -> set[str]:
     }
 
 
-def _is_named_by_kafkas_programs(
+def _is_used_by_related_service(
     group: Group,
     members: Sequence[ContainerMember],
     programs: Sequence[Program],
     names: NetworkNames,
 ) -> bool:
     ensemble = {member.name for member in group.ensemble}
-    related = {m.name: m for m in members if m.node is None and m.described.role in _OF_KAFKA}
-    if any(not ensemble.isdisjoint(each.waits_for) for each in programs if each.name in related):
+    related = {m.name: m for m in members if m.node is None and m.described.role in _KAFKA_ROLES}
+    if any(
+        not ensemble.isdisjoint(container.waits_for)
+        for container in programs
+        if container.name in related
+    ):
         return True
     return any(
         other.name in ensemble
@@ -98,7 +102,7 @@ def _is_named_by_kafkas_programs(
 def _users(
     group: Group, members: Sequence[ContainerMember], programs: Sequence[Program]
 ) -> Iterator[bool]:
-    """Whether each program that is none of Kafka's waits for it or names it."""
+    """Yield whether each non-Kafka program depends on the ensemble or has its address."""
     known = {member.name for member in members if member.described.role != "client"}
     ensemble = {member.name for member in group.ensemble}
     address = _address_of(group.ensemble)
@@ -109,12 +113,14 @@ def _users(
 
 
 def _address_of(ensemble: Sequence[ContainerMember]) -> re.Pattern[str]:
-    """One of the servers' hosts, from its first letter on, with what can be a port.
+    """Compile a pattern that matches "host:port" for any server of the ensemble.
 
-    A hyphen is a part of a host's name but for the one of a shell's `${ZK:-zookeeper:2181}`; the
-    tag of an image is not a port.
+    A preceding hyphen is part of the host name, except in `${ZK:-zookeeper:2181}`. An image tag
+    is not a port.
     """
-    hosts = {name for each in ensemble for name in (each.name, *each.container.names)}
+    hosts = {
+        name for container in ensemble for name in (container.name, *container.container.names)
+    }
     anyone = "|".join(map(re.escape, sorted(hosts)))
     return re.compile(rf"(?i)(?<![\w.])(?<![\w.]-)(?:{anyone}):(?:\d{{2,5}}(?!\.?\w)|\$)")
 

@@ -1,4 +1,4 @@
-"""Redpanda, which is not checked itself: where its listeners send the programs beside it."""
+"""Addresses that Redpanda advertises to clients. Redpanda itself is not audited."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalint.model.client_routes import LoopbackRedirect
 from kafkalint.readers.containers.described_container import DescribedContainer
 
 _OPTION = regex(r"--(advertise-)?kafka-addr(?:=|\s+)[\"']?([^\s\"']+)")
-_LISTENS = "0.0.0.0:9092"
+_DEFAULT_LISTENER = "0.0.0.0:9092"
 
 
 def redirects(
@@ -23,23 +23,25 @@ def redirects(
         redirected = _redirected(server.start.text.or_else("") or "")
         for value in client.environment.values() if redirected else ():
             for address in mentioned(str(value.or_else(""))):
-                if address.host in names and (shown := redirected.get(address.port)):
+                if address.host in names and (advertised := redirected.get(address.port)):
                     origins = (*value.origins, *server.start.text.origins)
-                    yield LoopbackRedirect(server.name, address.port, shown, origins)
+                    yield LoopbackRedirect(server.name, address.port, advertised, origins)
 
 
 def _redirected(command: str) -> dict[str, str]:
-    """The ports whose listener advertises localhost, each with that address."""
-    written = {bool(is_shown): _by_name(text) for is_shown, text in _OPTION.findall(command)}
-    shown = written.get(True, {})
+    """Return the advertised loopback addresses by listener port."""
+    written = {
+        bool(is_advertised): _by_name(text) for is_advertised, text in _OPTION.findall(command)
+    }
+    advertised = written.get(True, {})
     return {
-        address.rpartition(":")[2]: shown[name]
-        for name, address in written.get(False, {"": _LISTENS}).items()
-        if is_loopback(shown.get(name, "").rpartition(":")[0])
+        address.rpartition(":")[2]: advertised[name]
+        for name, address in written.get(False, {"": _DEFAULT_LISTENER}).items()
+        if is_loopback(advertised.get(name, "").rpartition(":")[0])
     }
 
 
 def _by_name(listeners: str) -> dict[str, str]:
-    """The addresses of "internal://0.0.0.0:9092,external://0.0.0.0:19092" by these names."""
-    parts = (each.rpartition("://") for each in listeners.split(","))
+    """Parse "internal://0.0.0.0:9092,..." into addresses by listener name."""
+    parts = (listener.rpartition("://") for listener in listeners.split(","))
     return {name.lower(): address for name, _, address in parts}

@@ -1,4 +1,4 @@
-"""What runs beside the nodes: Connect, Schema Registry, UIs, exporters, jobs and clients."""
+"""Services related to a cluster: Connect, Schema Registry, UIs, exporters, jobs and clients."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ _PREFIXES = {
     "cruise-control": ("CRUISE_CONTROL_", "KAFKA_CRUISE_CONTROL_"),
     "client": ("REPLICATOR_", "CONNECT_"),
 }
-_OWN_NAMES = {
+_UNPREFIXED_VARIABLES = {
     "BOOTSTRAP_SERVERS": "bootstrap.servers",
     "GROUP_ID": "group.id",
     "CONFIG_STORAGE_TOPIC": "config.storage.topic",
@@ -47,34 +47,36 @@ _OWN_NAMES = {
 }
 """debezium/connect: docker-entrypoint.sh reads these without a prefix."""
 
-_REGISTRYS_HOST = "SCHEMA_REGISTRY_HOST_NAME"
-_REGISTRYS_IDENTITY = (
-    _REGISTRYS_HOST,
+_REGISTRY_HOST = "SCHEMA_REGISTRY_HOST_NAME"
+_REGISTRY_IDENTITY = (
+    _REGISTRY_HOST,
     "SCHEMA_REGISTRY_LISTENERS",
     "SCHEMA_REGISTRY_SCHEMA_REGISTRY_GROUP_ID",
 )
-"""What one registry tells the others of its group about itself, and the group."""
-_CONFIGURES = r"\.(?:ya?ml|json|toml|conf|cfg|ini|properties|sh)\Z"
+"""Variables that identify a Schema Registry instance and its group."""
+_CONFIG_FILE = r"\.(?:ya?ml|json|toml|conf|cfg|ini|properties|sh)\Z"
 _TRANSACTIONS = regex(
     r"(?m)^[ \t]*(?:[\w.-]+\.)?transaction\.timeout\.ms[ \t]*[=:][ \t]*(?P<time>\d{1,15})[ \t]*$"
 )
-_FOLLOWS = {
+_POSITION_SETTINGS = {
     "PostgresConnector": ("slot.name", "debezium"),
     "MySqlConnector": ("database.server.id", ""),
 }
-"""Where a database keeps how far a connector of Debezium has read, and the default."""
+"""The setting that identifies a Debezium connector's read position, and its default."""
 
 
 def attach(
     groups: Sequence[Group], members: Sequence[ContainerMember], names: NetworkNames
 ) -> list[list[ContainerMember]]:
-    """The related services of each group: those that name one of its members, else the only
-    group's."""
-    beside: list[list[ContainerMember]] = [[] for _ in groups]
-    home: dict[str, set[int]] = {}
+    """Return the related services of each group.
+
+    A service belongs to the groups whose addresses it uses, or else to the only group.
+    """
+    related: list[list[ContainerMember]] = [[] for _ in groups]
+    groups_by_member: dict[str, set[int]] = {}
     for index, group in enumerate(groups):
         for member in group.everyone:
-            home.setdefault(member.name, set()).add(index)
+            groups_by_member.setdefault(member.name, set()).add(index)
     kafka = [index for index, group in enumerate(groups) if group.members]
     for member in members:
         if member.node is not None:
@@ -83,17 +85,17 @@ def attach(
             index
             for address in addresses(member)
             for other in names.find(address, member)
-            for index in home.get(other.name, ())
+            for index in groups_by_member.get(other.name, ())
         }
         if not named and len(kafka or groups) == 1:
             named = set(kafka or range(1))
         for index in named:
-            beside[index].append(member)
-    return beside
+            related[index].append(member)
+    return related
 
 
 def addresses(member: ContainerMember) -> list[Address]:
-    """What its variables and its command line name."""
+    """Return the addresses in a container's environment and command line."""
     texts = [value.data for value in member.described.environment.values() if value.is_known]
     for value in (member.container.command, member.container.entrypoint):
         if value.is_known:
@@ -120,7 +122,7 @@ def mixed_brokers(
 
 
 def _has_own_quorum(broker: ContainerMember, group: Group) -> bool:
-    """Whether all of it is known: a ZooKeeper server elsewhere may belong to that of others."""
+    """Return whether the quorum is known; an external ZooKeeper may be shared with others."""
     host = text_of(broker, "zookeeper.connect").partition(":")[0]
     return bool(group.ensemble or text_of(broker, "controller.quorum.voters") or is_loopback(host))
 
@@ -130,9 +132,9 @@ def read(
     others: Sequence[ContainerMember] = (),
     mixed: Iterable[Value[tuple[str, ...]]] = (),
 ) -> RelatedService:
-    """The related service with its own settings, by the keys of its program.
+    """Build a related service, translating its variables into its program's settings.
 
-    `others` are those beside the same cluster, itself among them. For `mixed`, see `Routes`.
+    `others` are all services of the cluster, including this one. For `mixed`, see `Routes`.
     """
     settings = _settings(member)
     return RelatedService(
@@ -157,34 +159,32 @@ def read(
 def _shared_names(
     member: ContainerMember, others: Sequence[ContainerMember]
 ) -> Iterator[StartupError]:
-    """Registries of one group with the same address, which makes each of them stop."""
-    value = member.described.environment.get(_REGISTRYS_HOST, absent())
+    """Yield an error if Schema Registry instances of one group advertise the same address."""
+    value = member.described.environment.get(_REGISTRY_HOST, absent())
     if value.or_else("") and not placeholder(value.data):
-        own = _identity(member)
-        same = [each for each in others if _identity(each) == own]
+        identity = _identity(member)
+        same = [each for each in others if _identity(each) == identity]
         copies = max(member.container.replicas.or_else(1), len(same))
         if copies > 1:
-            yield StartupError(
-                "host-name-shared", _REGISTRYS_HOST, value.origins, {"count": copies}
-            )
+            yield StartupError("host-name-shared", _REGISTRY_HOST, value.origins, {"count": copies})
 
 
 def _identity(member: ContainerMember) -> list[str | None]:
     environment = member.described.environment
-    return [environment.get(name, absent()).data for name in _REGISTRYS_IDENTITY]
+    return [environment.get(name, absent()).data for name in _REGISTRY_IDENTITY]
 
 
 def _settings(member: ContainerMember) -> dict[str, Value[str]]:
     settings: dict[str, Value[str]] = {}
     prefixes = _PREFIXES.get(member.described.role, ())
     for name, value in member.described.environment.items():
-        if member.described.role == "connect" and name in _OWN_NAMES:
-            settings[_OWN_NAMES[name]] = value
+        if member.described.role == "connect" and name in _UNPREFIXED_VARIABLES:
+            settings[_UNPREFIXED_VARIABLES[name]] = value
         for prefix in prefixes:
             if name.startswith(prefix):
                 settings[confluent(name[len(prefix) :])] = value
                 break
-    for path in member.described.files.named(_CONFIGURES):
+    for path in member.described.files.named(_CONFIG_FILE):
         text = member.described.files.text(path)
         if text and (match := _TRANSACTIONS.search(text.content)):
             place = Lines(text).origin(*match.span("time"))
@@ -198,7 +198,7 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
 
 
 def _is_complete(member: ContainerMember) -> bool:
-    """Whether nothing but its variables can configure it."""
+    """Return whether only the known variables can configure the container."""
     described = member.described
     return not described.missing and not described.is_built and described.start.runs == "image"
 
@@ -207,7 +207,9 @@ def _change_streams(connectors: Iterable[Text]) -> Iterator[ChangeStream]:
     for document in (part for text in connectors for part in flat_settings.read(text, text.path)):
         settings = {key.removeprefix("config."): value for key, value in document.items()}
         texts = {key: str(value.data or "") for key, value in settings.items()}
-        key, default = _FOLLOWS.get(texts.get("connector.class", "").rpartition(".")[2], ("", ""))
+        key, default = _POSITION_SETTINGS.get(
+            texts.get("connector.class", "").rpartition(".")[2], ("", "")
+        )
         name, prefix, host, port = (
             texts.get(part, "")
             for part in ("name", "topic.prefix", "database.hostname", "database.port")

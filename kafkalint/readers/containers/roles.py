@@ -1,4 +1,4 @@
-"""Which container is a broker, a ZooKeeper server, something beside them, or nothing of ours."""
+"""Classify containers as brokers, ZooKeeper servers, related services or unrelated."""
 
 from __future__ import annotations
 
@@ -38,8 +38,10 @@ _BY_VARIABLE = (
     ("KAFKA_REST_BOOTSTRAP_SERVERS", "rest-proxy"),
     ("KAFKA_REST_ZOOKEEPER_CONNECT", "rest-proxy"),
 )
-_OURS = regex(r"kafka|zoo|bootstrap[._-]?server|broker|\bcub\b|kcat", re.IGNORECASE)
-_ASKS_KAFKA = regex(r"kafka|-\w*(?:bootstrap[-_.]?servers?|brokers?(?:[-_]\w+)?)[ =]\S+:\d?909\d\b")
+_KAFKA_HINT = regex(r"kafka|zoo|bootstrap[._-]?server|broker|\bcub\b|kcat", re.IGNORECASE)
+_KAFKA_REFERENCE = regex(
+    r"kafka|-\w*(?:bootstrap[-_.]?servers?|brokers?(?:[-_]\w+)?)[ =]\S+:\d?909\d\b"
+)
 """Other brokers, such as those of MQTT, have other ports."""
 _SERVER_NAME = regex(r"kafka|broker|zoo|\bzk|controller", re.IGNORECASE)
 _SERVER_SERVICE = regex(
@@ -50,8 +52,10 @@ _ZOOKEEPER_NAME = regex(r"(?:^|[-_.])(?:zookeeper|zk)\d*\Z")
 
 
 class Role(NamedTuple):
-    """`name`: "kafka", "zookeeper", "redpanda", a related service's role, or "" for none of
-    ours."""
+    """The classification of a container.
+
+    `name` is "kafka", "zookeeper", "redpanda", a related service's role, or "" if unrelated.
+    """
 
     name: str
     family: Family | None
@@ -67,10 +71,10 @@ def assign(
     is_bare: bool = False,
     is_awaited: bool = False,
 ) -> Role:
-    """The role of a service, from its image, then its command, then its variables.
+    """Determine a service's role from its image, then its command, then its variables.
 
-    `is_bare` where nothing says what it is started from: a part of an overlay; `is_awaited`
-    where others wait for its end.
+    `is_bare` means that it has neither an image nor a build, as in an override file.
+    `is_awaited` means that another service waits for it to complete.
     """
     if start.runs == "nothing":
         return Role("", family, start)
@@ -78,7 +82,7 @@ def assign(
     if is_configured and start.runs in ("tool", "one_off") and not only_ends(start):
         start = start._replace(runs="unknown")
     if family is None:
-        return Role(_by_evidence(image, environment, start, is_bare), None, start)
+        return Role(_role_of_unknown_image(image, environment, start, is_bare), None, start)
     serves = family.role in ("broker", "zookeeper")
     if start.runs == "tool" or (serves and start.runs == "one_off"):
         return Role("init", family, start)
@@ -109,21 +113,21 @@ def may_concern_kafka(
     command_line: Iterable[str],
     is_built: bool = False,
 ) -> bool:
-    """Whether a container's own lines leave room for Kafka or a program beside it."""
+    """Return whether a container's name, image, variables or command may relate to Kafka."""
     if repository and (recognise(repository) is not None or _ZOOKEEPER_NAME.search(repository)):
         return True
     if (is_built or not repository) and _SERVER_NAME.search(f"{name} {repository}"):
         return True
-    return any(map(_is_ours, variables)) or any(map(_OURS.search, command_line))
+    return any(map(_is_kafka_variable, variables)) or any(map(_KAFKA_HINT.search, command_line))
 
 
 @lru_cache(maxsize=4096)
-def _is_ours(variable: str) -> bool:
-    return _OURS.search(variable) is not None
+def _is_kafka_variable(variable: str) -> bool:
+    return _KAFKA_HINT.search(variable) is not None
 
 
 def may_be_built(service: str, image: Image | None, environment: Mapping[str, Value[str]]) -> bool:
-    """Whether a `build:` of this service is worth a look into its Dockerfile."""
+    """Return whether the service's Dockerfile may define a server and should be parsed."""
     family = family_of(image)
     if family is not None and family.is_known:
         return False
@@ -134,12 +138,12 @@ def may_be_built(service: str, image: Image | None, environment: Mapping[str, Va
 
 
 def is_called_kafka(service: str) -> bool:
-    """Whether it is called as brokers are: "kafka", "orders-kafka", "kafka-2"."""
+    """Return whether a service has a broker's name: "kafka", "orders-kafka", "kafka-2"."""
     return _KAFKA_SERVICE.match(service) is not None
 
 
 def _may_serve(service: str, environment: Mapping[str, Value[str]], role: str) -> bool:
-    """Whether a script that is not here starts the server, by the variables or the name."""
+    """Return whether the variables or name suggest that a missing script starts a server."""
     return (
         _is_server(environment, role)
         or any(_BROKER_OVERLAY.match(variable) for variable in environment)
@@ -148,13 +152,13 @@ def _may_serve(service: str, environment: Mapping[str, Value[str]], role: str) -
 
 
 def family_of(image: Image | None) -> Family | None:
-    """What is known of an image; None where nothing is."""
+    """Return the family of an image, or None if it is not recognised."""
     if image is None or not image.repository:
         return None
     return recognise(image.repository, image.tag.or_else("") or "")
 
 
-def _by_evidence(
+def _role_of_unknown_image(
     image: Image | None, environment: Mapping[str, Value[str]], start: Start, is_bare: bool
 ) -> str:
     if start.runs == "tool":
@@ -178,12 +182,12 @@ def _by_evidence(
 
 
 def _by_variable(environment: Mapping[str, Value[str]]) -> str:
-    """The role of a program beside the brokers that has such a variable, "" for none."""
+    """Return the related service's role that the variables imply, or ""."""
     return next((role for variable, role in _BY_VARIABLE if variable in environment), "")
 
 
 def _is_server(environment: Mapping[str, Value[str]], role: str) -> bool:
-    """The variables are plainly those of a server, by the conventions that images share."""
+    """Return whether the environment has the conventional variables of a `role` server."""
     if role == "zookeeper":
         return any(name in environment for name in _ZOOKEEPER_ALONE)
     return _can_start_broker(environment) or any(
@@ -192,7 +196,7 @@ def _is_server(environment: Mapping[str, Value[str]], role: str) -> bool:
 
 
 def _can_start_broker(environment: Mapping[str, Value[str]]) -> bool:
-    """What Kafka needs to start is there, so that no other program's variable matters."""
+    """Return whether the environment has the settings that Kafka needs to start."""
     return any(
         prefix + "PROCESS_ROLES" in environment
         or (
@@ -204,9 +208,9 @@ def _can_start_broker(environment: Mapping[str, Value[str]]) -> bool:
 
 
 def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
-    """The variables are those that a broker needs to start, and none is said to be ignored.
+    """Return whether the variables can start a broker, excluding those set to "ignored".
 
-    The images of Confluent ask tools for some of them, too.
+    Confluent's images require some of these variables even to run a tool.
     """
     return _can_start_broker(
         {name: value for name, value in environment.items() if value.data != "ignored"}
@@ -214,11 +218,11 @@ def _is_configured(environment: Mapping[str, Value[str]]) -> bool:
 
 
 def _mentions_kafka(environment: Mapping[str, Value[str]], start: Start) -> bool:
-    if _ASKS_KAFKA.search((start.text.data or "").lower()):
+    if _KAFKA_REFERENCE.search((start.text.data or "").lower()):
         return True
     return any(
         "KAFKA" in name.upper()
         or "BOOTSTRAP_SERVERS" in name.upper()
-        or _ASKS_KAFKA.search(f"--{name}={value.data}".lower())
+        or _KAFKA_REFERENCE.search(f"--{name}={value.data}".lower())
         for name, value in environment.items()
     )

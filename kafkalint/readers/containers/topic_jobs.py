@@ -18,8 +18,8 @@ _TOOL = regex(r"\bkafka-(?:topics|configs)(?:\.sh)?\b")
 _OPTION = regex(r"--([a-z-]+)(?:[\s=]+(?!--)(\"[^\"]*\"|'[^']*'|[^\s\"']+))?")
 _NAME = regex(r"[\w.-]+\Z")
 _VARIABLE = regex(r"\$\{?(\w+)\}?\Z")
-_MOST_PLACED = 200
-"""Topics whose own place in the command is looked for; others stand where it begins."""
+_MAX_LOCATED = 200
+"""The number of topics located exactly; the rest are located at the start of the command."""
 _CONTINUED = regex(r"\\\s*\n")
 
 
@@ -31,11 +31,11 @@ class CreatedTopic(NamedTuple):
 
 
 def read(described: DescribedContainer) -> Iterator[CreatedTopic]:
-    """The topics that a container creates, each at its own place in the command."""
+    """Yield the topics that a container's command creates or alters."""
     start = described.start
     text = start.text.or_else("")
     for number, (_, name, options, configs) in enumerate(_commands(_CONTINUED.sub(" ", text))):
-        place = (_place(described, name) if number < _MOST_PLACED else None) or start.text.origins[
+        place = (_locate(described, name) if number < _MAX_LOCATED else None) or start.text.origins[
             0
         ]
         servers = options.get("bootstrap-server") or options.get("zookeeper", "")
@@ -43,17 +43,17 @@ def read(described: DescribedContainer) -> Iterator[CreatedTopic]:
 
 
 def of_script(script: Text) -> Iterator[Topic]:
-    """The topics that a shell script creates or changes, each where its command begins."""
+    """Yield the topics that a shell script creates or alters, located at their commands."""
     text = _CONTINUED.sub(lambda end: " " * len(end[0]), script.content)
     for start, name, options, configs in _commands(text):
         yield _topic(name, options, configs, Lines(script).origin(start, start + len("kafka")))
 
 
 def _commands(text: str) -> Iterator[tuple[int, str, dict[str, str], list[str]]]:
-    """Where each command begins, its topic, options and the topic's settings."""
+    """Yield the offset, topic name, options and topic settings of each topic command."""
     if not _TOOL.search(text):
         return
-    words: dict[str, list[str]] = {}  # that each loop so far goes through, by its variable
+    words: dict[str, list[str]] = {}  # The values of each loop variable.
     seen: set[int] = set()  # A substitution is also part of the text of its outer command.
     for command in shell.commands(text):
         if command.program == "for" and len(command.words) > 1:
@@ -114,8 +114,8 @@ def _count(text: str | None, place: Origin) -> Value[int]:
     return Value(number, (place,))
 
 
-def _place(described: DescribedContainer, name: str) -> Origin | None:
-    """Where the name stands in the command, None where it comes from a script."""
+def _locate(described: DescribedContainer, name: str) -> Origin | None:
+    """Locate a topic name in the command; return None if it comes from a script."""
     word = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w.-])")
     for logical, scalar in described.command_line:
         text = scalar.read_on()

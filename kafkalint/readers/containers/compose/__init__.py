@@ -20,7 +20,7 @@ claims = may_be_compose
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters of every project among `files`."""
+    """Return the clusters of every Compose project among `files`."""
     reading = Reading()
     documents = Documents(workspace)
     for stack in grouping.stacks(files, documents):
@@ -28,13 +28,13 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         project = loading.load(documents, stack.layers, stack.own_folders)
         project.overlay = stack.overlay
         judged = _clusters(project)
-        is_ours = judged or project.is_cut_short
-        if not is_ours and not any(
+        is_relevant = judged or project.is_cut_short
+        if not is_relevant and not any(
             notice.kind == "skipped" for notice in documents.notices[known_notices:]
         ):
             del documents.notices[
                 known_notices:
-            ]  # nothing of ours: whatever was wrong there is not either
+            ]  # Problems in a project without Kafka are irrelevant.
         reading.clusters.extend(
             cluster
             for cluster in judged
@@ -47,16 +47,16 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 def _clusters(project: Project) -> list[Cluster]:
     members = described_services.read(project)
-    is_by_host = not project.documents.playbooks.isdisjoint(project.files)
+    is_ansible = not project.documents.playbooks.isdisjoint(project.files)
     deployment = Deployment(
-        platform="vm" if is_by_host else "swarm" if project.stack else "compose",
+        platform="vm" if is_ansible else "swarm" if project.stack else "compose",
         files=tuple(project.files),
         programs=described_services.programs(project),
         partial=project.partial,
         overlay=project.overlay,
     )
     clusters = container_clusters.clusters(deployment, members, project.documents.notices)
-    workflows = project.documents.workflows  # whose services start before anything is checked out
+    workflows = project.documents.workflows  # Their services start before the checkout.
     return [
         replace(each, is_job_service=True) if workflows and workflows >= each.used_files else each
         for each in clusters

@@ -24,9 +24,9 @@ from kafkalint.syntax.tree_node import Mapping, Scalar
 
 
 class Build(NamedTuple):
-    """What the Dockerfile of a service says; `image` is what its final stage starts from.
+    """The final stage of a service's Dockerfile; `image` is its base image.
 
-    `is_guess` where nothing but its folder's name connects the Dockerfile with the service.
+    `is_guess` means that only the directory name links the Dockerfile to the service.
     """
 
     image: Image
@@ -40,14 +40,14 @@ class Build(NamedTuple):
 
 
 def read(reader: Reader, image: Image | None) -> Build | None:
-    """The service's build, None where there is none or its Dockerfile is not here.
+    """Parse the service's Dockerfile; return None if there is none.
 
-    Without `build:` it is that of a folder beside the file with the image's own name: who
-    publishes `acme/kafka-broker` keeps its Dockerfile in `kafka-broker`.
+    Without `build:`, look in a directory named after the image: the Dockerfile of
+    `acme/kafka-broker` is usually in `kafka-broker`.
     """
     node = reader.node.get("build")
     if node is None:
-        return _of_same_name(reader, image.repository if image else "")
+        return _from_image_name(reader, image.repository if image else "")
     plain = reader.project.plain
     if isinstance(node, Scalar):
         return _from_file(reader, reader.project.path(plain(node), node), "", {}, "")
@@ -68,7 +68,7 @@ def read(reader: Reader, image: Image | None) -> Build | None:
 
 
 def starts_server(reader: Reader) -> bool:
-    """Whether the service's Dockerfile starts a broker or ZooKeeper, whatever it is called."""
+    """Return whether the service's Dockerfile starts a broker or a ZooKeeper server."""
     if "build" not in reader.node:
         return False
     notices = reader.project.documents.notices
@@ -82,11 +82,11 @@ def starts_server(reader: Reader) -> bool:
         if start.runs in ("kafka", "zookeeper"):
             return True
     if not reader.project.is_cut_short:
-        del notices[before:]  # nothing of ours: whatever is wrong there is not either
+        del notices[before:]  # Problems in an unrelated Dockerfile are irrelevant.
     return False
 
 
-def _of_same_name(reader: Reader, repository: str) -> Build | None:
+def _from_image_name(reader: Reader, repository: str) -> Build | None:
     name = repository.rpartition("/")[2]
     if not name or placeholder(name):
         return None
@@ -140,7 +140,7 @@ def _parsed(
 
 
 def _start(reader: Reader, written: Property | None) -> Value[str]:
-    """An ENTRYPOINT or CMD as one line of text, in either of its forms."""
+    """Return an ENTRYPOINT or CMD in shell or exec form as one line."""
     if written is None:
         return reader.nothing
     text = written.value

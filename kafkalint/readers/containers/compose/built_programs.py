@@ -1,4 +1,4 @@
-"""Where a program that its project builds looks for Kafka, by its settings and its source."""
+"""Find Kafka addresses in the configuration and source code of locally built applications."""
 
 from __future__ import annotations
 
@@ -24,61 +24,70 @@ _SOURCE = regex(r"(?i)\.(?:py|[cm]?js|ts|go|java|kt|scala|cs|rb|php|rs)\Z")
 _PACKAGES = regex(
     r"(?:\A|/)(?:requirements[\w-]*\.txt|pyproject\.toml|go\.mod|package\.json|pom\.xml|build\.gradle(?:\.kts)?)\Z"
 )
-"""What lists the libraries of a program."""
-_OF_TESTS = regex(
+"""Dependency manifests."""
+_TEST_PATH = regex(
     r"(?i)(?:\A|[/_.-])(?:tests?|specs?|mocks?|(?<!com/)examples?|samples?|scripts?)(?:[/_.-]|\Z)"
 )
 _ROOTS = regex(r"(?:\A|/)(?:src|app|cmd|internal|pkg)\Z")
-"""Folders of a program's source, with those in them."""
-_OF_ANOTHER = regex(r"/(?:Dockerfile|package\.json|pom\.xml|go\.mod|requirements\.txt)\Z")
-_MOST_FOLDERS = 40
-_MOST_FILES = 60
-_OF_BROKERS = regex(r"(?i)(?:bootstrap[._-]?servers?|brokers?|metadata\.broker\.list)(?:\.\d)?\Z")
+"""Source directories, which are searched recursively."""
+_PROJECT_MARKER = regex(r"/(?:Dockerfile|package\.json|pom\.xml|go\.mod|requirements\.txt)\Z")
+_MAX_DIRECTORIES = 40
+_MAX_FILES = 60
+_BOOTSTRAP_KEY = regex(
+    r"(?i)(?:bootstrap[._-]?servers?|brokers?|metadata\.broker\.list)(?:\.\d)?\Z"
+)
 _ADDRESS = regex(
     r"(?:\$\{(?P<variable>[\w.]+):)?(?P<servers>[A-Za-z][\w.-]*:\d+(?:,[A-Za-z][\w.-]*:\d+)*)\}?\Z"
 )
 _IN_SOURCE = regex(r"""["'`](?P<servers>(?:[a-z]{1,20}://)?[\w.-]{1,99}:\d{0,3}909\d)["'`]""")
-"""A text in a program that is the address of a broker: other servers seldom have such ports."""
+"""A string literal with a broker address; other servers seldom use these ports."""
 _USES_KAFKA = regex(r"(?i)kafka|sarama|franz-go")
-_READS_MORE = regex(r"(?i)prefix|envconfig|viper|nconf|convict|dynaconf|\.configuration\b|koanf")
-"""What gives settings to a program by names that it does not write out."""
+_IMPLICIT_VARIABLES = regex(
+    r"(?i)prefix|envconfig|viper|nconf|convict|dynaconf|\.configuration\b|koanf"
+)
+"""Configuration libraries that read variables whose names are not in the source code."""
 _REGISTRY = regex(
     r"(?i)schema[._-]?registry[._-]?url[\"'\]]{0,3}[ \t]{0,9}[=:,][ \t]{0,9}[\"']?(?P<url>https?://[\w.-]{1,99}:\d+)"
 )
-_ELSEWHERE = regex(r"(?i)cloud\W+config|config\W+import|on-?profile|profiles\W+active")
-"""What takes settings from other places than this file."""
+_EXTERNAL_CONFIG = regex(r"(?i)cloud\W+config|config\W+import|on-?profile|profiles\W+active")
+"""Spring options that load settings from outside the file."""
 _REPLACES = regex(r"(?i)profiles|spring_(?:application_json|config|cloud)|java|jvm")
 """Variables that may replace any setting."""
 OVERRIDES = regex(
     r"(?i)broker|bootstrap|kafka.{0,60}(?:host|server|ur[il]|addr|port)|profiles"
     r"|spring_(?:application_json|config|cloud)"
 )
-"""Variables, or options of a command, that may replace what the files say."""
+"""Variables or command-line options that may override the addresses in files."""
 _MAY_REPLACE = regex(r"(?i)broker|bootstrap|kafka|registry")
 
 
 class Named(NamedTuple):
-    """An address that a setting of the program has, or its source."""
+    """An address in an application's configuration or source code, with its setting name."""
 
     setting: str
     place: Value[str]
 
 
 def read(reader: Reader, variables: Iterable[str] = ()) -> dict[str, Value[str]]:
-    """The only address that a program has, by its setting, if no given variable replaces it."""
+    """Return an application's broker and Schema Registry addresses by setting name.
+
+    Omit ambiguous broker addresses and any address that one of `variables` may override.
+    """
     names = [name for name in variables if _MAY_REPLACE.search(name) or _REPLACES.search(name)]
     texts = (
         [] if any(_REPLACES.search(name) or name[:1] in "-/" for name in names) else files(reader)
     )
     whole = "\n".join(text.content for text in texts if _SOURCE.search(text.path)).lower()
-    spelled = _plain(whole) if names else ""
-    if (names and _READS_MORE.search(whole)) or any(_plain(name) in spelled for name in names):
+    spelled = _normalised(whole) if names else ""
+    if (names and _IMPLICIT_VARIABLES.search(whole)) or any(
+        _normalised(name) in spelled for name in names
+    ):
         return {}
     candidates = [
         *_in_settings(texts, names),
         *(_in_sources(texts) if _USES_KAFKA.search(whole) else ()),
     ]
-    is_one = len({each.place.data for each in candidates}) == 1
+    is_one = len({candidate.place.data for candidate in candidates}) == 1
     addresses = {candidates[0].setting: candidates[0].place} if is_one else {}
     if (registry := next(_registries(texts), None)) and "registry" not in " ".join(names).lower():
         addresses["program.schema_registry_url"] = registry
@@ -90,9 +99,9 @@ def _registries(texts: Iterable[Text]) -> Iterator[Value[str]]:
         yield from _captures(_REGISTRY, text)
 
 
-@lru_cache(maxsize=2 * _MOST_FILES)
+@lru_cache(maxsize=2 * _MAX_FILES)
 def _captures(pattern: re.Pattern[str], text: Text) -> tuple[Value[str], ...]:
-    """What the only group of a pattern finds; many services may be built from one folder."""
+    """Return the first group of every match; cached because services may share a directory."""
     return tuple(
         Value(match[1], (Lines(text).origin(*match.span(1)),))
         for match in pattern.finditer(text.content)
@@ -100,39 +109,39 @@ def _captures(pattern: re.Pattern[str], text: Text) -> tuple[Value[str], ...]:
 
 
 def _context(reader: Reader) -> str | None:
-    """The folder that a service is built from; None without a Dockerfile there."""
+    """Return the build context, or None if its Dockerfile is missing or may set an address."""
     build, project = reader.node.get("build"), reader.project
     if build is None:
         return None
     node = build.get("context") if isinstance(build, Mapping) else build
     folder = project.path(project.plain(node) or ".", build)
-    recipe = project.documents.perhaps(join(folder, "Dockerfile"))
-    return None if recipe is None or OVERRIDES.search(recipe.content) else folder
+    dockerfile = project.documents.perhaps(join(folder, "Dockerfile"))
+    return None if dockerfile is None or OVERRIDES.search(dockerfile.content) else folder
 
 
 def files(reader: Reader) -> list[Text]:
-    """The settings and sources of a program, and its Dockerfile; none where that is not here."""
+    """Return an application's Dockerfile, configuration, dependency manifests and sources."""
     if (folder := _context(reader)) is None:
         return []
     documents = reader.project.documents
-    meant = (
+    relevant = (
         path
         for path in _listed(documents.workspace, folder)
         if _SETTINGS.search(path)
         or _PACKAGES.search(path)
-        or (_SOURCE.search(path) and not _OF_TESTS.search(path[len(folder) :]))
+        or (_SOURCE.search(path) and not _TEST_PATH.search(path[len(folder) :]))
     )
-    paths = (join(folder, "Dockerfile"), *islice(meant, _MOST_FILES))
+    paths = (join(folder, "Dockerfile"), *islice(relevant, _MAX_FILES))
     return [text for path in paths if (text := documents.perhaps(path))]
 
 
 def _listed(workspace: Workspace, context: str) -> Iterator[str]:
-    """The files of a program and its source, without those of others in the same folder."""
+    """Yield the files of the build context and its source directories, skipping subprojects."""
     yield from workspace.list(context)
-    waiting = [each for each in workspace.folders(context) if _ROOTS.search(each)]
-    for folder in islice(waiting, _MOST_FOLDERS):
+    waiting = [path for path in workspace.folders(context) if _ROOTS.search(path)]
+    for folder in islice(waiting, _MAX_DIRECTORIES):
         paths = workspace.list(folder)
-        if not any(map(_OF_ANOTHER.search, paths)):
+        if not any(map(_PROJECT_MARKER.search, paths)):
             yield from paths
             waiting += workspace.folders(folder)
 
@@ -140,23 +149,27 @@ def _listed(workspace: Workspace, context: str) -> Iterator[str]:
 def _in_settings(texts: Iterable[Text], names: Iterable[str]) -> Iterator[Named]:
     for text in texts:
         overridden = {
-            name.lower() if text.path.endswith(".json") else _plain(name) for name in names
+            name.lower() if text.path.endswith(".json") else _normalised(name) for name in names
         }
-        if not _SETTINGS.search(text.path) or _ELSEWHERE.search(text.content):
+        if not _SETTINGS.search(text.path) or _EXTERNAL_CONFIG.search(text.content):
             continue
         for key, value in (
             pair for part in flat_settings.read(text, text.path) for pair in part.items()
         ):
-            match = _ADDRESS.match(value.data or "") if _OF_BROKERS.search(key) else None
+            match = _ADDRESS.match(value.data or "") if _BOOTSTRAP_KEY.search(key) else None
             if match and overridden.isdisjoint(
-                (_plain(key), _plain(match["variable"] or "-"), key.lower().replace(".", "__"))
+                (
+                    _normalised(key),
+                    _normalised(match["variable"] or "-"),
+                    key.lower().replace(".", "__"),
+                )
             ):
                 name = key if key.startswith("spring.") else f"program.{key}"
                 yield Named(name, Value(match["servers"], value.origins))
 
 
-def _plain(name: str) -> str:
-    """What a setting and its variable have in common."""
+def _normalised(name: str) -> str:
+    """Normalise a name so that a setting and its environment variable compare equal."""
     return re.sub(r"[\W_]", "", name).lower()
 
 

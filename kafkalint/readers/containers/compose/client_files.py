@@ -1,4 +1,4 @@
-"""Where programs beside the brokers look for Kafka, by the files that configure them."""
+"""Find Kafka addresses in the configuration files of clients and connectors."""
 
 from __future__ import annotations
 
@@ -19,38 +19,38 @@ from kafkalint.syntax.text import Lines, Text
 _CLASS = '"connector.class"'
 _CONNECTORS = ("connect", "connector", "connectors", "kafka-connect", "debezium")
 _FORMER = regex(r'"(database\.history\.kafka\.bootstrap\.servers)"')
-"""What Debezium 2 calls schema.history.internal.kafka.bootstrap.servers, and demands."""
-_AT_HOME = regex(
+"""Debezium 2 requires schema.history.internal.kafka.bootstrap.servers instead."""
+_LOOPBACK_SETTING = regex(
     r""""(?P<key>[\w.-]*(?<!bootstrap.)(?:host(?:name|s)?|ur[il]s?|endpoint|servers|connection\.string))"
     \s*:\s*"(?P<text>[^"\n]*(?<![\w.-])(?:localhost|127\.0\.0\.1)(?![\w.-])[^"\n]*)\"""",
     re.X,
 )
-"""A database, a registry or another server that a connector looks for in its own container."""
-_CONFIGURES = regex(r"(?i)\.(?:ya?ml|json|toml|conf|cfg|ini|properties|py|sql)(?:\Z|[\s\"'])")
+"""A connector setting with a loopback address for a database, registry or other server."""
+_CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|json|toml|conf|cfg|ini|properties|py|sql)(?:\Z|[\s\"'])")
 _SERVERS = regex(
     r"""(?imx) ^ [^\#\n]*?
     (?<![a-z]) (?:bootstrap[._-]?servers? | brokers? | (?:metadata\.|kafka_)broker[._]list) ["']?
    \s* (?:=>|[:=,]) \s* (?:-\s+|\[\s*)? ["']? (?: \$\{ [\w.]+ :-? )?
     (?P<servers> [a-z][\w.-]*:\d+ (?:,\s*[a-z][\w.-]*:\d+)* )"""
 )
-_OF_BEATS = regex(
+_BEATS_HOSTS = regex(
     r"""(?mx) ^ [ \t]* (?: - [ \t]* module: [ \t]* | output\. )? ["']?kafka["']? :? [ \t]* \n
     (?: (?![ \t]*(?:-[ \t]*module|hosts):) (?:[ \t].*)? \n ){0,50}
     [ \t]+ hosts: \s{0,50} (?:-\s{1,9}|\[\s{0,50})? ["']? (?P<servers> [a-z][\w.-]*:\d+ )"""
 )
 """Filebeat's output, or the module of Metricbeat."""
-_OF_FLUENT = regex(r"(?im)^[ \t]*brokers[ \t]+(?P<servers>[a-z][\w.-]*:\d+)[ \t]*$")
+_FLUENT_BROKERS = regex(r"(?im)^[ \t]*brokers[ \t]+(?P<servers>[a-z][\w.-]*:\d+)[ \t]*$")
 _IN_FOLDERS = regex(r"\.(?:conf|sql)\Z|/application\.(?:ya?ml|properties)\Z")
 _FOLDERS = regex(r"/(?:pipeline|etc|conf|config|[\w-]+\.d)/?\Z")
-"""Where programs such as Logstash and Fluentd have a folder of configuration mounted."""
+"""Configuration directories of programs such as Logstash and Fluentd."""
 
 
 def read(reader: Reader) -> dict[str, Value[str]]:
-    """The address in the files of a service, by the name of the setting."""
+    """Return `bootstrap.servers` from a service's mounted files, if they agree on one value."""
     candidates = [
         (match["servers"], text, match.span("servers"))
         for text in _mounted(reader)
-        for expression in (_SERVERS, _OF_BEATS, _OF_FLUENT)
+        for expression in (_SERVERS, _BEATS_HOSTS, _FLUENT_BROKERS)
         for match in expression.finditer(text.content)
     ]
     if len({servers for servers, *_ in candidates}) != 1:
@@ -60,7 +60,7 @@ def read(reader: Reader) -> dict[str, Value[str]]:
 
 
 def connectors(reader: Reader) -> Iterator[Text]:
-    """The files that are sent to the API of a Connect worker, which `reader` describes."""
+    """Yield the connector JSON files in the project of a Connect worker."""
     project = reader.project
     if not {*project.documents.beside(project.files[0])} <= {*project.files}:
         return  # they may be for another project in this folder
@@ -73,7 +73,7 @@ def connectors(reader: Reader) -> Iterator[Text]:
 
 
 def of_connectors(reader: Reader, texts: Iterable[Text]) -> dict[str, Value[str]]:
-    """The addresses that connectors use themselves."""
+    """Return the bootstrap servers, loopback addresses and obsolete keys in connector files."""
     settings = dict[str, Value[str]]()
     for text in texts:
         for match in _SERVERS.finditer(text.content):
@@ -81,7 +81,7 @@ def of_connectors(reader: Reader, texts: Iterable[Text]) -> dict[str, Value[str]
             settings[f"connector.{len(settings)}.bootstrap.servers"] = Value(
                 match["servers"], (place,)
             )
-        for match in _AT_HOME.finditer(text.content):
+        for match in _LOOPBACK_SETTING.finditer(text.content):
             place = Lines(text).origin(*match.span("text"))
             settings[f"connector.{len(settings)}.{match['key']}"] = Value(match["text"], (place,))
         old = _FORMER.search(text.content) if _is_debezium_2(reader) else None
@@ -98,19 +98,19 @@ def _is_debezium_2(reader: Reader) -> bool:
 
 
 def _mounted(reader: Reader) -> Iterator[Text]:
-    """Not as `ProjectFiles` reads them: they stay for others, as the targets of Prometheus do."""
+    """Yield mounted configuration files, leaving them unconsumed for other readers."""
     documents = reader.project.documents
     command = " ".join(scalar.text for _, scalar in reader.command_line())
     for mount in volumes.read(reader.project, reader.service) if "volumes" in reader.node else ():
         source = mount.source.or_else("") if mount.kind == "bind" else ""
-        is_read = source and (_is_folder(mount) or _CONFIGURES.search(command))
+        is_read = source and (_is_folder(mount) or _CONFIG_FILE.search(command))
         inside = [
             path
             for path in (documents.workspace.list(source) if is_read else ())
             if (_is_folder(mount) and _IN_FOLDERS.search(path)) or basename(path) in command
         ]
         for path in (source, *inside):
-            is_here = _CONFIGURES.search(path) and documents.has(path)
+            is_here = _CONFIG_FILE.search(path) and documents.has(path)
             if is_here and (text := documents.perhaps(path)):
                 yield text
 

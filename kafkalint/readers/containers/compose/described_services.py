@@ -1,4 +1,4 @@
-"""The services of a project that have to do with Kafka, described as containers."""
+"""Build cluster members from the Kafka-related services of a Compose project."""
 
 from __future__ import annotations
 
@@ -35,10 +35,10 @@ _GUESSED = "the image is only assumed to come from the Dockerfile of the same na
 
 
 def read(project: Project) -> list[ContainerMember]:
-    """Every service that has to do with Kafka, in order; notices for what is not judged."""
+    """Return the Kafka-related services in order and add notices for skipped ones."""
     described: list[tuple[Reader, DescribedContainer]] = []
     servers: list[Mapping] = []
-    beside: list[DescribedContainer] = []
+    redpandas: list[DescribedContainer] = []
     for service in project.services.values():
         if _is_template(project, service):
             continue
@@ -54,7 +54,7 @@ def read(project: Project) -> list[ContainerMember]:
             continue
         if container.role == "redpanda":
             project.documents.notices.append(_redpanda(reader))
-            beside.append(container)
+            redpandas.append(container)
             continue
         if container.role in SERVERS:
             if len(servers) == MAX_SERVERS:
@@ -65,23 +65,25 @@ def read(project: Project) -> list[ContainerMember]:
         described.append((reader, container))
     project.stack = bool(servers) and swarm_stacks.is_stack(project, servers)
     return [
-        _member(reader, container._replace(redirects=tuple(redpanda.redirects(container, beside))))
+        _member(
+            reader, container._replace(redirects=tuple(redpanda.redirects(container, redpandas)))
+        )
         for reader, container in described
     ]
 
 
 def programs(project: Project) -> Iterator[Program]:
-    """All services of the project, with what each waits for and is configured by."""
+    """Yield every service of the project with its dependencies and configuration values."""
     for name, entry in project.services.items():
         if isinstance(entry.value, Mapping):
             written = [entry.value.get("command")]
-            written += [each.value for each in pairs(entry.value.get("environment"))]
+            written += [variable.value for variable in pairs(entry.value.get("environment"))]
             texts = tuple(project.plain(item) for node in written for item in scalars(node))
             yield Program(name, tuple(dependencies(entry.value)), texts)
 
 
 def _is_template(project: Project, service: Entry) -> bool:
-    """Others extend it and it never runs itself: no copies, or a profile of its own."""
+    """Return whether an extended service never runs: it has no replicas or a unique profile."""
     name, node = service.key.text, service.value
     if name not in project.extended or not isinstance(node, Mapping):
         return False
@@ -98,7 +100,7 @@ def _is_template(project: Project, service: Entry) -> bool:
 
 
 def _misplaced(service: Entry) -> Notice:
-    """An option that is indented too little."""
+    """Return the notice for an under-indented option that is parsed as a service."""
     message = f"a list cannot be a service, so Docker refuses the file: {service.key.text}"
     return Notice("unreadable", service.key.path, service.key.span.line, message)
 
@@ -109,7 +111,7 @@ def _redpanda(reader: Reader) -> Notice:
 
 
 def _may_be_broker(reader: Reader) -> bool:
-    """Whether it has a broker's name, and nothing else tells what its image runs."""
+    """Return whether the service has a broker's name and an unrecognised image."""
     repository = services.repository(reader)
     return bool(repository) and roles.is_called_kafka(reader.name) and not recognise(repository)
 
@@ -120,18 +122,18 @@ def _unknown(reader: Reader) -> Notice:
 
 
 def _described(reader: Reader) -> DescribedContainer | None:
-    """The service as it is written, None where it has nothing to do with Kafka."""
+    """Describe a service as a container; return None if it is unrelated to Kafka."""
     project, service = reader.project, reader.service
-    is_over_server = False
+    builds_server = False
     in_files = client_files.read(reader) or built_programs.read(reader)
     if not (in_files or _may_concern_kafka(reader)):
-        is_over_server = builds.starts_server(reader)
-        if not is_over_server:
+        builds_server = builds.starts_server(reader)
+        if not builds_server:
             return None
     image = services.image(reader)
     variables, missing = service_environment.read(project, service)
     build = None
-    if is_over_server or roles.may_be_built(reader.name, image, variables):
+    if builds_server or roles.may_be_built(reader.name, image, variables):
         build = builds.read(reader, image)
     family = roles.family_of(build.image if build else image)
     if build is not None:
@@ -181,7 +183,6 @@ def _described(reader: Reader) -> DescribedContainer | None:
 
 
 def _may_concern_kafka(reader: Reader) -> bool:
-    """Whether a look at the service's own lines leaves room for Kafka."""
     node = reader.node
     return "env_file" in node or roles.may_concern_kafka(
         reader.name,
@@ -195,13 +196,13 @@ def _may_concern_kafka(reader: Reader) -> bool:
 def _expander(
     reader: Reader, environment: dict[str, Value[str]]
 ) -> Callable[[Value[str]], Value[str]]:
-    """Puts the container's variables into a text of its command line."""
+    """Return a function that expands the container's variables in command-line text."""
 
     def expand(value: Value[str]) -> Value[str]:
         variables = {
-            name: VariableValue(each.data, each.origins)
-            for name, each in environment.items()
-            if each.is_known
+            name: VariableValue(variable.data, variable.origins)
+            for name, variable in environment.items()
+            if variable.is_known
         }
         expanded = reader.project.interpolate(value.data, variables, reader.anchor)
         return Value(expanded.text, (*value.origins, *expanded.origins))
@@ -210,7 +211,7 @@ def _expander(
 
 
 def _command_line(reader: Reader, build: builds.Build | None) -> tuple[Value[str], Value[str]]:
-    """Entrypoint and command; those of a Dockerfile stand where the service has no own."""
+    """Return the service's entrypoint and command, falling back to those of its Dockerfile."""
     entrypoint, command = reader.words("entrypoint"), reader.words("command")
     if build is None or not entrypoint.is_absent:
         return entrypoint, command
@@ -230,18 +231,20 @@ def _member(reader: Reader, described: DescribedContainer) -> ContainerMember:
         tuple(project.files),
         swarm_stacks.host(project, container, reader.anchor),
         links=tuple(_links(reader)),
-        incomplete=OVERLAY if described.missing == OVERLAY or _waits_in_vain(reader) else "",
+        incomplete=OVERLAY
+        if described.missing == OVERLAY or _has_undefined_dependency(reader)
+        else "",
     )
 
 
-def _waits_in_vain(reader: Reader) -> bool:
-    """Compose refuses a file alone whose service depends on one that it does not have."""
+def _has_undefined_dependency(reader: Reader) -> bool:
+    """Return whether `depends_on` has an undefined service, which requires another file."""
     services = reader.project.services
     return any(name not in services for name in dependencies(reader.node))
 
 
 def _missing(project: Project, reader: Reader) -> str:
-    """What of the service's description is not here, "" where all of it is."""
+    """Return why the service's definition is incomplete, or ""."""
     lost = project.missing.get(reader.name)
     if lost:
         return lost
@@ -253,10 +256,12 @@ def _is_bare(reader: Reader) -> bool:
 
 
 def _replaces_images(project: Project) -> bool:
-    """Whether several services have an image and nothing else."""
+    """Return whether the project has several services that all set only `image`."""
     services = [entry.value for entry in project.services.values()]
-    options = [each.entries.keys() if isinstance(each, Mapping) else () for each in services]
-    return len(services) > 1 and all(each == {"image"} for each in options)
+    options = [
+        service.entries.keys() if isinstance(service, Mapping) else () for service in services
+    ]
+    return len(services) > 1 and all(keys == {"image"} for keys in options)
 
 
 def _links(reader: Reader) -> Iterator[tuple[str, str]]:

@@ -1,7 +1,7 @@
-"""Mounted files and folders that do not exist, where another one has nearly the same name.
+"""Detect misspelt sources of bind mounts.
 
-Docker creates an empty folder for each of them. Without such a neighbour, the file may be made
-before the containers are, or stay on one machine.
+Docker creates an empty directory for a missing source. Without a similarly named file, the
+source may be generated before deployment or exist only on the host.
 """
 
 from __future__ import annotations
@@ -18,35 +18,37 @@ _ALIKE = (
     ("script", "scripts"),
     ("plugin", "plugins"),
 )
-"""Names of folders that people take for one another."""
+"""Directory names that are commonly confused."""
 _FILE = regex(r"[^/]+\.(?!d\Z)[A-Za-z]\w{1,9}\Z")
-_SIGNS = regex(r"[^a-z0-9]")
-_CLOSE = 0.93
+_PUNCTUATION = regex(r"[^a-z0-9]")
+_MIN_SIMILARITY = 0.93
 
 
 def neighbour(documents: Documents, path: str) -> str:
-    """The file or folder that was probably meant; "" if `path` exists or nothing is like it."""
+    """Return the existing path that a missing `path` is probably a misspelling of, or ""."""
     folder, name = posixpath.split(path)
     if documents.workspace.list(path) or documents.has(path):
         return ""
     if not _FILE.match(name):
         alike = next((names for names in _ALIKE if name in names), ())
-        paths = (posixpath.join(folder, each) for each in alike)
-        return next((each for each in paths if documents.workspace.list(each)), "")
+        paths = (posixpath.join(folder, candidate) for candidate in alike)
+        return next((candidate for candidate in paths if documents.workspace.list(candidate)), "")
     if documents.workspace.is_ignored(path):
         return ""
     from difflib import get_close_matches  # few mounts need it
 
-    present = {_plain(each): each for each in documents.workspace.list(folder or ".")}
-    plain = _plain(path)
-    close = get_close_matches(plain, present, 1, _CLOSE)
+    present = {
+        _normalised(candidate): candidate for candidate in documents.workspace.list(folder or ".")
+    }
+    plain = _normalised(path)
+    close = get_close_matches(plain, present, 1, _MIN_SIMILARITY)
     is_typo = bool(close) and _digits(close[0]) == _digits(plain)
     return present[close[0]] if is_typo else ""
 
 
-def _plain(path: str) -> str:
-    """The name without signs: kafka-jaas.conf and kafka_jaas.conf look the same."""
-    return _SIGNS.sub("", posixpath.basename(path).lower().replace(".yaml", ".yml"))
+def _normalised(path: str) -> str:
+    """Return the file name in lower case and without punctuation."""
+    return _PUNCTUATION.sub("", posixpath.basename(path).lower().replace(".yaml", ".yml"))
 
 
 def _digits(text: str) -> str:

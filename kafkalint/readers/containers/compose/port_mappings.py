@@ -1,4 +1,4 @@
-"""Published ports in both their spellings."""
+"""Parse published ports in Compose's short and long syntax."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _SHORT = regex(
     r"(?P<target>[^:/]+)(?:/(?P<protocol>[a-zA-Z]+))?\Z"
 )
 MAX_RANGE = 1024
-"""Ports of a range that are looked at one by one; a longer one is taken as its two ends."""
+"""The longest port range that is expanded; a longer one is reduced to its two ends."""
 
 
 class _Numbers(NamedTuple):
@@ -30,7 +30,7 @@ class _Numbers(NamedTuple):
 
 
 def read(project: Project, service: str, node: Node | None) -> tuple[Port, ...]:
-    """The published ports of a service, each number of a range by itself, none twice."""
+    """Return a service's published ports, with ranges expanded and duplicates removed."""
     if not isinstance(node, Sequence):
         return ()
     ports: dict[object, Port] = {}

@@ -12,30 +12,32 @@ from kafkalint.syntax.tree_node import Mapping
 
 _DEFAULT = frozenset({"default"})
 _BRIDGE = "bridge"
-"""Docker's own network, where containers have no names but by `links`."""
+"""Docker's default network, where only `links` make names resolvable."""
 
 
 def read(reader: Reader) -> frozenset[str] | None:
-    """These names in lower case; None where there may be others."""
+    """Return the lower-case names that a service can resolve, or None if there may be more."""
     project, node = reader.project, reader.node
     if project.partial or project.overlay or project.missing or project.documents.playbooks:
         return None
     mode = project.plain(node.get("network_mode") or node.get("net"))
-    if mode not in ("", _BRIDGE) or "external_links" in node or _has_other_networks(project):
+    if mode not in ("", _BRIDGE) or "external_links" in node or _has_external_networks(project):
         return None
     if mode:
         return frozenset({project.plain(node.get("hostname")).lower()})
-    own = _networks(node)
-    if own not in project.names_in:
-        others = (each for each in project.services.values() if isinstance(each.value, Mapping))
-        near = (Reader(project, each) for each in others if own & _networks(each.value))  # type: ignore[arg-type]
-        project.names_in[own] = frozenset(name.lower() for each in near for name in names(each))
-    resolvable = project.names_in[own]
+    networks = _networks(node)
+    if networks not in project.names_in:
+        others = (entry for entry in project.services.values() if isinstance(entry.value, Mapping))
+        near = (Reader(project, entry) for entry in others if networks & _networks(entry.value))  # type: ignore[arg-type]
+        project.names_in[networks] = frozenset(
+            name.lower() for peer in near for name in names(peer)
+        )
+    resolvable = project.names_in[networks]
     return None if any(map(placeholder, resolvable)) else resolvable
 
 
 def names(reader: Reader) -> Iterator[str]:
-    """Every name and fixed address that other containers may reach the service by."""
+    """Yield the host names and static addresses by which other containers reach the service."""
     node, plain = reader.node, reader.project.plain
     hostname, domain = plain(node.get("hostname")), plain(node.get("domainname"))
     yield from (reader.name, plain(node.get("container_name")), hostname)
@@ -48,19 +50,19 @@ def names(reader: Reader) -> Iterator[str]:
 
 
 def virtual(reader: Reader) -> frozenset[str]:
-    """The names by which a service of a swarm finds its virtual address instead of its own.
+    """Return the names that resolve to a Swarm service's virtual IP from inside the service.
 
-    Docker writes the hostname into /etc/hosts, with the container's address.
+    The hostname is excluded: Docker maps it to the container's address in /etc/hosts.
     """
     mode = reader.text("deploy", "endpoint_mode")
     if not (mode.is_absent or mode.data == "vip"):
         return frozenset()
-    own = {reader.project.plain(reader.node.get("hostname")).lower(), ""}
-    return frozenset(map(str.lower, names(reader))) - own
+    excluded = {reader.project.plain(reader.node.get("hostname")).lower(), ""}
+    return frozenset(map(str.lower, names(reader))) - excluded
 
 
 def _networks(node: Mapping) -> frozenset[str]:
-    """The project's networks that it is in; none where its `network_mode` keeps it out of them."""
+    """Return the project networks that a service joins, taking `network_mode` into account."""
     mode = node.scalar("network_mode") or node.scalar("net")
     if mode is not None and mode.text in (_BRIDGE, "host", "none"):
         return frozenset()
@@ -69,8 +71,7 @@ def _networks(node: Mapping) -> frozenset[str]:
     return frozenset(listed) or _DEFAULT
 
 
-def _has_other_networks(project: Project) -> bool:
-    """Whether containers of other projects may be in a network of this one."""
+def _has_external_networks(project: Project) -> bool:
     networks = (entry.value for entry in project.section("networks"))
-    externals = (each.get("external") for each in networks if isinstance(each, Mapping))
-    return any(each is not None and project.plain(each).lower() != "false" for each in externals)
+    externals = (network.get("external") for network in networks if isinstance(network, Mapping))
+    return any(flag is not None and project.plain(flag).lower() != "false" for flag in externals)

@@ -1,4 +1,4 @@
-"""YAML scalars as Compose turns them into text, and texts as the numbers they stand for."""
+"""Convert YAML scalars to text, durations, sizes and numbers as Compose does."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _BYTES = {"": 1, "k": 2**10, "m": 2**20, "g": 2**30, "t": 2**40, "p": 2**50}
 
 
 def stringified(scalar: Scalar) -> str:
-    """The text that a container gets: a plain number or boolean is written anew by Compose."""
+    """Return a scalar's text with unquoted numbers and booleans normalised as in Compose."""
     text = scalar.text
     if scalar.style or scalar.tag or not text or text[0] not in "+-.0123456789tTfF":
         return text
@@ -52,7 +52,7 @@ def _float(text: str) -> str:
 
 
 def seconds(text: str) -> float | None:
-    """ "1m30s" in seconds; a bare number is none to Compose."""
+    """Parse a duration such as "1m30s" into seconds; return None if invalid or unitless."""
     text = text.strip()
     parts = _DURATION.findall(text)
     if not parts or "".join(number + unit for number, unit in parts) != text:
@@ -61,17 +61,19 @@ def seconds(text: str) -> float | None:
 
 
 def size(text: str) -> int | None:
-    """ "512m" in bytes; Docker's units are powers of 1024."""
+    """Parse a size such as "512m" into bytes; Docker's units are powers of 1024."""
     match = _SIZE.match(text)
     return int(float(match[1]) * _BYTES[match[2].lower()]) if match else None
 
 
 def boolean(text: str) -> bool | None:
+    """Parse a YAML boolean; return None for other text."""
     if text in _TRUE:
         return True
     return False if text in _FALSE else None
 
 
 def number(text: str) -> int | None:
+    """Parse a non-negative integer of at most 11 digits; return None for other text."""
     text = text.strip()
     return int(text) if text.isascii() and text.isdigit() and len(text) < 12 else None

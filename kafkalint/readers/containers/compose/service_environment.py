@@ -1,4 +1,4 @@
-"""The environment of a service: its env files, and `environment` over them."""
+"""Resolve a service's variables from `env_file` and `environment`, which takes precedence."""
 
 from __future__ import annotations
 
@@ -20,15 +20,15 @@ _REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
 
 
 def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
-    """Every variable of the container, in order, and why there may be more ("" where not).
+    """Return a container's variables in order, and why there may be more (or "").
 
-    Unresolved variables stay in a text as `${X}`; a name without a value takes what the
-    shell of `docker compose` holds, which is unknown.
+    Unresolved references remain as `${X}`. A name without a value is inherited from the shell
+    that runs `docker compose`, and is unknown.
     """
     node = service.value
     if not isinstance(node, Mapping):
         return {}, ""
-    entry, own = node.entries.get("environment"), dict[str, Value[str]]()
+    entry, inline = node.entries.get("environment"), dict[str, Value[str]]()
     written = pairs(entry.value if entry else None)
     is_afforded = project.affords(len(written.entries), written)
     if entry is not None and is_afforded:
@@ -36,10 +36,10 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
         logical = f"services.{service.key.text}.environment."
         for item in project.first(written, "variables", entry.value):
             name, value = _variable(project, item, logical, via)
-            own.pop(name, None)
-            own[name] = value
-    variables, missing = _env_files(project, service.key.text, node.get("env_file"), own)
-    for name, value in own.items():
+            inline.pop(name, None)
+            inline[name] = value
+    variables, missing = _env_files(project, service.key.text, node.get("env_file"), inline)
+    for name, value in inline.items():
         variables[name] = _over_env_file(name, value, variables.pop(name, None))
     if not is_afforded and entry is not None:
         missing = missing or "its environment takes too many steps to evaluate"
@@ -49,21 +49,24 @@ def read(project: Project, service: Entry) -> tuple[dict[str, Value[str]], str]:
 def _variable(
     project: Project, item: Entry, logical: str, via: tuple[Origin, ...]
 ) -> tuple[str, Value[str]]:
-    """An item of a list is interpolated before it is split: its name may come from a variable."""
+    """Return a variable's name and value; list items are interpolated before being split."""
     name, value = item.key.text, item.value
     if "$" in name and isinstance(value, Scalar) and value.span == item.key.span:
         origins = (place(item, logical + name), *item.via, *via)
         whole = project.text(f"{name}={value.text}" if value.style else name, value, origins)
-        made, equals, text = (whole.data or "").partition("=")
-        if equals and made and "$" not in made:
-            return made, whole.with_data(text)
-        if made := _REFERENCE.sub("", made):  # as it is called where the shell has none of these
-            return made, unknown(f"{name} depends on the shell that runs Compose", *origins)
+        expanded, equals, text = (whole.data or "").partition("=")
+        if equals and expanded and "$" not in expanded:
+            return expanded, whole.with_data(text)
+        if expanded := _REFERENCE.sub("", expanded):  # The name if all references are unset.
+            return expanded, unknown(f"{name} depends on the shell that runs Compose", *origins)
     return name, _value(project, item, logical + name, via)
 
 
 def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Value[str]:
-    """Unknown where it asks for the line of an `env_file` that it replaces: Compose has none."""
+    """Mark a value unknown if it refers to the `env_file` entry that it overrides.
+
+    Compose does not use `env_file` for interpolation.
+    """
     if below is None or not below.is_known or posixpath.basename(below.origins[0].path) == ".env":
         return value
     if below.origins[0][:2] not in (origin[:2] for origin in value.origins):
@@ -92,9 +95,12 @@ def _inherited(project: Project, item: Entry, origins: tuple[Origin, ...]) -> Va
 
 
 def _env_files(
-    project: Project, service: str, node: Node | None, own: dict[str, Value[str]]
+    project: Project, service: str, node: Node | None, inline: dict[str, Value[str]]
 ) -> tuple[dict[str, Value[str]], str]:
-    """One that is listed twice counts in its first place."""
+    """Return the variables of a service's env files, and why any are missing.
+
+    A file that is listed twice is applied at its first position.
+    """
     variables: dict[str, Value[str]] = {}
     missing = ""
     listed: dict[tuple[str, str], tuple[Node, Scalar]] = {}
@@ -103,7 +109,7 @@ def _env_files(
         if isinstance(path, Scalar) and not path.is_null:
             listed[project.scopes[path.path].folder, project.plain(path)] = item, path
     for item, path in listed.values():
-        missing = _one_file(project, service, item, path, variables, own) or missing
+        missing = _load_env_file(project, service, item, path, variables, inline) or missing
     return variables, missing
 
 
@@ -114,17 +120,17 @@ def _as_variables(values: dict[str, Value[str]]) -> Variables:
     }
 
 
-def _one_file(
+def _load_env_file(
     project: Project,
     service: str,
     item: Node,
     path: Scalar,
     variables: dict[str, Value[str]],
-    own: dict[str, Value[str]],
+    inline: dict[str, Value[str]],
 ) -> str:
-    """Adds what one env file gives to `variables`; says why it cannot, "" where it does.
+    """Add an env file's variables to `variables`; return the reason on failure, or "".
 
-    Its lines see the project's variables, then the service's `own`, then those of env files
+    References resolve to the project's variables, then `inline`, then those of env files
     (compose-go 2, `Project.WithServicesEnvironmentResolved`).
     """
     written = project.plain(path)
@@ -140,11 +146,11 @@ def _one_file(
     file_variables = project.env_files.get((text.path, is_raw))
     if file_variables is None or "$" in text.content:
         project.used.add(text.path)
-        around = project.scopes[path.path].variables
-        certain = {key: value for key, value in around.items() if not value.is_doubtful}
-        around = {**around, **_as_variables(own), **certain}
+        outer = project.scopes[path.path].variables
+        certain = {key: value for key, value in outer.items() if not value.is_doubtful}
+        outer = {**outer, **_as_variables(inline), **certain}
         try:
-            file_variables = env_files.read(project, text, around, _as_variables(variables), is_raw)
+            file_variables = env_files.read(project, text, outer, _as_variables(variables), is_raw)
         except InputError as problem:
             notice = Notice("unreadable", text.path, problem.line, problem.message)
             project.documents.notices.append(notice)

@@ -1,4 +1,4 @@
-"""Reads the options of one service, each with its place and the uses it came through."""
+"""Access the options of a Compose service together with their source locations."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 
 class Reader:
-    """One service; `nothing` is the absent value of whatever is not written in it."""
+    """An accessor for one service's options; `nothing` is the value of an absent option."""
 
     def __init__(self, project: Project, service: Entry) -> None:
+        """Wrap a service entry, treating a value that is not a mapping as empty."""
         self.project = project
         self.service = service
         self.name = service.key.text
@@ -26,7 +27,7 @@ class Reader:
         self.nothing: Value[str] = absent(self.anchor)
 
     def find(self, *keys: str) -> tuple[Entry, tuple[Origin, ...]] | None:
-        """The entry at a path of keys, and the uses that the ones above it came through."""
+        """Return the entry at a key path and the alias locations that its parents came through."""
         node: Node | None = self.node
         via = self.service.via
         entry: Entry | None = None
@@ -38,7 +39,7 @@ class Reader:
         return (entry, via[len(entry.via) :]) if entry else None
 
     def raw(self, *keys: str) -> Value[str]:
-        """The text at a path of keys, absent where there is none or null."""
+        """Return the interpolated text at a key path; absent if it is missing or null."""
         option = self.find(*keys) if keys[0] in self.node.entries else None
         if option is None:
             return self.nothing
@@ -48,15 +49,15 @@ class Reader:
         return self.project.entry_value(entry, f"services.{self.name}.{'.'.join(keys)}", via)
 
     def text(self, *keys: str) -> Value[str]:
-        """The same, unknown where a variable in it is open."""
+        """Return the text at a key path; unknown if it has an unresolved variable."""
         return literal(self.raw(*keys))
 
     def typed(self, parse: Callable[[str], Any | None], what: str, *keys: str) -> Value[Any]:
-        """The same, read by `parse`; unknown where it is no `what`."""
+        """Parse the text at a key path; unknown if it is invalid. `what` names the type."""
         return typed(self.raw(*keys), parse, what)
 
     def words(self, key: str) -> Value[str]:
-        """A command in either spelling as one line of text; open variables stay in it."""
+        """Return a command in string or list form as one line, keeping unresolved variables."""
         node = self.node.get(key)
         if not isinstance(node, Sequence):
             return self.raw(key)
@@ -66,13 +67,13 @@ class Reader:
         return Value(text, (origin, *entry.via, *self.service.via))
 
     def command_line(self) -> Iterator[tuple[str, Scalar]]:
-        """The words of command and entrypoint as they are written, with their logical places."""
+        """Yield the logical path and source scalar of each part of `command` and `entrypoint`."""
         for key in ("command", "entrypoint"):
             for scalar in scalars(self.node.get(key)):
                 yield f"services.{self.name}.{key}", scalar
 
     def texts(self, *keys: str) -> dict[str, Value[str]]:
-        """A mapping of texts, such as labels, in either spelling."""
+        """Return an option in mapping or list form, such as `labels`, as a dictionary."""
         option = self.find(*keys) if keys[0] in self.node.entries else None
         if option is None:
             return {}

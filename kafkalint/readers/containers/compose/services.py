@@ -32,8 +32,8 @@ def container(
     mounts: tuple[Mount, ...],
     partial: str = "",
 ) -> Container:
-    """Everything that is written about how the service is run."""
-    options: dict[str, Any] = dict.fromkeys(_SINGLE, reader.nothing)
+    """Build a `Container` from the service's runtime options."""
+    options: dict[str, Any] = dict.fromkeys(_SCALAR_FIELDS, reader.nothing)
     for key, read in _OPTIONS.items():
         if key in reader.node.entries:
             options.update(read(reader))
@@ -50,12 +50,12 @@ def container(
         is_built="build" in reader.node,
         partial=partial,
         ignored_options=_ignored_options(reader) if reader.project.stack else {},
-        unpassed=_unpassed(reader),
+        unpassed=_unused_dotenv_variables(reader),
         **options,
     )
 
 
-_SINGLE = (
+_SCALAR_FIELDS = (
     "hostname command entrypoint restart restart_policy stop_grace memory_limit open_files "
     "healthcheck network_mode log_driver user replicas deploy_mode max_replicas_per_node"
 ).split()
@@ -78,13 +78,13 @@ def _logging(reader: Reader) -> dict[str, Any]:
 
 
 def _open_files(reader: Reader) -> Value[int]:
-    """The hard limit, which Java raises its own to; one number is both limits."""
+    """Return the hard `nofile` limit, to which the JVM raises its soft limit."""
     hard = reader.typed(whole_number, "number", "ulimits", "nofile", "hard")
     return reader.typed(whole_number, "number", "ulimits", "nofile") if hard.is_absent else hard
 
 
 def _deploy(reader: Reader) -> dict[str, Any]:
-    """The `deploy` section, for Swarm and in part Compose; it wins over the older options."""
+    """Return the container fields from `deploy`, which overrides the legacy options."""
     mode = reader.text("deploy", "mode")
     copies = reader.typed(number, "number", "deploy", "replicas")
     if mode.or_else("") == "global":
@@ -112,7 +112,7 @@ def _constraints(reader: Reader) -> Iterator[Value[str]]:
 
 
 def _other_hosts(reader: Reader) -> dict[str, Any]:
-    """The names of `extra_hosts` ("name:address") and the aliases of `links` ("service:alias")."""
+    """Return the container fields for the host names that `extra_hosts` and `links` define."""
     hosts, links, project = reader.node.get("extra_hosts"), reader.node.get("links"), reader.project
     logical = f"services.{reader.name}.extra_hosts"
     entries = tuple(reader.node.mapping("extra_hosts") or ())
@@ -122,16 +122,16 @@ def _other_hosts(reader: Reader) -> dict[str, Any]:
         written.append((name, address, item))
     names = [name for name, *_ in written]
     names += [project.plain(item).rpartition(":")[2] for item in scalars(links)]
-    sent_home = {
+    loopback_hosts = {
         name.lower(): project.value(node, logical)
         for name, address, node in written
         if isinstance(node, Scalar) and is_loopback(address)
     }
-    return {"other_hosts": tuple(names), "sent_home": sent_home}
+    return {"other_hosts": tuple(names), "sent_home": loopback_hosts}
 
 
 def healthcheck(reader: Reader) -> Value[str]:
-    """The command in either spelling as one line; "" where the image's own is switched off."""
+    """Return the health check command as one line, or "" if it is disabled."""
     entry = reader.node.entries.get("healthcheck")
     if entry is None or not isinstance(entry.value, Mapping):
         return absent(reader.anchor)
@@ -172,22 +172,22 @@ _OPTIONS: dict[str, Callable[[Reader], dict[str, Any]]] = {
     "scale": lambda r: {"replicas": r.typed(number, "number", "scale")},
     "deploy": _deploy,
 }
-"""What each key of a service says of its container; later ones win over earlier ones."""
+"""Parsers of container fields by service key; later entries override earlier ones."""
 
 
 def image(reader: Reader) -> Image | None:
-    """The image that `image:` names; None where nothing does."""
+    """Parse the service's `image`; return None if it has none."""
     reference = reader.raw("image")
     return None if reference.is_absent else parse_image(reference)
 
 
 def repository(reader: Reader) -> str:
-    """The repository of the service's image, "" where it has none or its name is open."""
+    """Return the repository of the service's image, or "" if it is absent or unresolved."""
     return repository_of(reader.project.plain(reader.node.get("image")))
 
 
-def _unpassed(reader: Reader) -> dict[str, Value[str]]:
-    """Variables for Kafka in `.env`, which only fills in `${...}`, that the project never uses."""
+def _unused_dotenv_variables(reader: Reader) -> dict[str, Value[str]]:
+    """Return KAFKA_* variables in `.env` that are never referenced and so have no effect."""
     project, scope = reader.project, reader.project.scopes.get(reader.anchor.path)
     if scope is None or "env_file" in reader.node:
         return {}
@@ -202,7 +202,7 @@ def _unpassed(reader: Reader) -> dict[str, Value[str]]:
 
 
 def _ignored_options(reader: Reader) -> dict[str, Value[str]]:
-    """What is written and what `docker stack deploy` does not do."""
+    """Return the service's options that `docker stack deploy` ignores."""
     ignored: dict[str, Value[str]] = {}
     for key in IGNORED_BY_STACKS:
         entry = reader.node.entries.get(key)

@@ -1,4 +1,4 @@
-"""Swarm stacks: which files are ones, and on which machine a service runs."""
+"""Detect Swarm stacks and the hosts that their services run on."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ THE_HOST = "the Docker host"
 
 
 def is_stack(project: Project, services: Sequence[Mapping]) -> bool:
-    """Whether the project is deployed to a swarm, as the `services` of its nodes show.
+    """Return whether the project is deployed to a swarm, based on its nodes' `services`.
 
-    `deploy:` alone is no proof: Compose itself honours resources, replicas and restart
-    policies. Placement, updates and global mode mean nothing to it, and overlay networks need a
-    swarm; an attachable one is there for containers of Compose, on one machine each.
+    `deploy:` alone is no proof: Compose honours resources, replicas and restart policies. It
+    ignores placement, updates and global mode. Overlay networks need a swarm, but attachable ones
+    also serve Compose containers on separate hosts.
     """
     deployed = any(service.mapping("deploy") is not None for service in services)
     if any(_is_overlay(project, entry.value, deployed) for entry in project.section("networks")):
@@ -42,7 +42,7 @@ def _is_overlay(project: Project, network: object, deployed: bool) -> bool:
 
 
 def _has_task_template(node: tree_node.Node | None) -> bool:
-    """Whether a text in it has a template that only Swarm fills in: `{{.Node.Hostname}}`."""
+    """Return whether a value has a Swarm template such as `{{.Node.Hostname}}`."""
     if isinstance(node, Scalar):
         return _TASK_TEMPLATE.search(node.text) is not None
     if isinstance(node, Mapping):
@@ -71,7 +71,7 @@ def _means_swarm(project: Project, service: Mapping, named: bool) -> bool:
 
 
 def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
-    """The machine that a service runs on; Docker Compose has just one for all."""
+    """Return the host that a service runs on; Docker Compose uses one host for all services."""
     if not project.stack:
         place = project.headings.get(anchor.path, anchor)
         return known(THE_HOST, place, reason="Docker Compose uses a single host")

@@ -1,4 +1,4 @@
-"""What is mounted into a service: volumes, binds, tmpfs, secrets and configs."""
+"""Parse a service's mounts: volumes, binds, tmpfs, secrets and configs."""
 
 from __future__ import annotations
 
@@ -21,15 +21,15 @@ from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 _WINDOWS = regex(r"[A-Za-z]:[\\/]")
-_PLACE = regex(r"(?:\$\{[^}]{0,300}+\}|[^:])+")
+_MOUNT_FIELD = regex(r"(?:\$\{[^}]{0,300}+\}|[^:])+")
 _NETWORK_TYPES = frozenset({"nfs", "nfs4", "cifs", "smb3", "smbfs", "glusterfs", "ceph", "lustre"})
 _LOCAL_DRIVERS = frozenset({"", "local", "local-persist"})
 MAX_SHARING = 20
-"""Services that take their volumes from one another."""
+"""The maximum number of services followed through `volumes_from`."""
 
 
 def read(project: Project, service: Entry) -> tuple[Mount, ...]:
-    """All mounts of a service; the last of several at one place counts."""
+    """Return all mounts of a service; the last mount at a target wins."""
     mounts: dict[str, Mount] = {}
     seen: set[str] = set()
     pending = [service]
@@ -39,7 +39,7 @@ def read(project: Project, service: Entry) -> tuple[Mount, ...]:
         if entry.key.text in seen or not isinstance(node, Mapping):
             continue
         seen.add(entry.key.text)
-        for mount in _own(project, service.key.text, node):
+        for mount in _direct_mounts(project, service.key.text, node):
             at = mount.target.data or f"?{len(mounts)}"
             if entry is service or at not in mounts:
                 mounts[at] = mount
@@ -50,7 +50,7 @@ def read(project: Project, service: Entry) -> tuple[Mount, ...]:
     return tuple(mounts.values())
 
 
-def _own(project: Project, service: str, node: Mapping) -> Iterator[Mount]:
+def _direct_mounts(project: Project, service: str, node: Mapping) -> Iterator[Mount]:
     logical = f"services.{service}.volumes"
     listed = node.get("volumes")
     for item in project.first(_items(listed), "volumes", listed or node):
@@ -64,7 +64,7 @@ def _own(project: Project, service: str, node: Mapping) -> Iterator[Mount]:
         yield Mount("tmpfs", Value("", value.origins), literal(target), value.origins[0])
     for kind in ("secret", "config"):
         for item in _items(node.get(f"{kind}s")):
-            yield from _granted(project, kind, item)
+            yield from _secret_or_config(project, kind, item)
 
 
 def _items(node: Node | None) -> list[Node]:
@@ -84,8 +84,8 @@ def _short(project: Project, value: Value[str], node: Scalar) -> Mount:
 
 
 def _split(text: str) -> list[str]:
-    """At the colons, but not those of a Windows path or of an open variable."""
-    parts = _PLACE.findall(text) or [""]
+    """Split a mount at colons, except those of a Windows drive or an unresolved variable."""
+    parts = _MOUNT_FIELD.findall(text) or [""]
     if _WINDOWS.match(text) and len(parts) > 1:
         parts[:2] = [f"{parts[0]}:{parts[1]}"]
     return parts
@@ -99,7 +99,7 @@ def _sourced(
     node: Node,
     read_only: bool,
 ) -> Mount:
-    """A volume by its name, or a path of the host."""
+    """Return a bind mount if `source` is a host path, otherwise a named volume."""
     if source[:1] in ("/", ".", "~") or _WINDOWS.match(source):
         return _bind(project, source, target, origins, node, read_only)
     if placeholder(source):
@@ -150,8 +150,8 @@ def _volume(
     elif isinstance(named_driver, Scalar):
         server = file_server(project.value(named_driver))
     external = _is_external(project, declared)
-    own = _volume_name(project, declared, external) or (name if external else "")
-    source = own or source
+    explicit_name = _volume_name(project, declared, external) or (name if external else "")
+    source = explicit_name or source
     shared = driver not in _LOCAL_DRIVERS or _is_network(texts)
     device = texts.get("device", "")
     if driver == "local" and "bind" in texts.get("o", "").split(",") and device:
@@ -163,12 +163,12 @@ def _volume(
     return Mount(
         *("volume", named, target, origins[0], read_only, external, driver, shared, server),
         file_system=texts.get("type", ""),
-        is_scoped=not own and not project.name,
+        is_scoped=not explicit_name and not project.name,
     )
 
 
 def _is_network(options: dict[str, str]) -> bool:
-    """Whether the options of a volume's driver mount a folder of a file server."""
+    """Return whether a volume's driver options mount a network file system."""
     return options.get("type", "").lower() in _NETWORK_TYPES
 
 
@@ -208,8 +208,8 @@ def _long(project: Project, item: Mapping, logical: str) -> Mount:
     return _volume(project, source, target, origins, read_only)
 
 
-def _granted(project: Project, kind: str, item: Node) -> Iterator[Mount]:
-    """A secret or config that the service gets; its source is the file that holds it."""
+def _secret_or_config(project: Project, kind: str, item: Node) -> Iterator[Mount]:
+    """Yield the mount of a secret or config, with the file that holds it as the source."""
     if isinstance(item, Scalar):
         name, target = project.plain(item), ""
         origin = item.origin
@@ -224,32 +224,36 @@ def _granted(project: Project, kind: str, item: Node) -> Iterator[Mount]:
 
 
 def _content(project: Project, kind: str, name: str, origin: Origin) -> Value[str]:
-    """The file that holds it; for one that is written inline, a path that `inline` knows."""
+    """Return the path of a secret or config; inline content gets a key in `project.inline`."""
     declared = project.section(f"{kind}s").mapping(name)
     file = declared.get("file") if declared else None
     if isinstance(file, Scalar) and not file.is_null:
         return literal(Value(project.path(project.plain(file), file), (origin,)))
     content = declared.get("content") if declared else None
     if isinstance(content, Scalar):
-        made_up = f"{content.path}#{kind}s.{name}"
-        project.inline[made_up] = content
-        return Value(made_up, (content.origin,))
+        inline_path = f"{content.path}#{kind}s.{name}"
+        project.inline[inline_path] = content
+        return Value(inline_path, (content.origin,))
     return unknown(f"the {kind} {name} is defined outside these files", origin)
 
 
 class ProjectFiles:
-    """`containers.container_files.MountedFiles` of a Compose project."""
+    """The `MountedFiles` implementation for a Compose project."""
 
     def __init__(self, project: Project) -> None:
+        """Serve the files of `project`."""
         self.project = project
 
     def has(self, source: str) -> bool:
+        """Return whether the file exists."""
         return self.project.documents.has(source)
 
     def lacks(self, source: str) -> bool:
+        """Return whether the file is neither present nor ignored."""
         return not (self.has(source) or self.project.documents.workspace.is_ignored(source))
 
     def text(self, source: str) -> Text | None:
+        """Load a file and mark it as used; return None if it is inline or unreadable."""
         if source in self.project.inline:
             return None
         text = self.project.documents.perhaps(source)
@@ -258,6 +262,7 @@ class ProjectFiles:
         return text
 
     def properties(self, source: str) -> list[Property] | None:
+        """Parse a properties file or inline config; return None if it is missing or invalid."""
         inline = self.project.inline.get(source)
         text = inline.read_on() if inline is not None else self.project.documents.text(source)
         if text is None or not self.project.affords_reading(text):

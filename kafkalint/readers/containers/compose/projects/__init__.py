@@ -1,1 +1,1 @@
-"""Compose projects: which files are started together, and what they say as one."""
+"""Group Compose files into projects and merge them."""

@@ -1,6 +1,6 @@
-"""Containers that tasks of Ansible start, as the services of a Compose file.
+"""Translate Ansible container tasks into Compose services.
 
-Source: docs of community.docker.docker_container, whose options are Docker's own as well.
+Source: the documentation of community.docker.docker_container.
 """
 
 from __future__ import annotations
@@ -21,22 +21,22 @@ _OPTIONS = {
     "restart_policy": "restart",
     "memory": "mem_limit",
 }
-"""Options of the module, by what Compose calls them, if that is something else."""
+"""The Compose name of each module option, or "" if it is the same."""
 
 
 def services(roots: Iterable[Node | None]) -> Mapping | None:
-    """The services that playbooks or lists of tasks start; None where there are none."""
+    """Return a Compose document for the containers that Ansible tasks start, or None."""
     tasks = list(_services([root for root in roots if isinstance(root, Sequence)]))
     if not tasks:
         return None
     place, named = tasks[0].value, dict[str, Entry]()
-    for entry in tasks:  # the first of several tasks for one name, of which conditions choose one
+    for entry in tasks:  # Tasks with the same container name are alternatives.
         named.setdefault(entry.key.text, entry)
     return _section(place, {"services": Entry(tasks[0].key, _section(place, named))})
 
 
 def _services(pending: list[Node]) -> Iterator[Entry]:
-    """Every host of a play has its own container, so their number is not known."""
+    """Yield a service per container task, with unknown scale because each host runs one."""
     while pending:
         node = pending.pop()
         if isinstance(node, Sequence):

@@ -1,4 +1,4 @@
-"""Compose files as trees: which files are ones, and what stands in them."""
+"""Recognise, parse and cache Compose files."""
 
 from __future__ import annotations
 
@@ -31,14 +31,17 @@ _OLD_OPTIONS = frozenset(
     " stop_grace_period stop_signal sysctls tmpfs tty ulimits user userns_mode volume_driver"
     " volumes volumes_from working_dir <<".split()
 )
-"""Options of a service in Compose's first format, and later ones that people add to it. Values of
-a Helm chart look alike, but say `enabled`, `imageTag` or `replicas`."""
+"""Service options of Compose format 1, plus later ones that are often mixed in.
+
+Helm values look similar, but have keys such as `enabled`, `imageTag` or `replicas`.
+"""
 
 
 class Documents:
     """The Compose files of one run, each read at most once."""
 
     def __init__(self, workspace: Workspace) -> None:
+        """Start with an empty cache."""
         self.workspace = workspace
         self.notices: list[Notice] = []
         self.conditional: dict[str, frozenset[int]] = {}
@@ -46,18 +49,18 @@ class Documents:
         self.playbooks: set[str] = set()
         """The files whose containers are started by Ansible."""
         self.workflows: set[str] = set()
-        """Those whose containers are services of a GitHub workflow's jobs."""
+        """The files whose containers are services of GitHub workflow jobs."""
         self._roots: dict[str, Mapping | None] = {}
         self._bases: dict[str, tuple[str, ...]] = {}
 
     def add(self, text: Text) -> Mapping | None:
-        """The tree of `text`; None where it is no Compose file, or none that can be read."""
+        """Parse and cache a Compose file; return None if it is not a valid one."""
         if text.path not in self._roots:
             self._roots[text.path] = self._parse(text)
         return self._roots[text.path]
 
     def load(self, path: str) -> Mapping | None:
-        """The same for the file at `path`; None where there is none."""
+        """Load and parse the Compose file at `path`; return None if it is missing or invalid."""
         if path in self._roots:
             return self._roots[path]
         text = self.text(path)
@@ -67,7 +70,7 @@ class Documents:
         return self.add(text)
 
     def text(self, path: str) -> Text | None:
-        """The file at `path`; None, with a notice, where it cannot be read."""
+        """Load a file; add a notice and return None if it is unreadable."""
         try:
             return self.workspace.read(path)
         except InputError as problem:
@@ -75,18 +78,18 @@ class Documents:
             return None
 
     def perhaps(self, path: str) -> Text | None:
-        """The same for a file that need not be there, nor be text: without a word."""
+        """Load an optional file; return None without a notice if it is missing or unreadable."""
         try:
             return self.workspace.read(path)
         except InputError:
             return None
 
     def has(self, path: str) -> bool:
-        """Whether there is a file at `path`; one outside the checked folder counts as missing."""
+        """Return whether a file exists at `path` inside the audited directory."""
         return path in self.workspace.list(posixpath.dirname(path) or ".")
 
     def beside(self, path: str) -> Sequence[str]:
-        """The files in the folder of `path` that by their name may be Compose files."""
+        """Return the files in the directory of `path` whose names allow a Compose file."""
         folder = posixpath.dirname(path)
         if folder not in self._bases:
             listed = self.workspace.list(folder or ".")
@@ -101,7 +104,7 @@ class Documents:
         roots = [document.root for document in documents]
         joined = _joined(roots)
         for root in filter(None, roots[1:] if joined is not None else ()):
-            parts = (each.value.entry("extends") for each in root.mapping("services") or ())
+            parts = (service.value.entry("extends") for service in root.mapping("services") or ())
             for part in filter(None, (root.entry("include"), *parts)):
                 message = f"{part.key.text} is only followed in the first document of a file"
                 self.notices.append(Notice("unreadable", text.path, part.span.line, message))
@@ -120,15 +123,15 @@ class Documents:
                 return _joined([document.root for document in documents])
             except InputError:
                 pass
-        # What is too large or too deep here may run all the same; what is no YAML does not.
-        is_refused = isinstance(problem, LimitExceeded)
-        if _SERVICES.search(text.plain) and (is_refused or _BROKER.search(text.plain)):
+        # Docker may still run a file that exceeds the limits, but not one with invalid YAML.
+        exceeds_limit = isinstance(problem, LimitExceeded)
+        if _SERVICES.search(text.plain) and (exceeds_limit or _BROKER.search(text.plain)):
             self.notices.append(Notice("unreadable", text.path, problem.line, problem.message))
         return None
 
 
 def _joined(roots: Sequence[Node | None]) -> Mapping | None:
-    """The Compose files among the documents of one file as one; the first format knew but one."""
+    """Merge the Compose documents of one YAML file; format 1 allows only a single document."""
     joined: Mapping | None = None
     written = [root for root in roots if isinstance(root, Mapping)]
     for root in written:
@@ -139,7 +142,7 @@ def _joined(roots: Sequence[Node | None]) -> Mapping | None:
 
 
 def _shape(root: Mapping) -> Mapping | None:
-    """The root with its `services`, None where it has none or is no Compose file."""
+    """Return `root` if it has the structure of a Compose file, otherwise None."""
     if "apiVersion" in root:
         return None
     services = root.get("services")
@@ -159,7 +162,7 @@ def _is_service(entry: Entry) -> bool:
 
 
 def _first_version(root: Mapping) -> Mapping | None:
-    """Compose's first format had its services at the top of the file."""
+    """Wrap the top-level services of a format 1 file in a `services` section."""
     if not root.entries or "services" in root or not all(_is_old_service(entry) for entry in root):
         return None
     services = Mapping(root.path, root.span)

@@ -18,21 +18,24 @@ _ENV_FILE = regex(r"(?:^|/)(?:[\w-]+\.env|\.env(?:\.[\w-]+)?)\Z")
 
 
 def read(
-    project: Project, text: Text, around: Variables, below: Variables, is_raw: bool = False
+    project: Project, text: Text, outer: Variables, fallback: Variables, is_raw: bool = False
 ) -> dict[str, VariableValue | None]:
-    """What an env file gives, in order; None for a name without a value.
+    """Parse and interpolate an env file; a name without a value maps to None.
 
-    A line sees what is `around`, else earlier lines, else what is `below`; single-quoted values are
-    taken as they are. Raises InputError where it is no env file.
+    References resolve to `outer`, then earlier lines, then `fallback`. Single-quoted values are
+    literal.
+
+    Raises:
+        InputError: The text is not a valid env file.
     """
     variables: dict[str, VariableValue | None] = {}
-    steps = len(around) + len(below) + text.content.count("\n")
+    steps = len(outer) + len(fallback) + text.content.count("\n")
     if not project.affords(steps, text.origin(1, 1, 1, 1)):
         return variables
-    certain = {name: value for name, value in around.items() if not value.is_doubtful}
-    known = {**around, **below, **certain}
+    certain = {name: value for name, value in outer.items() if not value.is_doubtful}
+    known = {**outer, **fallback, **certain}
     for entry in dotenv.read_raw(text) if is_raw else dotenv.read(text):
-        if not entry.is_set:  # an earlier line stays unless there is another value around
+        if not entry.is_set:  # Keep an earlier line unless the outer scope has a value.
             variables[entry.key] = None if entry.key in certain else variables.get(entry.key)
             continue
         variable = VariableValue(entry.value)
@@ -44,31 +47,31 @@ def read(
     return variables
 
 
-def project_variables(project: Project, text: Text | None, around: Variables) -> Variables:
-    """The variables of a project: those of its `.env`, under those that are `around`."""
+def project_variables(project: Project, text: Text | None, outer: Variables) -> Variables:
+    """Return the variables of a `.env` file, overridden by `outer`."""
     if text is None:
-        return around
+        return outer
     try:
-        variables = read(project, text, around, {})
+        variables = read(project, text, outer, {})
     except InputError as problem:
         project.documents.workspace.leave_out(text.path, problem)
-        return around
+        return outer
     if not variables:
-        return around
-    return {**{name: value for name, value in variables.items() if value is not None}, **around}
+        return outer
+    return {**{name: value for name, value in variables.items() if value is not None}, **outer}
 
 
-def supplied_variables(project: Project, folder: str, around: Variables) -> Variables:
-    """Those of a project in `folder`: of its `.env`, and of files for `--env-file` beside it.
+def supplied_variables(project: Project, folder: str, outer: Variables) -> Variables:
+    """Return a project's variables from `.env` and from candidate `--env-file` files.
 
-    Those for production come before its `.env`, which Compose does not read then.
+    Production files take precedence, because Compose skips `.env` when given `--env-file`.
     """
-    documents, own = project.documents, join(folder, ".env")
+    documents, dotenv_path = project.documents, join(folder, ".env")
     workspace = documents.workspace
     offered = [
         path
         for path in environment_files.alternatives(folder, workspace.list)
-        if _ENV_FILE.search(path) and path != own
+        if _ENV_FILE.search(path) and path != dotenv_path
     ]
     if offered:
         from kafkalint.readers.cloud import supplied_values
@@ -81,13 +84,13 @@ def supplied_variables(project: Project, folder: str, around: Variables) -> Vari
                 for path, variables in files.items()
             },
         )
-        around = {**_texts(supplied.production), **around}
-    around = project_variables(project, documents.perhaps(own), around)
-    return {**_texts(supplied.others, True), **around} if offered else around
+        outer = {**_texts(supplied.production), **outer}
+    outer = project_variables(project, documents.perhaps(dotenv_path), outer)
+    return {**_texts(supplied.others, True), **outer} if offered else outer
 
 
 def _texts(values: Mapping[str, Value[str]], is_doubtful: bool = False) -> dict[str, VariableValue]:
-    """The values as Compose puts them into a text; one that is not known stays a reference."""
+    """Convert values for interpolation; an unknown value remains a `${NAME}` reference."""
     return {
         name: VariableValue(value.or_else(f"${{{name}}}"), value.origins, is_doubtful)
         for name, value in values.items()

@@ -1,4 +1,4 @@
-"""`extends:`: a service laid over another one, of this file or of another."""
+"""Resolve `extends` within and across Compose files."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Sequence
 
 
 def extended(project: Project, root: Mapping, earlier: Mapping) -> Mapping:
-    """What the services of a file extend, as a file that lies between the `earlier` ones and it.
+    """Return the inherited parts of a file's services, as a layer between `earlier` and `root`.
 
-    Compose follows `extends` in each file before it merges the files.
+    Compose resolves `extends` in each file before it merges the files.
     """
     written = root.mapping("services") or Mapping(root.path, root.span)
     services = Mapping(written.path, written.span)
@@ -36,7 +36,7 @@ class _Extension:
         self.earlier = earlier
 
     def resolve(self, services: Mapping) -> Mapping | None:
-        """All that it extends, as one service; `services` are those of its file."""
+        """Merge all ancestors of the service; `services` is the section of its file."""
         entry = self.entry
         if not isinstance(entry.value, Mapping) or "extends" not in entry.value:
             return None
@@ -55,7 +55,7 @@ class _Extension:
     def _step(
         self, extends: Entry, services: Mapping, seen: set[tuple[str, str]]
     ) -> tuple[Mapping, Mapping] | None:
-        """The services to go on with, and the extended one; None where the chain ends."""
+        """Return the parent's `services` section and the parent, or None if it is unresolvable."""
         project, node = self.project, extends.value
         name = project.plain(node.get("service") if isinstance(node, Mapping) else node)
         file = node.get("file") if isinstance(node, Mapping) else None
@@ -64,12 +64,14 @@ class _Extension:
             where = project.path(project.plain(file), file)
             root = project.documents.load(where)
             if root is None:
-                self._say(node, f"{project.plain(file)}, named in extends, does not exist")
+                self._report_unresolved(
+                    node, f"{project.plain(file)}, named in extends, does not exist"
+                )
                 return None
             self._open(where, root, file)
             services = root.mapping("services") or services
         if (where, name) in seen or len(seen) > MAX_LAYERS:
-            self._say(node, f"service {name} extends itself")
+            self._report_unresolved(node, f"service {name} extends itself")
             return None
         seen.add((where, name))
         if file is None:
@@ -78,7 +80,7 @@ class _Extension:
         if service is None and file is None:
             service = self.earlier.mapping("services", name)
         if service is None:
-            self._say(node, f"service {name}, named in extends, does not exist")
+            self._report_unresolved(node, f"service {name}, named in extends, does not exist")
             return None
         return services, service
 
@@ -88,7 +90,7 @@ class _Extension:
             variables = project.scopes[named.path].variables
             project.take(path, root, Scope(posixpath.dirname(path), variables))
 
-    def _say(self, node: Node, message: str) -> None:
+    def _report_unresolved(self, node: Node, message: str) -> None:
         service = self.entry.key.text
         self.project.missing[service] = message
         self.project.documents.notices.append(
@@ -97,7 +99,7 @@ class _Extension:
 
 
 def _size(service: Mapping) -> int:
-    """How many entries and items are laid over others where the service is merged."""
+    """Count the entries and list items that merging the service processes."""
     held = (entry.value for entry in service)
     return len(service.entries) + sum(
         len(node.entries) if isinstance(node, Mapping) else len(node.items)

@@ -1,4 +1,4 @@
-"""Which files may be Compose files that matter here, by their names and bytes alone."""
+"""Prefilter Compose files by name and content, without parsing them."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ _NAMED = regex(
     re.IGNORECASE,
 )
 _SECTION = regex(rb"\n(?:[\"']?(?:services|include)|<<|[?!&*])")
-_NOT_YET = regex(
+_PREAMBLE = regex(
     rb"(?:[ \t]*(?:#.*)?\r?\n|---[ \t]*(?:#.*)?\r?\n|%.*\n|[ \t]*\{[{%].*[%}]\}[ \t]*\r?\n)*+"
 )
 _KEY = regex(rb"[\"']?[\w.-]+[\"']?[ \t]*:(?:[ \t]+([^\s#&!{|>*])|\s)|(- )")
 WORKFLOWS = ".github/workflows/"
 _STARTED_BY = (b"image", b"build", b"extends")
 _INCLUDE = regex(r"include[\"']?\s*:")
-_BY_ANYTHING = (
+_KAFKA_HINTS = (
     *("kafka", "zoo", "redpanda", "env_file", "extends"),
     *("confluent", "cp-server", "fast-data-dev", "lensesio", "landoop"),  # need no variable
     *("kowl", "akhq", "kafdrop"),
@@ -28,15 +28,15 @@ _BY_ANYTHING = (
 
 
 def is_named_compose(path: str) -> bool:
-    """Whether the name is one that Compose files have: that of any YAML file, to begin with."""
+    """Return whether the file name is that of a YAML file or a Compose template."""
     return _NAMED.search(path) is not None
 
 
 def may_be_compose(path: str, content: bytes) -> bool:
-    """Whether the name and the bytes leave room for a Compose file that matters here.
+    """Return whether a file may be a relevant Compose file, without parsing it.
 
-    Its sections, and the services of the first format, are the outermost keys; those of a
-    file begin where its first one does. One that holds a plain value is no service.
+    Sections and format 1 services are top-level keys, which have the indentation of the first
+    key. A key with a scalar value is not a service.
     """
     if not is_named_compose(path):
         return False
@@ -48,23 +48,23 @@ def may_be_compose(path: str, content: bytes) -> bool:
         return True
     if b"docker_container:" in content:  # a task of Ansible
         return _may_be_first_version(content)
-    begun = _NOT_YET.match(content)
+    begun = _PREAMBLE.match(content)
     key = _KEY.match(content, begun.end() if begun else 0)
-    if key is None:  # in braces, indented as a whole, a template: no line is sure to begin with it
+    if key is None:  # Flow style, indented or templated: top-level keys may start anywhere.
         return has_sections or _may_be_first_version(content)
     return not (key[1] or key[2]) and _may_be_first_version(content)
 
 
 def mentions_kafka(content: str) -> bool:
-    """Whether a Kafka or ZooKeeper service may stand in a Compose file or come in through it."""
+    """Return whether a Compose file may define or import a Kafka or ZooKeeper service."""
     lower = content.lower()
-    if any(word in lower for word in (*_BY_ANYTHING, "build", "$", "\\")):
+    if any(word in lower for word in (*_KAFKA_HINTS, "build", "$", "\\")):
         return True  # a Dockerfile, a variable or an escape may bring any of the words
     return "include" in lower and _INCLUDE.search(lower) is not None
 
 
 def _begins_a_section(content: bytes) -> bool:
-    """A line begins with it, or with what may stand for it: a merge, a tag, an alias."""
+    """Return whether a line starts a section, possibly through a merge key, tag or alias."""
     if b"\r" in content:
         content = content.replace(b"\r", b"\n")
     if b"\nservices:" in content or _SECTION.search(content) is not None:
@@ -76,4 +76,4 @@ def _may_be_first_version(content: bytes) -> bool:
     if not any(word in content for word in _STARTED_BY):
         return False
     lower = content.lower()
-    return any(word.encode() in lower for word in _BY_ANYTHING)
+    return any(word.encode() in lower for word in _KAFKA_HINTS)

@@ -1,4 +1,4 @@
-"""Which Compose files are run together: overrides, overlays, and files of their own."""
+"""Group Compose files that run together: base files, overrides and overlays."""
 
 from __future__ import annotations
 
@@ -29,12 +29,14 @@ _WORD = regex(r"[a-z0-9]+")
 
 
 class Stack(NamedTuple):
-    """Files that are run together, the base first.
+    """Compose files that run together.
 
-    The last one may be a lone `overlay`; only the services that it touches are judged then,
-    as its base is judged by itself too. `touched` is None where everything is. Files that are
-    started by themselves stand in one stack if one connects to the other; then the paths of each
-    start from its `own_folders`.
+    Attributes:
+        layers: The paths and documents, base first.
+        overlay: The last file, if its base is also audited separately.
+        touched: The services that the overlay changes, or None to audit all services.
+        own_folders: Whether paths are relative to each file, as for separately started files
+            that connect to each other.
     """
 
     layers: list[tuple[str, Mapping]]
@@ -44,10 +46,9 @@ class Stack(NamedTuple):
 
 
 def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
-    """The projects among `files`, each file in one, the bases of overlays in several.
+    """Group files into stacks; only the base of an overlay appears in several.
 
-    An overlay that only stands beside what the user asked for is left out: it is unknown
-    whether the two are ever combined.
+    An overlay that the user did not select is omitted: it may never be combined with the base.
     """
     beside = {file.path for file in files if not file.named}
     roots = {
@@ -57,17 +58,17 @@ def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
     }
     result: list[Stack] = []
     alone: list[neighbours.Layers] = []
-    drawn_in = _drawn_in(roots)
+    imported = _imported_files(roots)
     for paths in projects(roots, documents):
         layers = [(path, root) for path in paths if (root := documents.load(path)) is not None]
-        if len(layers) == len(paths) and not drawn_in.issuperset(roots.keys() & {*paths}):
+        if len(layers) == len(paths) and not imported.issuperset(roots.keys() & {*paths}):
             result.append(Stack(layers))
-            drawn_in.update(paths)
+            imported.update(paths)
     overrides = {override for path in roots if (override := _override_of(path, documents))}
     for path, root in roots.items():
-        if path in overrides or path in drawn_in:
+        if path in overrides or path in imported:
             continue
-        wanted = _lacking(root)
+        wanted = _incomplete_services(root)
         base = _base(path, wanted, documents) if wanted else None
         if base is not None and path in beside:
             continue
@@ -88,7 +89,7 @@ def _with_override(path: str, root: Mapping, documents: Documents) -> list[tuple
 
 
 def _override_of(path: str, documents: Documents) -> str:
-    """The file that `docker compose up` lays over the one at `path` by itself, "" for none."""
+    """Return the override file that `docker compose up` applies to `path` by default, or ""."""
     folder, name = posixpath.split(path)
     if name not in _DEFAULT:
         return ""
@@ -103,11 +104,10 @@ def _services(root: Mapping) -> Mapping:
     return root.mapping("services") or Mapping(root.path, root.span)
 
 
-def _lacking(root: Mapping) -> frozenset[str]:
-    """Services that this file needs another one for: unstartable ones, undefined dependencies.
+def _incomplete_services(root: Mapping) -> frozenset[str]:
+    """Return the services that lack an image or are undefined dependencies.
 
-    Compose refuses such a file by itself, so it is an overlay for sure. A file that includes
-    others may have them from there.
+    Compose rejects such a file on its own, so it must be an overlay, unless it uses `include`.
     """
     if "include" in root:
         return frozenset()
@@ -123,7 +123,7 @@ def _lacking(root: Mapping) -> frozenset[str]:
 
 
 def _base(path: str, wanted: frozenset[str], documents: Documents) -> tuple[str, Mapping] | None:
-    """The file beside the overlay that has what it lacks; None where none or several may be it."""
+    """Return the sibling file that defines the `wanted` services, or None if not unique."""
     candidates: dict[str, Mapping] = {}
     for other in documents.beside(path):
         if other == path or posixpath.basename(other) in _OVERRIDE:
@@ -132,14 +132,18 @@ def _base(path: str, wanted: frozenset[str], documents: Documents) -> tuple[str,
         if text is None or not all(name in text.content for name in wanted):
             continue
         root = documents.add(text)
-        if root is not None and wanted <= _services(root).entries.keys() and not _lacking(root):
+        if (
+            root is not None
+            and wanted <= _services(root).entries.keys()
+            and not _incomplete_services(root)
+        ):
             candidates[other] = root
     best = _closest(path, candidates)
     return (best, candidates[best]) if best else None
 
 
 def _closest(path: str, candidates: Iterable[str]) -> str:
-    """The default file, else the one whose name the overlay's name extends, else the only one."""
+    """Choose a base: the default file, one whose name the overlay extends, or the only one."""
     listed = list(candidates)
     defaults = [other for other in listed if posixpath.basename(other) in _DEFAULT]
     if defaults:
@@ -154,8 +158,8 @@ def _closest(path: str, candidates: Iterable[str]) -> str:
     return ""
 
 
-def _drawn_in(roots: dict[str, Mapping]) -> set[str]:
-    """Files that others include, and those that only hold services for others to extend."""
+def _imported_files(roots: dict[str, Mapping]) -> set[str]:
+    """Return the files that others include or that only hold services to extend."""
     return _included(roots) | _templates(roots)
 
 
@@ -170,7 +174,7 @@ def _included(roots: dict[str, Mapping]) -> set[str]:
 
 
 def _templates(roots: dict[str, Mapping]) -> set[str]:
-    """Files without a default name all of whose services are extended from a file that is run."""
+    """Return non-default files whose services are all extended from a file that is run."""
     extended: dict[str, set[str]] = {}
     used: dict[str, set[str]] = {}
     for path, root in roots.items():
@@ -206,8 +210,8 @@ def _extended(entry: Entry) -> tuple[str, str]:
 
 
 def projects(paths: Iterable[str], documents: Documents) -> Iterator[list[str]]:
-    """The files of each such project in or above the folders of `paths`, the base first."""
-    folders = {folder for path in paths for folder in _above(path)}
+    """Yield the COMPOSE_FILE list of each `.env` in or above the directories of `paths`."""
+    folders = {folder for path in paths for folder in _parent_directories(path)}
     for folder in sorted(folders):
         path = join(folder, ".env")
         text = documents.perhaps(path) if documents.has(path) else None
@@ -222,8 +226,7 @@ def projects(paths: Iterable[str], documents: Documents) -> Iterator[list[str]]:
         yield [join(folder, name.strip()) for name in listed if name.strip()]
 
 
-def _above(path: str) -> Iterator[str]:
-    """The folder of a file, and those around it up to the working directory."""
+def _parent_directories(path: str) -> Iterator[str]:
     while path not in ("", "/", ".."):
         path = posixpath.dirname(path)
         yield path

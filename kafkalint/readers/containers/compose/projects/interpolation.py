@@ -1,8 +1,8 @@
-"""Compose's variable interpolation: `$X`, `${X}`, `${X:-default}` and its kin.
+"""Compose variable interpolation: `$X`, `${X}`, `${X:-default}` and related forms.
 
-An undefined variable without a default stays in the text as `${X}`: Compose would put
-nothing there, but scripts and CI set such variables, so its value is not known here and the
-literal parts around it are. `a$X` becomes `a${X-}`: in a password, the dollar sign may be its own.
+An undefined variable without a default remains as `${X}`. Compose would substitute an empty
+string, but scripts and CI often set such variables. `a$X` becomes `a${X-}`, because the dollar
+sign may be a literal part of a password.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 
 MAX_DEPTH = 20
-"""Defaults inside defaults: deeper than this they stay as they are written."""
+"""The maximum nesting of defaults; deeper references remain unexpanded."""
 
 _DOLLAR = regex(r"\$(?:(\$)|([A-Za-z_][A-Za-z0-9_]*)|(\{))")
 _EXPRESSION = regex(r"([A-Za-z_][A-Za-z0-9_]*)(?:(:?[-?+])(.*))?\Z", re.DOTALL)
@@ -24,9 +24,9 @@ _BRACE = regex(r"[{}]")
 
 
 class VariableValue(NamedTuple):
-    """A variable's value and the places that give it (an `.env` line).
+    """A variable's value and its origins, such as a `.env` line.
 
-    One that `is_doubtful` comes from a file that Compose may not be given.
+    `is_doubtful` means that its file may not be passed to Compose.
     """
 
     text: str
@@ -38,9 +38,10 @@ Variables = Mapping[str, VariableValue]
 
 
 def interpolate(text: str, variables: Variables, budget: Budget) -> VariableValue:
-    """`text` with every variable that can be resolved in its place, and where those came from.
+    """Substitute the resolvable variables in `text` and collect their origins.
 
-    Raises Exhausted where that comes to more than `budget` has left.
+    Raises:
+        BudgetExceeded: The expansion exceeds `budget`.
     """
     if "$" not in text:
         return VariableValue(text)
@@ -50,7 +51,7 @@ def interpolate(text: str, variables: Variables, budget: Budget) -> VariableValu
 
 
 class _Resolver:
-    """Resolves one text; `used` are the places of the variables that it came upon."""
+    """An interpolator that records the origins of substituted variables in `used`."""
 
     def __init__(self, variables: Variables, budget: Budget, used: list[Origin]) -> None:
         self.variables = variables
@@ -110,7 +111,7 @@ class _Resolver:
 
 
 def _closing_braces(text: str) -> dict[int, int]:
-    """The index of every `{` to that of its `}`."""
+    """Map the index of every `{` to the index of its `}`."""
     pairs: dict[int, int] = {}
     opened: list[int] = []
     for match in _BRACE.finditer(text):

@@ -1,4 +1,4 @@
-"""Puts a project together: its files in order, what they include, what its services extend."""
+"""Load a Compose project by merging its files and resolving `include` and `extends`."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 def load(
     documents: Documents, layers: list[tuple[str, Mapping]], own_folders: bool = False
 ) -> Project:
-    """The project of these files, the first of which is the base, with all that they include.
+    """Merge Compose files, base first, and their includes into a project.
 
-    Paths start from the folder of the base, or with `own_folders` from that of each file.
+    Paths are relative to the base file, or to each file if `own_folders` is true.
     """
     base = posixpath.dirname(layers[0][0])
-    written = {"PWD": ".", **documents.workspace.variables()}  # as a shell in the folder has it
+    written = {"PWD": ".", **documents.workspace.variables()}  # A shell would set PWD.
     variables = {name: VariableValue(text) for name, text in written.items()}
     project = Project(documents, layers[0][1])
     scopes: dict[str, Scope] = {}
@@ -78,9 +78,9 @@ class _Builder:
         for path, root, scope in layers:
             self.project.take(path, root, scope)
         roots = [
-            each
+            layer
             for path, root, scope in layers
-            for each in (*self._included(_Including(root, scope, frozenset({path}))), root)
+            for layer in (*self._included(_Including(root, scope, frozenset({path}))), root)
         ]
         merged = Mapping(roots[0].path, roots[0].span)
         for root in roots:
@@ -88,7 +88,7 @@ class _Builder:
         return merged
 
     def _included(self, including: _Including) -> list[Mapping]:
-        """What a file includes, and what that does; each lies over those before it."""
+        """Return the transitively included documents, lowest precedence first."""
         entry = unless_reset(including.root, "include")
         listed = entry.value if entry and isinstance(entry.value, Sequence) else ()
         items = [[*self._include(item, including)] for item in listed]
@@ -108,8 +108,8 @@ class _Builder:
         ]
         if not names:
             return
-        home = join(scope.folder, folder.text) if folder else posixpath.dirname(names[0])
-        inner = Scope(home, self._variables(home, env_files, scope))
+        directory = join(scope.folder, folder.text) if folder else posixpath.dirname(names[0])
+        inner = Scope(directory, self._variables(directory, env_files, scope))
         for name, path in zip(names, paths, strict=True):
             root = self._open(name, path, including)
             if root is not None:
@@ -118,9 +118,9 @@ class _Builder:
                 yield _sections(root)
 
     def _open(self, name: str, path: Scalar, including: _Including) -> Mapping | None:
-        """The root of an included file; None where it is taken in already or cannot be."""
+        """Load an included file; return None if it is already loaded, cyclic or missing."""
         if name in including.chain:
-            self._say(path, f"{path.text} includes itself")
+            self._report_unresolved(path, f"{path.text} includes itself")
             return None
         if name in self.project.scopes:
             return None
@@ -129,22 +129,22 @@ class _Builder:
             root = self.documents.load(name)
         if root is None:
             self.project.partial = f"{path.text}, named in include, does not exist"
-            self._say(path, self.project.partial)
+            self._report_unresolved(path, self.project.partial)
         return root
 
-    def _variables(self, home: str, env_files: Node | None, scope: Scope) -> Variables:
+    def _variables(self, directory: str, env_files: Node | None, scope: Scope) -> Variables:
         names = [join(scope.folder, item.text) for item in scalars(env_files)]
         variables = scope.variables
-        for name in reversed(names or [join(home, ".env")]):
+        for name in reversed(names or [join(directory, ".env")]):
             variables = project_variables(self.project, self.documents.perhaps(name), variables)
         return variables
 
-    def _say(self, node: Node, message: str) -> None:
+    def _report_unresolved(self, node: Node, message: str) -> None:
         self.documents.notices.append(Notice("unresolved", node.path, node.span.line, message))
 
 
 def _sections(included: Mapping) -> Mapping:
-    """What counts of an included file."""
+    """Return only the top-level sections that `include` imports."""
     sections = Mapping(included.path, included.span)
     sections.entries = {name: included.entries[name] for name in SECTIONS if name in included}
     return sections

@@ -1,9 +1,8 @@
-"""How Compose lays one service, or one file, over another (the Compose specification's merge).
+"""Merge services and files as the Compose specification defines.
 
-Mappings merge key by key; `environment` and its kin do so in both their spellings, and
-there a null replaces a value; lists are appended, except commands and health checks, which are
-replaced. `!reset` takes a value away and `!override` replaces it whole. Every entry keeps the place
-where it was written.
+Mappings merge by key. Options such as `environment` do so in list form too, and there a null
+replaces a value. Lists are appended, except commands and health checks, which are replaced.
+`!reset` removes a value and `!override` replaces it. Entries keep their source locations.
 """
 
 from __future__ import annotations
@@ -25,13 +24,13 @@ _ONE_OR_MORE = frozenset({"env_file", "tmpfs", "dns"})
 
 
 class _Merged(Mapping):
-    """Made of others, or of a list: Compose keeps such variables as a list."""
+    """A mapping produced by a merge or from a list, which Compose stores as a list."""
 
     __slots__ = ()
 
 
 def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
-    """`over` laid over `base`, both values of the key `within`; neither is changed."""
+    """Return a new mapping of `base` overridden by `over`; `within` is their parent key."""
     merged = _Merged(over.path, over.span, over.tag)
     if (every := over.get("*")) is None or every.tag not in (_RESET, "!override"):
         merged.entries.update(base.entries)  # to these tags, * stands for every key
@@ -42,16 +41,15 @@ def merge(base: Mapping, over: Mapping, within: str = "") -> Mapping:
                 doubtful = Scalar(entry.value.path, entry.value.span, "", tag=PERHAPS_RESET)
                 merged.entries[name] = Entry(entry.key, doubtful, entry.via)
         elif below is None or (within in _PAIRS and isinstance(entry.value, Scalar)):
-            merged.entries[name] = _own(entry)
+            merged.entries[name] = _without_resets(entry)
         else:
-            merged.entries[name] = _lay("" if within == "services" else name, below, entry)
+            merged.entries[name] = _merge_entry("" if within == "services" else name, below, entry)
     return merged
 
 
-def _own(entry: Entry) -> Entry:
-    """An entry with nothing below it, without its parts that are marked `!reset`."""
+def _without_resets(entry: Entry) -> Entry:
     node = entry.value
-    if isinstance(node, Scalar) or all(each.tag != _RESET for each in node.all()):
+    if isinstance(node, Scalar) or all(child.tag != _RESET for child in node.all()):
         return entry
     if isinstance(node, Mapping):
         kept = Mapping(node.path, node.span, node.tag)
@@ -65,30 +63,30 @@ def _own(entry: Entry) -> Entry:
 
 
 def unless_reset(node: Mapping, key: str) -> Entry | None:
-    """The entry of a key, unless it is marked `!reset`."""
+    """Return the entry for `key`, or None if it is missing or tagged `!reset`."""
     entry = node.entries.get(key)
-    return _own(entry) if entry is not None and entry.value.tag != _RESET else None
+    return _without_resets(entry) if entry is not None and entry.value.tag != _RESET else None
 
 
-def _lay(name: str, below: Entry, entry: Entry) -> Entry:
+def _merge_entry(name: str, below: Entry, entry: Entry) -> Entry:
     value = entry.value
     if value.tag == "!override" or name in _REPLACED:
-        return _own(entry)
+        return _without_resets(entry)
     if isinstance(value, Scalar) and value.is_null:
         return below
-    value = _own(entry).value if isinstance(value, Sequence) else value
-    base, over = _alike(name, below.value), _alike(name, value)
+    value = _without_resets(entry).value if isinstance(value, Sequence) else value
+    base, over = _canonical(name, below.value), _canonical(name, value)
     if isinstance(base, Mapping) and isinstance(over, Mapping):
-        return Entry(below.key, merge(_marked(base, below.via), _marked(over, entry.via), name))
+        return Entry(below.key, merge(_with_via(base, below.via), _with_via(over, entry.via), name))
     if isinstance(base, Sequence) and isinstance(over, Sequence):
         joined = Sequence(over.path, over.span, over.tag)
         joined.items = [*base.items, *over.items]
         return Entry(entry.key, joined, entry.via)
-    return _own(entry)
+    return _without_resets(entry)
 
 
-def _alike(name: str, node: Node) -> Node:
-    """The one form of what may be written in two."""
+def _canonical(name: str, node: Node) -> Node:
+    """Convert an option that has two syntaxes to the form used for merging."""
     if name in _PAIRS and isinstance(node, Sequence):
         return pairs(node)
     if name in _NAMES and isinstance(node, Sequence):
@@ -104,8 +102,8 @@ def _alike(name: str, node: Node) -> Node:
     return node
 
 
-def _marked(node: Mapping, via: tuple[Origin, ...]) -> Mapping:
-    """The same entries, each remembering that it came in through `via`."""
+def _with_via(node: Mapping, via: tuple[Origin, ...]) -> Mapping:
+    """Return the mapping with `via` prepended to the provenance of every entry."""
     if not via:
         return node
     marked = type(node)(node.path, node.span, node.tag)
@@ -115,14 +113,14 @@ def _marked(node: Mapping, via: tuple[Origin, ...]) -> Mapping:
 
 
 def pairs(node: Node | None) -> Mapping:
-    """`K: V` from either spelling; an item "K" alone gets a null value. Empty for anything else."""
+    """Convert a "K=V" list or a mapping to a mapping; a bare "K" gets a null value."""
     if isinstance(node, Mapping):
         return node
     if not isinstance(node, Sequence):
         return _empty(node)
     mapping = _Merged(node.path, node.span, node.tag)
     for item in node:
-        if isinstance(item, Mapping):  # "- K: V", which Compose refuses: the colon shows why
+        if isinstance(item, Mapping):  # Compose rejects "- K: V"; keep the colon as evidence.
             for entry in item:
                 wrong = Scalar(item.path, entry.key.span, f"{entry.key.text}:")
                 mapping.entries[wrong.text] = Entry(wrong, Scalar(item.path, wrong.span, ""))
@@ -146,7 +144,7 @@ def _empty(node: Node | None) -> Mapping:
 
 
 def scalars(node: Node | None) -> Iterable[Scalar]:
-    """The scalar itself, or the scalar items of a list."""
+    """Return the scalar items of a list, or a non-null scalar as the only item."""
     if isinstance(node, Scalar):
         return () if node.is_null else (node,)
     if isinstance(node, Sequence):
@@ -155,7 +153,7 @@ def scalars(node: Node | None) -> Iterable[Scalar]:
 
 
 def dependencies(service: Mapping) -> Iterable[str]:
-    """The services that `depends_on` names, in either spelling."""
+    """Return the service names in `depends_on`, in list or mapping form."""
     node = service.get("depends_on")
     if isinstance(node, Mapping):
         return tuple(node.entries)

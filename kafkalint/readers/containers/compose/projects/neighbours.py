@@ -1,7 +1,7 @@
-"""Compose files that are started by themselves but reach one another's services.
+"""Join separately started Compose files whose services connect to each other.
 
-Files of one folder are one project to Compose, with one default network; others share a network
-that is declared as external.
+Files in one directory share a project and its default network. Other files can share an external
+network.
 """
 
 from __future__ import annotations
@@ -21,37 +21,37 @@ _HOST = regex(r"(?<![\w.-])([A-Za-z][\w.-]{0,80}):(?:\d{4,5}(?!\d)|\$)")
 
 
 class _Project(NamedTuple):
-    """What others see of a project, and the `hosts` that it connects to.
+    """A project's services, their host names, and the `hosts` that they connect to.
 
-    `places` are its folder and its external networks.
+    `networks` holds its directory and its external networks.
     """
 
     services: set[str]
     names: set[str]
     hosts: set[str]
-    places: set[str]
+    networks: set[str]
 
 
 def join(projects: Sequence[Layers], documents: Documents) -> list[Layers]:
-    """The projects, each with those that it, and no other one, connects to.
+    """Merge each project with those that uniquely provide a host that it connects to.
 
-    Files with a service of the same name are alternatives, and stay apart.
+    Files that define the same service name are alternatives and stay separate.
     """
     seen = [_read(layers, documents) for layers in projects]
     providers: dict[str, list[int]] = {}
     for index, project in enumerate(seen):
         for name in project.names:
             providers.setdefault(name, []).append(index)
-    first = list(range(len(seen)))  # of the projects that each one belongs to
+    first = list(range(len(seen)))  # The index of the first project in each project's group.
     for index, project in enumerate(seen):
         for host in sorted(project.hosts - project.names):
-            others = [n for n in providers.get(host, ()) if seen[n].places & project.places]
+            others = [n for n in providers.get(host, ()) if seen[n].networks & project.networks]
             if len(others) != 1:
                 continue
-            one, other = sorted((first[index], first[others[0]]))
-            if one != other and not seen[one].services & seen[other].services:
-                seen[one].services.update(seen[other].services)
-                first = [one if number == other else number for number in first]
+            lower, higher = sorted((first[index], first[others[0]]))
+            if lower != higher and not seen[lower].services & seen[higher].services:
+                seen[lower].services.update(seen[higher].services)
+                first = [lower if number == higher else number for number in first]
     return [
         [
             layer
@@ -68,7 +68,7 @@ def _read(layers: Layers, documents: Documents) -> _Project:
     for path, root in layers:
         text = documents.perhaps(path)
         project.hosts.update(_HOST.findall(text.content) if text else ())
-        project.places.update(f"network {name}" for name in _external_networks(root))
+        project.networks.update(f"network {name}" for name in _external_networks(root))
         for entry in root.mapping("services") or ():
             project.services.add(entry.key.text)
             project.names.add(entry.key.text)

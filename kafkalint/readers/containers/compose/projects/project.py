@@ -24,12 +24,12 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 T = TypeVar("T")
 
 MAX_LAYERS = 100
-"""Files that include files, services that extend services: more of them are a mistake."""
+"""The maximum number of included files, or of services in an `extends` chain."""
 
 MAX_ITEMS = 2_000
-"""Ports, volumes or variables of one service."""
+"""The maximum number of ports, volumes or variables per service."""
 
-_STEPS_A_LINE = 10
+_STEPS_PER_LINE = 10
 
 SECTIONS = ("services", "volumes", "networks", "secrets", "configs")
 
@@ -38,24 +38,29 @@ _ASSIGNED = regex(r"""(?<![\w.-])([\w.-]{1,200})=\\?["']?\$\{?(\w+)""")
 
 
 class Scope(NamedTuple):
-    """What a file's relative paths start from, and the variables that it sees."""
+    """The base directory and the interpolation variables of a Compose file."""
 
     folder: str
     variables: Variables
 
 
 class Project:
-    """The files in order, `root` with their merged sections, and how to read each file's part.
+    """The merged files of a Compose project.
 
-    `headings` are the files' `services` keys. `overlay` is the last file where it is laid over
-    a base that stands by itself too; `partial` says why there may be more services than are
-    written here, `missing` what a service extends in vain; `extended` are services that others
-    of their file extend. `used` are files read as a part of it (env files, Dockerfiles…),
-    `inline` the contents of configs by a made-up path. `is_cut_short` where there is more
-    than the `budget` and the other limits allow, and a notice says so.
+    Attributes:
+        root: The merged top-level sections.
+        headings: The location of each file's `services` key.
+        overlay: The last file, if its base is also audited separately.
+        partial: Why there may be more services, or "".
+        missing: Why `extends` could not be resolved, by service.
+        extended: Services that others in the same file extend.
+        used: Auxiliary files that were loaded, such as env files and Dockerfiles.
+        inline: The contents of inline configs, by synthetic path.
+        is_cut_short: Whether `budget` or another limit was exceeded, which a notice reports.
     """
 
     def __init__(self, documents: Documents, root: Mapping) -> None:
+        """Create a project that has no registered files yet."""
         self.documents = documents
         self.root = root
         self.name = ""
@@ -73,7 +78,7 @@ class Project:
         self.used: set[str] = set()
         self.inline: dict[str, Scalar] = {}
         self._awaited: dict[tuple[str, str], Value[str]] | None = None
-        self._followers: dict[str, list[str]] | None = None
+        self._dependents: dict[str, list[str]] | None = None
         self.names_in: dict[frozenset[str], frozenset[str]] = {}  # of all services in networks
         self.env_files: dict[tuple[str, bool], dict[str, VariableValue | None]] = {}
 
@@ -89,18 +94,18 @@ class Project:
             self.headings[path] = Origin(services.key.path, services.key.span, "services")
 
     def value(self, scalar: Scalar, logical: str = "", via: tuple[Origin, ...] = ()) -> Value[str]:
-        """The interpolated text of `scalar`, with the places that it came through."""
+        """Return the interpolated text of `scalar` with its origins."""
         return self.text(scalar.text, scalar, (Origin(scalar.path, scalar.span, logical), *via))
 
     def entry_value(self, entry: Entry, logical: str, via: tuple[Origin, ...] = ()) -> Value[str]:
-        """The same for the value of `entry`, located with its key; unknown for no scalar."""
+        """Return an entry's interpolated value, located at its key; unknown if not a scalar."""
         origins = (place(entry, logical), *entry.via, *via)
         if isinstance(entry.value, Scalar):
             return self.text(entry.value.text, entry.value, origins)
         return unknown(f"{entry.key.text} is not a single value", *origins)
 
     def text(self, text: str, written: Node, origins: tuple[Origin, ...]) -> Value[str]:
-        """`text`, interpolated as the file is in which `written` stands."""
+        """Interpolate `text` with the variables of the file that contains `written`."""
         if written.path in self.documents.conditional and self.is_conditional(written):
             return unknown("depends on a condition of the template", *origins)
         if "$" not in text:
@@ -115,7 +120,7 @@ class Project:
         return Value(value.text, (*origins, *value.origins), how)
 
     def interpolate(self, text: str, variables: Variables, written: Node | Origin) -> VariableValue:
-        """`text` with its variables resolved, as it is where the budget does not reach."""
+        """Substitute variables in `text`; leave it unchanged if the budget is exceeded."""
         try:
             return interpolate(text, variables, self.budget)
         except BudgetExceeded as problem:
@@ -123,7 +128,7 @@ class Project:
             return VariableValue(text)
 
     def affords(self, steps: int, written: Node | Origin) -> bool:
-        """Whether the budget reaches for what stands at `written`, which takes so many `steps`."""
+        """Spend `steps` of the budget; report at `written` and return False if it is exceeded."""
         try:
             self.budget.spend(steps)
         except BudgetExceeded as problem:
@@ -132,12 +137,12 @@ class Project:
         return True
 
     def affords_reading(self, text: Text) -> bool:
-        """Whether the budget reaches for a file that each of many services may read again."""
-        steps = _STEPS_A_LINE * text.content.count("\n")
+        """Charge the budget for parsing a file; return False if it is exceeded."""
+        steps = _STEPS_PER_LINE * text.content.count("\n")
         return self.affords(steps, text.origin(1, 1, 1, 1))
 
     def first(self, items: Iterable[T], what: str, written: Node | Origin) -> Iterator[T]:
-        """The `items`, up to a plausible number; a notice says where there are more."""
+        """Yield at most `MAX_ITEMS` items and add a notice if there are more."""
         for count, item in enumerate(items):
             if count == MAX_ITEMS:
                 self.cut_short(f"only the first {MAX_ITEMS:,} {what} are checked", written)
@@ -145,29 +150,29 @@ class Project:
             yield item
 
     def cut_short(self, message: str, written: Node | Origin) -> None:
-        """Say that the audit leaves out a part of what is written here."""
+        """Mark the project as truncated and add a notice at `written`."""
         self.is_cut_short = True
         line = written.span.line if written.span else 0
         self.documents.notices.append(Notice("unreadable", written.path, line, message))
 
     def _report(self, problem: BudgetExceeded, written: Node | Origin) -> None:
-        """Say where the budget ended, once."""
+        """Report the first location at which the budget is exceeded."""
         if self.budget.is_open:
             self.budget.is_open = False
             self.cut_short(str(problem), written)
 
     def plain(self, node: Node | None) -> str:
-        """The interpolated text of a scalar, "" for anything else."""
+        """Return the interpolated text of a scalar, or "" for any other node."""
         if not isinstance(node, Scalar) or node.is_null:
             return ""
         return self.text(node.text, node, ()).data or ""
 
     def path(self, relative: str, written: Node) -> str:
-        """A path as `workspace.read` takes it, from one that stands in the file of `written`."""
+        """Convert a path in the file that contains `written` to a workspace path."""
         return join(self.scopes[written.path].folder, relative)
 
     def awaited(self, service: str, condition: str) -> Value[str]:
-        """The first service whose `depends_on` waits for this one in that condition."""
+        """Return the first service whose `depends_on` waits for `service` with `condition`."""
         if self._awaited is None:
             self._awaited = {}
             for name, other in self.services.items():
@@ -182,29 +187,29 @@ class Project:
         return self._awaited.get((service, condition), absent())
 
     def programs_after(self, service: str) -> tuple[str, ...]:
-        """The programs that the project builds itself and starts after this service.
+        """Return the locally built services that depend on `service`.
 
-        Those on the host's network are left out.
+        Services that set `network_mode` are omitted.
         """
-        if self._followers is None:
-            self._followers = {}
+        if self._dependents is None:
+            self._dependents = {}
             for other in self.services.values():
                 node = other.value
                 if isinstance(node, Mapping) and "build" in node and "network_mode" not in node:
                     for name in dependencies(node):
-                        self._followers.setdefault(name, []).append(other.key.text)
-        return tuple(self._followers.get(service, ()))
+                        self._dependents.setdefault(name, []).append(other.key.text)
+        return tuple(self._dependents.get(service, ()))
 
     def is_conditional(self, written: Node) -> bool:
-        """A template's condition or loop may leave it out, or repeat it."""
+        """Return whether a template's condition or loop may omit or repeat the node."""
         lines = self.documents.conditional.get(written.path)
         return lines is not None and written.span.line in lines
 
     def section(self, name: str) -> Mapping:
-        """A top-level section, empty where there is none."""
+        """Return a top-level section, or an empty mapping if it is missing."""
         return self.root.mapping(name) or Mapping(self.files[0], self.root.span)
 
 
 def place(entry: Entry, logical: str) -> Origin:
-    """Where `entry` stands, as `Entry.origin` says it, with its logical place."""
+    """Return the origin of `entry` with the given logical path."""
     return Origin(entry.key.path, entry.span, logical)

@@ -13,26 +13,26 @@ _OPTIONS = {"image": "image", "env": "environment", "ports": "ports", "volumes":
 
 
 def services(roots: Iterable[Node | None]) -> Mapping | None:
-    """Those of the first job with Kafka among them; each job has a machine of its own."""
+    """Return a Compose document for the first job with a Kafka service; jobs share no host."""
     for root in roots:
         for entry in (root.mapping("jobs") if isinstance(root, Mapping) else None) or ():
             job = entry.value
             if not isinstance(job, Mapping):
                 continue
             named = {
-                each.key.text: Entry(each.key, _as_compose(each.value, "container" in job))
-                for each in job.mapping("services") or ()
-                if isinstance(each.value, Mapping)
+                service.key.text: Entry(service.key, _as_compose(service.value, "container" in job))
+                for service in job.mapping("services") or ()
+                if isinstance(service.value, Mapping)
             }
-            if any("kafka" in each.value.word("image") for each in named.values()):
+            if any("kafka" in service.value.word("image") for service in named.values()):
                 return _section(job, {"services": Entry(entry.key, _section(job, named))})
     return None
 
 
-def _as_compose(service: Mapping, is_among_containers: bool) -> Mapping:
-    """The service; nothing uses its ports on the machine if the job runs in a container as well."""
-    known = {_OPTIONS[key]: each for key, each in service.entries.items() if key in _OPTIONS}
-    if is_among_containers:
+def _as_compose(service: Mapping, is_container_job: bool) -> Mapping:
+    """Translate a workflow service, dropping its unused ports if the job runs in a container."""
+    known = {_OPTIONS[key]: entry for key, entry in service.entries.items() if key in _OPTIONS}
+    if is_container_job:
         known.pop("ports", None)
     return _section(service, known)
 
