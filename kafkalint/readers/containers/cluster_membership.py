@@ -78,7 +78,7 @@ def _kafka_groups(
 ) -> list[Group]:
     ensemble_of = {m.name: index for index, servers in enumerate(ensembles) for m in servers}
     ties = {member.name: [*_membership_keys(member, ensemble_of, names)] for member in brokers}
-    tied = {name for name, own in ties.items() if own}
+    tied = {name for name, keys in ties.items() if keys}
     for identity, members in _split_quorums(brokers, names).items():
         for member in members:
             ties[member.name].append(("id", identity))

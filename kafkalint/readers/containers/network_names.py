@@ -39,7 +39,9 @@ class NetworkNames:
         self._published: dict[str, list[ContainerMember]] = {}
         self._members = members
         self._host_ports: dict[str, list[ContainerMember]] | None = None
-        self._servers = [name for each in members if each.node for name in each.container.names]
+        self._servers = [
+            name for member in members if member.node for name in member.container.names
+        ]
         for member in members:
             for name in member.container.names:
                 self._names.setdefault(name.lower(), []).append(member)

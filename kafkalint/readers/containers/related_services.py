@@ -163,7 +163,7 @@ def _shared_names(
     value = member.described.environment.get(_REGISTRY_HOST, absent())
     if value.or_else("") and not placeholder(value.data):
         identity = _identity(member)
-        same = [each for each in others if _identity(each) == identity]
+        same = [other for other in others if _identity(other) == identity]
         copies = max(member.container.replicas.or_else(1), len(same))
         if copies > 1:
             yield StartupError("host-name-shared", _REGISTRY_HOST, value.origins, {"count": copies})

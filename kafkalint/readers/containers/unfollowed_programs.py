@@ -34,7 +34,7 @@ def read(described: DescribedContainer) -> Iterator[Value[str]]:
     """The statements of its command, and what takes the place of its image's own programs."""
     for statement in command_lines.unfollowed(described.start):
         yield Value(_NUMBER.sub("-N", statement), described.start.text.origins)
-    mounted = [each.target.or_else("") for each in described.mounts]
+    mounted = [mount.target.or_else("") for mount in described.mounts]
     for path in dict.fromkeys([*described.files.named(_PATHS), *mounted]):
         if _OF_IMAGE.search(path) and not _DATA.search(path):
             text = described.files.text(path)

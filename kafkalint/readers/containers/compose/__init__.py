@@ -27,8 +27,8 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         known_notices = len(documents.notices)
         project = loading.load(documents, stack.layers, stack.own_folders)
         project.overlay = stack.overlay
-        judged = _clusters(project)
-        is_relevant = judged or project.is_cut_short
+        project_clusters = _clusters(project)
+        is_relevant = project_clusters or project.is_cut_short
         if not is_relevant and not any(
             notice.kind == "skipped" for notice in documents.notices[known_notices:]
         ):
@@ -37,7 +37,7 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             ]  # Problems in a project without Kafka are irrelevant.
         reading.clusters.extend(
             cluster
-            for cluster in judged
+            for cluster in project_clusters
             if stack.touched is None or any(n.name in stack.touched for n in cluster.nodes)
         )
         reading.consumed.update(project.used)
@@ -58,6 +58,8 @@ def _clusters(project: Project) -> list[Cluster]:
     clusters = container_clusters.clusters(deployment, members, project.documents.notices)
     workflows = project.documents.workflows  # Their services start before the checkout.
     return [
-        replace(each, is_job_service=True) if workflows and workflows >= each.used_files else each
-        for each in clusters
+        replace(cluster, is_job_service=True)
+        if workflows and workflows >= cluster.used_files
+        else cluster
+        for cluster in clusters
     ]

@@ -135,7 +135,7 @@ def _parsed(
         tuple((join(folder, copy.source), copy.target) for copy in stage.copies),
         _start(reader, stage.entrypoint),
         _start(reader, stage.command),
-        tuple(Value(each.value, (each.origin,)) for each in stage.commands),
+        tuple(Value(entry.value, (entry.origin,)) for entry in stage.commands),
     )
 
 

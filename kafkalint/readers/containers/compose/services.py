@@ -116,7 +116,7 @@ def _other_hosts(reader: Reader) -> dict[str, Any]:
     hosts, links, project = reader.node.get("extra_hosts"), reader.node.get("links"), reader.project
     logical = f"services.{reader.name}.extra_hosts"
     entries = tuple(reader.node.mapping("extra_hosts") or ())
-    written = [(each.key.text, project.plain(each.value), each.value) for each in entries]
+    written = [(entry.key.text, project.plain(entry.value), entry.value) for entry in entries]
     for item in scalars(hosts):
         name, _, address = project.plain(item).replace("=", ":", 1).partition(":")
         written.append((name, address, item))

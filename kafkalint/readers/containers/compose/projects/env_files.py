@@ -80,7 +80,7 @@ def supplied_variables(project: Project, folder: str, outer: Variables) -> Varia
         supplied = supplied_values.chosen(
             folder,
             {
-                path: {name: Value(each.text, each.origins) for name, each in variables.items()}
+                path: {name: Value(value.text, value.origins) for name, value in variables.items()}
                 for path, variables in files.items()
             },
         )
