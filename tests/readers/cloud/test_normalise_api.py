@@ -12,7 +12,7 @@ import pytest
 from stacks import plain
 
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud import aws_api_answers as api
+from kafkalint.readers.cloud import aws_responses as api
 from kafkalint.readers.cloud.resource import Resource
 
 botocore_session = pytest.importorskip("botocore.session")

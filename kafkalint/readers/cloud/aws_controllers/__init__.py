@@ -18,6 +18,6 @@ def claims(path: str, content: bytes) -> bool:
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Load the MSK clusters that the custom resources in each directory define."""
-    from kafkalint.readers.cloud.aws_controllers.controlled_clusters import read_manifests
+    from kafkalint.readers.cloud.aws_controllers.clusters import read_manifests
 
     return read_manifests(files)

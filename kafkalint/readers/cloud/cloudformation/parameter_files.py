@@ -16,7 +16,7 @@ from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud import supplied_values
-from kafkalint.readers.cloud.cloudformation.template_sections import scalar_text
+from kafkalint.readers.cloud.cloudformation.template import scalar_text
 from kafkalint.readers.cloud.supplied_values import Values
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml

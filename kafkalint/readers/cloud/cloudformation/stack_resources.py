@@ -9,9 +9,8 @@ from typing import Any
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.readers.cloud import aws_shapes
-from kafkalint.readers.cloud.cloudformation.intrinsic_functions import Encoded, condition
+from kafkalint.readers.cloud.cloudformation.evaluation import Encoded, Place, condition, evaluate
 from kafkalint.readers.cloud.cloudformation.stacks import Scope
-from kafkalint.readers.cloud.cloudformation.template_values import Place, evaluate
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.syntax.tree_node import Mapping
 

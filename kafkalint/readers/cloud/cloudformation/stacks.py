@@ -10,7 +10,7 @@ from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_distinct
-from kafkalint.readers.cloud.cloudformation.template_sections import Template, read
+from kafkalint.readers.cloud.cloudformation.template import Template, read
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax.tree_node import Entry, Mapping
 
@@ -86,7 +86,7 @@ class Scope:
 
     def declared(self) -> Iterator[tuple[str, Entry, str, Mapping]]:
         """Yield the name, entry, type and body of each resource that no condition disables."""
-        from kafkalint.readers.cloud.cloudformation.intrinsic_functions import condition
+        from kafkalint.readers.cloud.cloudformation.evaluation import condition
 
         for entry in self.template.sections["Resources"]:
             if entry.key.text.startswith("Fn::ForEach::"):
@@ -147,7 +147,7 @@ def _nested_parameters(scope: Scope, body: Mapping) -> Callable[[str], Value[Any
     """Return a function that lazily evaluates the parameters passed to a nested stack."""
 
     def parameter(name: str) -> Value[Any] | None:
-        from kafkalint.readers.cloud.cloudformation.template_values import Place, evaluate
+        from kafkalint.readers.cloud.cloudformation.evaluation import Place, evaluate
 
         entry = body.entry("Properties", "Parameters", name)
         if entry is None:

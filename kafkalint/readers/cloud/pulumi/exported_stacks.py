@@ -12,7 +12,7 @@ from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.readers.cloud.assembled_text import written
 from kafkalint.readers.cloud.json_documents import inside, listed, load, parts
-from kafkalint.readers.cloud.pulumi_names import resource_arguments, terraform_type
+from kafkalint.readers.cloud.pulumi.names import resource_arguments, terraform_type
 from kafkalint.readers.cloud.resource import Reference, Resource, identities, snake
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text

@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.readers.cloud.assembled_text import assembled, filled, written
-from kafkalint.readers.cloud.pulumi_names import resource_arguments, terraform_type
+from kafkalint.readers.cloud.pulumi.names import resource_arguments, terraform_type
 from kafkalint.readers.cloud.resource import Reference, Resource, identities, snake, used_at
 from kafkalint.syntax import scalar
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence

@@ -9,7 +9,7 @@ from kafkalint.core.values import Value, absent
 from kafkalint.readers.cloud.resource import used_at
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown, loop
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl import tree
 from kafkalint.syntax.hcl.tree import Block, Body
 

@@ -8,7 +8,7 @@ from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import used_at
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl.tree import Body
 
 MAX_INSTANCES = 1_000

@@ -13,7 +13,7 @@ from kafkalint.readers.cloud.terraform import bodies, module_calls, published_mo
 from kafkalint.readers.cloud.terraform.evaluation import type_constraints
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope, Surroundings
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope, Surroundings
 from kafkalint.readers.cloud.terraform.instances import Expansion, expand
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.cloud.terraform.root_module import (

@@ -10,7 +10,7 @@ from kafkalint.core.values import Origin, Span, Value
 from kafkalint.readers.cloud.resource import LOGINS, Resource, Stack, identities
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
 from kafkalint.readers.cloud.terraform.module import Module
 from kafkalint.readers.cloud.terraform.root_module import RootModule

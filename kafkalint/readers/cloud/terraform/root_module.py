@@ -11,7 +11,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Provenance, Value
 from kafkalint.readers.cloud.terraform import module_files
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Budget, Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, Scope
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.cloud.terraform.published_modules import FETCHED
 from kafkalint.readers.cloud.terraform.supplied_variables import SuppliedVariables

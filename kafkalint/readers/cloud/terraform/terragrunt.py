@@ -26,11 +26,7 @@ from kafkalint.readers.cloud.resource import inside
 from kafkalint.readers.cloud.supplied_values import Values
 from kafkalint.readers.cloud.terraform import module_calls
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import (
-    Budget,
-    Scope,
-    Surroundings,
-)
+from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, Scope, Surroundings
 from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
 from kafkalint.readers.cloud.terraform.files import UNIT, is_hidden, speaks_of_kafka
 from kafkalint.readers.interface import SourceFile, Workspace, readable

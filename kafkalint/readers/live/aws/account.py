@@ -12,8 +12,8 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.core.visible import visible
-from kafkalint.readers.cloud import aws_api_answers
-from kafkalint.readers.cloud import aws_api_answers as api
+from kafkalint.readers.cloud import aws_responses
+from kafkalint.readers.cloud import aws_responses as api
 from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.live.aws.calls import AwsProblem, ClientOf, Refused, Region
 
@@ -283,7 +283,7 @@ def place(owner: str) -> Origin:
 
 def cluster(info: dict[str, Any], keys: dict[str, str]) -> Resource:
     """A cluster of DescribeClusterV2; `keys` says whose its key is, where that was told."""
-    resource = aws_api_answers.cluster(info, place(str(info.get("ClusterName", ""))), keys)
+    resource = aws_responses.cluster(info, place(str(info.get("ClusterName", ""))), keys)
     resource.guards["prevent_destroy"] = unknown(NO_GUARD, resource.anchor)
     return resource
 

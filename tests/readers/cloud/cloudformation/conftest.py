@@ -10,7 +10,7 @@ from folders import claimed, write
 from stacks import ReadStacks
 
 from kafkalint.readers.cloud import cloudformation
-from kafkalint.readers.cloud.cloudformation.template_clusters import read_stacks
+from kafkalint.readers.cloud.cloudformation.clusters import read_stacks
 from kafkalint.workspace.workspace import Files
 
 

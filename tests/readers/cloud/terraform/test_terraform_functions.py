@@ -17,8 +17,8 @@ import terraform_installed
 
 from kafkalint.readers.cloud.resource import plain
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate, evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
 from kafkalint.readers.cloud.terraform.evaluation.functions import table
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.readers.cloud.terraform.evaluation.values import EvaluationError
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text

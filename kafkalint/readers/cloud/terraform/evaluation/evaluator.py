@@ -16,7 +16,7 @@ from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import Reference, either, used_at
 from kafkalint.readers.cloud.terraform.evaluation import templates
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import MAX_DEPTH, Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import MAX_DEPTH, Scope
 from kafkalint.syntax.hcl import tree
 
 

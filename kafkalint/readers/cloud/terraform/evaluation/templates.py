@@ -12,7 +12,7 @@ from kafkalint.core.values import Origin, Value
 from kafkalint.readers.cloud.assembled_text import assembled
 from kafkalint.readers.cloud.resource import used_at
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl import tree
 
 TextPart = tuple[Value[Any], str]

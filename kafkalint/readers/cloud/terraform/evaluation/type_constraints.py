@@ -8,7 +8,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import Reference
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl import tree
 from kafkalint.syntax.text import Text

@@ -13,14 +13,14 @@ from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import Written
 from kafkalint.readers.cloud.json_documents import parts
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
-from kafkalint.readers.cloud.terraform.plans import plans_and_states
+from kafkalint.readers.cloud.terraform.plans import documents
+from kafkalint.readers.cloud.terraform.plans.documents import Described, Document
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import (
     Path,
     arguments,
     hidden,
     marked,
 )
-from kafkalint.readers.cloud.terraform.plans.plans_and_states import Described, Document
 from kafkalint.readers.cloud.terraform.plans.references import References
 from kafkalint.readers.cloud.terraform.plans.source_lines import (
     SourceLines,
@@ -76,7 +76,7 @@ def _folder(read: TerraformOutput) -> str:
 def read_file(text: Text, workspace: Workspace, notices: list[Notice]) -> TerraformOutput | None:
     """Parse one plan or state file, appending errors to `notices`."""
     try:
-        document = plans_and_states.read(text)
+        document = documents.read(text)
         if document is None or not document.resources:
             return None
         stack, covers = _build_stack(document, text, workspace)

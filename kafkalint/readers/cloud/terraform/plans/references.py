@@ -15,8 +15,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
 from kafkalint.readers.cloud.json_documents import inside
 from kafkalint.readers.cloud.resource import Reference
+from kafkalint.readers.cloud.terraform.plans.documents import Described
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import Path
-from kafkalint.readers.cloud.terraform.plans.plans_and_states import Described
 
 AFTER_APPLY = "known after apply"
 _RESOURCE = regex(r"((?:data\.)?[a-z][\w-]*\.[\w-]+)(?:\[\"?([^\]]*?)\"?\])?(?:\.(\w+))?")

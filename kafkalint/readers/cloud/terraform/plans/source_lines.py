@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from kafkalint.core.values import Origin, Span
 from kafkalint.readers.cloud.terraform import module_calls
+from kafkalint.readers.cloud.terraform.plans.documents import Described
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import Path, logical_path
-from kafkalint.readers.cloud.terraform.plans.plans_and_states import Described
 from kafkalint.readers.cloud.terraform.plans.references import calls_of
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader
 from kafkalint.readers.interface import Workspace

@@ -12,7 +12,7 @@ from typing import Any
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud.resource import inside, plain, wrap
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl import tree
 
 _NONSENSITIVE = frozenset({"nonsensitive", "length"})

@@ -22,7 +22,7 @@ from kafkalint.readers.cloud.embedded_documents import document
 from kafkalint.readers.cloud.resource import Reference, plain
 from kafkalint.readers.cloud.terraform.evaluation import templates
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
-from kafkalint.readers.cloud.terraform.evaluation.expression_scope import Scope
+from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax import hcl, yaml
 from kafkalint.syntax import json as json_nodes
 from kafkalint.syntax.text import Lines, Text

@@ -10,10 +10,10 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.cloudformation import parameter_files
+from kafkalint.readers.cloud.cloudformation.evaluation import UNDEFINED
 from kafkalint.readers.cloud.cloudformation.stack_resources import build_stack, left_out
 from kafkalint.readers.cloud.cloudformation.stacks import StackLoader
-from kafkalint.readers.cloud.cloudformation.template_sections import read
-from kafkalint.readers.cloud.cloudformation.template_values import UNDEFINED
+from kafkalint.readers.cloud.cloudformation.template import read
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
