@@ -12,11 +12,11 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node, RelatedService, Topic, client_security
 from kafkalint.model.addresses import mentioned
-from kafkalint.readers.containers import cluster_membership, other_zookeepers, related_services
+from kafkalint.readers.containers import cluster_membership, related_services, unrelated_zookeepers
 from kafkalint.readers.containers.cluster_membership import Group, unknown_nodes_reason
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import NetworkNames
-from kafkalint.readers.containers.other_zookeepers import Program
+from kafkalint.readers.containers.unrelated_zookeepers import Program
 
 NOT_HERE = "no broker is described here"
 _CONSOLES = ("ui", "connect")
@@ -47,7 +47,7 @@ def clusters(
     names = NetworkNames(members)
     for member in members:
         names.add_links(member)
-    groups = other_zookeepers.without_unrelated(
+    groups = unrelated_zookeepers.without_unrelated(
         cluster_membership.groups(members, names), members, deployment.programs, names, notices
     )
     if not groups:

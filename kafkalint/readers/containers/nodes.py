@@ -16,8 +16,8 @@ from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Container, Image, Node
 from kafkalint.readers.containers import (
     command_lines,
-    image_refusals,
     manual_starts,
+    startup_errors,
     unfollowed_programs,
 )
 from kafkalint.readers.containers import files as container_files
@@ -121,21 +121,21 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
 def _startup_errors(
     described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
 ) -> tuple[StartupError, ...]:
-    refusals = [*image_refusals.of_mounts(described), *image_refusals.of_secrets(described)]
+    refusals = [*startup_errors.of_mounts(described), *startup_errors.of_secrets(described)]
     if not applied.partial:
         refusals += applied.refusals
-        refusals += image_refusals.of_missing_files(described, applied.needed_files)
-        refusals += image_refusals.of_zookeeper_login(described, applied.settings, login)
-    return tuple(refusals) if image_refusals.starts_unmodified(described) else ()
+        refusals += startup_errors.of_missing_files(described, applied.needed_files)
+        refusals += startup_errors.of_zookeeper_login(described, applied.settings, login)
+    return tuple(refusals) if startup_errors.starts_unmodified(described) else ()
 
 
 def _not_found(
     described: DescribedContainer, applied: ImageConfiguration
 ) -> tuple[StartupError, ...]:
-    missing = [*image_refusals.of_options(described)]
+    missing = [*startup_errors.of_options(described)]
     if not applied.partial:
-        missing += image_refusals.of_missing_classes(described, applied.settings)
-    return tuple(missing) if image_refusals.starts_unmodified(described) else ()
+        missing += startup_errors.of_missing_classes(described, applied.settings)
+    return tuple(missing) if startup_errors.starts_unmodified(described) else ()
 
 
 def _identified(described: DescribedContainer) -> DescribedContainer:

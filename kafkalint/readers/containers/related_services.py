@@ -21,7 +21,7 @@ from kafkalint.model.connect_workers import (
     with_protocols_of_connectors,
 )
 from kafkalint.model.node import LONGEST
-from kafkalint.readers.containers import image_refusals
+from kafkalint.readers.containers import startup_errors
 from kafkalint.readers.containers.cluster_membership import Group
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import NetworkNames, text_of
@@ -147,7 +147,7 @@ def read(
             member.described.environment, member.described.files.text, of_broker=False
         ),
         refusals=(
-            *image_refusals.of_related_service(member.described),
+            *startup_errors.of_related_service(member.described),
             *_shared_names(member, others),
         ),
         partial=member.described.missing,
@@ -192,7 +192,7 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
     family = member.described.family
     if family and "CONNECT_CONFIG_STORAGE_TOPIC" in family.needs and _is_complete(member):
         with_defaults_of_connect(settings, member.described.anchor)
-    if member.described.role == "connect" and image_refusals.starts_unmodified(member.described):
+    if member.described.role == "connect" and startup_errors.starts_unmodified(member.described):
         with_protocols_of_connectors(settings)
     return settings
 

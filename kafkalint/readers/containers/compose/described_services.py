@@ -10,8 +10,8 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.knowledge.images import recognise
 from kafkalint.readers.containers import command_lines, members, redpanda, roles
 from kafkalint.readers.containers.compose import (
+    applications,
     builds,
-    built_programs,
     client_files,
     service_environment,
     services,
@@ -27,7 +27,7 @@ from kafkalint.readers.containers.compose.volumes import ProjectFiles
 from kafkalint.readers.containers.described_container import DescribedContainer
 from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.members import MAX_SERVERS, SERVERS, ContainerMember
-from kafkalint.readers.containers.other_zookeepers import Program
+from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.syntax.tree_node import Entry, Mapping, Sequence
 
 OVERLAY = "this is an override file, and its base file was not read"
@@ -125,7 +125,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
     """Describe a service as a container; return None if it is unrelated to Kafka."""
     project, service = reader.project, reader.service
     builds_server = False
-    in_files = client_files.read(reader) or built_programs.read(reader)
+    in_files = client_files.read(reader) or applications.read(reader)
     if not (in_files or _may_concern_kafka(reader)):
         builds_server = builds.starts_server(reader)
         if not builds_server:
@@ -151,10 +151,10 @@ def _described(reader: Reader) -> DescribedContainer | None:
     if not role.name and not in_files:
         return None
     texts = (*variables, *(scalar.text for _, scalar in reader.command_line()))
-    if role.name not in SERVERS and not any(map(built_programs.OVERRIDES.search, texts)):
+    if role.name not in SERVERS and not any(map(applications.OVERRIDES.search, texts)):
         variables = {**in_files, **variables}
     elif role.name not in SERVERS:
-        variables = {**built_programs.read(reader, texts), **variables}
+        variables = {**applications.read(reader, texts), **variables}
     connectors = tuple(client_files.connectors(reader)) if role.name == "connect" else ()
     variables = {**client_files.of_connectors(reader, connectors), **variables}
     return DescribedContainer(

@@ -16,7 +16,7 @@ from kafkalint.readers.containers import clusters as container_clusters
 from kafkalint.readers.containers import roles
 from kafkalint.readers.containers.clusters import Deployment
 from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
-from kafkalint.readers.containers.other_zookeepers import Program
+from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import kustomize, objects
 from kafkalint.readers.kubernetes.objects import KubernetesObject
