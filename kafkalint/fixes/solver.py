@@ -26,9 +26,9 @@ Plan = Mapping[Change, Way]
 
 MOST_READS = 150
 """The maximum number of reloads per file group; remaining changes become manual steps."""
-MOST_BYTES = 2_000_000
+MAX_RELOAD_BYTES = 2_000_000
 """The reload budget of one report, after which fixes are shown as text; `fix` has no limit."""
-MOST_IN_VAIN = 200_000
+MAX_WASTED_BYTES = 200_000
 """The bytes that one file group may spend on failed verifications."""
 _MIN_RELOAD_BYTES = 5_000
 """The minimum cost of a reload, which bounds the work for many small files."""
@@ -171,7 +171,7 @@ class Solver:
     @property
     def is_spent(self) -> bool:
         """Whether the reload budget is exhausted."""
-        return self.bytes_read > MOST_BYTES and not self.is_unlimited
+        return self.bytes_read > MAX_RELOAD_BYTES and not self.is_unlimited
 
     def _file_group(self, finding: Finding) -> Sequence[str]:
         """Return the files of the finding's cluster and of all clusters connected by shared files.
@@ -315,7 +315,7 @@ class EditProver:
             return False  # two values for one key
         if plan in self._proven:
             return True
-        is_futile = self._wasted_bytes > MOST_IN_VAIN and not self._solver.is_unlimited
+        is_futile = self._wasted_bytes > MAX_WASTED_BYTES and not self._solver.is_unlimited
         if self._reads >= MOST_READS or self._solver.is_spent or is_futile:
             return False
         contents = edited(parts(plan.values()), self._solver.source)

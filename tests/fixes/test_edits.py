@@ -582,7 +582,7 @@ def test_large_report_names_the_command_that_shows_the_edits(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(solver, "MOST_BYTES", -1)
+    monkeypatch.setattr(solver, "MAX_RELOAD_BYTES", -1)
     (tmp_path / "compose.yml").write_text(TWO_BROKERS)
     report = audit.audit_paths(["."], audit.Options(select=("auto-create-topics-enabled",)))
     assert report.findings[0].solution.lines() == [
@@ -595,7 +595,7 @@ def test_only_fix_goes_on_where_readings_prove_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, writes: bool
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(solver, "MOST_IN_VAIN", 1)
+    monkeypatch.setattr(solver, "MAX_WASTED_BYTES", 1)
     proves = mock.Mock(return_value=(False, frozenset()))
     monkeypatch.setattr("kafkalint.fixes.proof.verdict", proves)
     (tmp_path / "compose.yml").write_text(TWO_BROKERS)

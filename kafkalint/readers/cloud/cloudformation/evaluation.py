@@ -1,6 +1,7 @@
 """Evaluation of literals, references and function calls in CloudFormation templates.
 
 Literals are strings, as in CloudFormation. Values that need a deployment are unknown.
+https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
 """
 
 from __future__ import annotations

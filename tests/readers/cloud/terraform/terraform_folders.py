@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.values import Value
 from kafkalint.readers.cloud import terraform
 from kafkalint.readers.cloud.resource import Resource, Stack, plain
-from kafkalint.readers.cloud.terraform.clusters import _deep_calls, read_stacks
+from kafkalint.readers.cloud.terraform.clusters import _raised_recursion_limit, read_stacks
 from kafkalint.readers.cloud.terraform.root_module import RootModule
 from kafkalint.readers.interface import SourceFile
 from kafkalint.workspace.workspace import Files
@@ -74,7 +74,7 @@ def read_folder(
             text = workspace.read(path)
             assert text is not None
             claimed.append(SourceFile(path, text))
-    with _deep_calls():
+    with _raised_recursion_limit():
         return Folders(list(read_stacks(claimed, workspace)))
 
 
