@@ -1,4 +1,4 @@
-"""The hosts and ports that settings and command lines name."""
+"""Parse the hosts and ports in settings and command lines."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ _VOTER = regex(r"(?s)\s*(?:(?P<id>[^@,]*)@)?(?P<address>.*)\Z")
 
 
 class Address(NamedTuple):
-    """A host (in lower case, unless a variable in it is open) and a port, as text.
+    """A host and a port, as text.
 
-    `id` is a voter's, "" for anything else.
+    The host is in lower case unless it has an unresolved variable. `id` is a voter's ID, or "".
     """
 
     host: str
@@ -27,11 +27,12 @@ class Address(NamedTuple):
 
     @property
     def is_literal(self) -> bool:
+        """Whether the host has no unresolved variable."""
         return placeholder(self.host) is None
 
 
 def places(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
-    """Where a part of the text is written: the very line if the variable holds a whole file."""
+    """Return the origins of a match in `value`, narrowed to its line in a multi-line value."""
     above = match.string[: match.start(group)].count("\n")
     first, span = value.origins[0], value.origins[0].span
     if not above or span is None or span.end_line <= span.line + above:
@@ -41,7 +42,7 @@ def places(value: Value[str], match: Match[str], group: str | int) -> tuple[Orig
 
 
 def voters(text: str) -> list[Address]:
-    """The entries of controller.quorum.voters, or of its bootstrap servers."""
+    """Parse controller.quorum.voters or controller.quorum.bootstrap.servers."""
     entries = []
     for part in split_list(text):
         match = _VOTER.match(part)
@@ -51,7 +52,7 @@ def voters(text: str) -> list[Address]:
 
 
 def servers(text: str) -> tuple[list[Address], str]:
-    """The servers of zookeeper.connect and its chroot ("" for none)."""
+    """Parse zookeeper.connect into its servers and its chroot ("" if there is none)."""
     body, slash, chroot = _outside_braces(text).partition("/")
     listed = [_address(part) for part in split_list(text[: len(body)]) if part.strip()]
     return listed, slash + chroot.strip().rstrip("/") if chroot.strip() else ""
@@ -74,7 +75,7 @@ def _host(text: str) -> str:
 
 
 def mentioned(text: str) -> Iterator[Address]:
-    """Everything in `text` that looks like a host and a port."""
+    """Yield every "host:port" address in `text`."""
     if ":" not in text:
         return
     for word in _SEPARATOR.split(text):

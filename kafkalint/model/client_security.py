@@ -25,9 +25,9 @@ _SECURES = regex(
     r"(?i)sasl|ssl|tls|secur|jaas|propert(?!ies_(?:client|request))|config_?file|vault"
 )
 _STORE = regex(r"(?:TRUST|KEY)STORE_LOCATION\Z")
-_OF_THE_SYSTEM = regex(r"cacerts|\A/(?:etc/(?:ssl|pki)|usr|opt/java)/")
+_SYSTEM_STORE = regex(r"cacerts|\A/(?:etc/(?:ssl|pki)|usr|opt/java)/")
 _TRUSTS = regex(r"(?i)trust|ca_?(?:certs?|file|location)|verif|insecure|config.*(?:file|location)")
-"""What may tell a program which certificates to accept."""
+"""Variables that may configure which certificates a program trusts."""
 _PROTOCOL = "SECURITY_PROTOCOL"
 _SERVERS = regex(r"(?i)bootstrap_?servers\Z")
 _FOLDER = regex(r"(?i)ssl|tls|certs?|certificates|conf(?:ig)?|keys|secrets|security")
@@ -35,12 +35,12 @@ _IN_BASE64 = ("KAFKA_PROPERTIES", "KAFKA_TRUSTSTORE", "KAFKA_KEYSTORE")
 """Variables from which Kafdrop's start script writes files."""
 _BASE64 = regex(r"[A-Za-z0-9+/=\s]*")
 FORMER = "connector.former-name"
-"""Holds a setting in a connector's file that its connector no longer reads."""
+"""The pseudo-variable that holds an obsolete setting found in a connector's file."""
 
 
 def is_unsecured(container: Container) -> bool:
-    """Whether nothing can tell the program to use TLS or a login."""
-    texts = (f"{each.name}={each.value.data}" for each in container.variables)
+    """Return whether the container provably configures neither TLS nor authentication."""
+    texts = (f"{variable.name}={variable.value.data}" for variable in container.variables)
     is_alone = _starts_as_published(container) and not container.mounts
     return is_alone and not any(map(_SECURES.search, texts))
 
@@ -48,8 +48,8 @@ def is_unsecured(container: Container) -> bool:
 def _starts_as_published(container: Container) -> bool:
     """Return whether it runs a well-known image unchanged, so that all settings are visible."""
     image = container.image
-    is_own_start = container.command.is_absent and container.entrypoint.is_absent
-    is_whole = is_own_start and not container.is_built and not container.partial
+    has_default_start = container.command.is_absent and container.entrypoint.is_absent
+    is_whole = has_default_start and not container.is_built and not container.partial
     return is_whole and image is not None and _PUBLISHED.search(image.repository) is not None
 
 
@@ -60,7 +60,7 @@ def client_settings(container: Container) -> Iterator[Problem]:
     for variable in container.variables:
         name, origins = variable.name, variable.value.origins
         text = str(variable.value.or_else("") or "")
-        if _is_unreadable_login(variable):
+        if _is_malformed_jaas(variable):
             yield Problem("jaas-malformed", origins, name)
         if name == FORMER:
             yield Problem("debezium-setting-renamed", origins, text)
@@ -74,8 +74,8 @@ def client_settings(container: Container) -> Iterator[Problem]:
         yield from _missing_truststore(container)
 
 
-def _is_unreadable_login(variable: Variable) -> bool:
-    """A Java client's login that its `JaasConfig` refuses; a variable in it may have the rest."""
+def _is_malformed_jaas(variable: Variable) -> bool:
+    """Return whether `JaasConfig` rejects the value and no trailing variable can complete it."""
     text = str(variable.value.or_else("") or "").strip()
     is_login = variable.name.endswith("SASL_JAAS_CONFIG") and "LoginModule" in text
     return is_login and not text.endswith("}") and not jaas.is_valid(text)
@@ -90,7 +90,7 @@ def _store(path: str, origins: tuple[Origin, ...], container: Container) -> Iter
             if _FOLDER.fullmatch(str(mount.source.or_else("") or "").rpartition("/")[2]):
                 yield Problem("store-is-directory", origins, path)
             return
-    if path.startswith("/") and not _OF_THE_SYSTEM.search(path):
+    if path.startswith("/") and not _SYSTEM_STORE.search(path):
         yield Problem("store-not-mounted", origins, path)
 
 
@@ -100,11 +100,13 @@ def _missing_truststore(container: Container) -> Iterator[Problem]:
     if any(_TRUSTS.search(f"{name}={text}") for name, text in texts.items()):
         return
     secured = [
-        own for own in variables if own.name.endswith(_PROTOCOL) and "SSL" in texts[own.name]
+        other
+        for other in variables
+        if other.name.endswith(_PROTOCOL) and "SSL" in texts[other.name]
     ]
     for variable in variables if secured else ():
         host = texts[variable.name].partition(",")[0].rpartition("://")[2].rpartition(":")[0]
         prefix, *suffix = _SERVERS.split(variable.name)
-        protocol = next((own.value for own in secured if own.name.startswith(prefix)), None)
+        protocol = next((other.value for other in secured if other.name.startswith(prefix)), None)
         if suffix and protocol and host and not placeholder(host) and is_private(host):
             yield Problem("truststore-missing", all_origins((variable.value, protocol)), host)

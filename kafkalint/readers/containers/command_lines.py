@@ -194,10 +194,7 @@ def only_ends(start: Start) -> bool:
 
 
 def unfollowed(start: Start) -> Iterator[str]:
-    """The statements that may change a server's configuration in ways that nothing here follows.
-
-    Programs that only end, exports with a plain name and the server's own start do not.
-    """
+    """Yield the commands whose effect on a server's configuration cannot be evaluated."""
     for command in shell.commands(start.text.or_else("")):
         is_open = _NAMED_LATER.match(command.text) or _EDIT.search(_APPEND.sub("", command.text))
         is_followed = _FOLLOWED.match(" ".join(command.words)) or _ENDS.match(command.program)
@@ -239,7 +236,7 @@ def appended(start: Start) -> dict[str, Value[str]]:
 
 
 def alters_broker(command: str) -> bool:
-    """It changes a property file, or a running broker's settings or ACLs."""
+    """Return whether a command edits a properties file or a running broker's settings or ACLs."""
     return (_EDIT.search(command) or _ALTER.search(command)) is not None
 
 

@@ -1,7 +1,4 @@
-"""What runs before a server and may change its configuration in ways that cannot be followed.
-
-What is known of such a server holds only as long as these programs stay what they are.
-"""
+"""Code that runs before a server starts and has an unknown effect on its configuration."""
 
 from __future__ import annotations
 
@@ -31,7 +28,7 @@ CHANGES = regex(rf"{_PATHS}|\.properties\b")
 
 
 def read(described: DescribedContainer) -> Iterator[Value[str]]:
-    """The statements of its command, and what takes the place of its image's own programs."""
+    """Yield the commands, mounted scripts and variables that may alter a server's startup."""
     for statement in command_lines.unfollowed(described.start):
         yield Value(_NUMBER.sub("-N", statement), described.start.text.origins)
     mounted = [mount.target.or_else("") for mount in described.mounts]
