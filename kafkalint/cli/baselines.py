@@ -26,7 +26,7 @@ baseline_options = together(
 
 
 def accepted(report: Report, ctx: click.Context, writes: bool = True, revision: str = "") -> Report:
-    """`report` with what was accepted before, in a Git revision if that is given, or is now."""
+    """Apply the baseline (read from `revision` if given), or write and apply a new one."""
     known, written = ctx.params["baseline"], writes and ctx.params["write_baseline"]
     if not known and not written:
         return report

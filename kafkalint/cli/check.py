@@ -1,4 +1,4 @@
-"""`kafkalint check`: judge the deployments that files describe."""
+"""`kafkalint check`: audit the deployments that files describe."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from kafkalint.cli.pipeline.audit import Options
 
 TERRAFORM = (".tfvars", ".tfvars.json")
-"""How files of variables end that are in Terraform's language."""
+"""Suffixes of Terraform variable files."""
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)

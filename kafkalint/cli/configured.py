@@ -50,9 +50,9 @@ config_options = together(
 
 
 def configuration_of(ctx: click.Context) -> Configuration:
-    """The configuration for the arguments of a command. Raises FileError for a mistake in it.
+    """Return the command's configuration, loading it once. Raises FileError if it is invalid.
 
-    What says where to look is eager, and so is known when the first option is looked up here.
+    The parameters that locate the file are eager, so they are parsed before the first call.
     """
     from kafkalint.cli.config.configuration import Configuration, find, read
 
@@ -75,6 +75,7 @@ class Command(click.Command):
     """A command with `config_options`."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Parse the arguments, taking defaults from the configuration file."""
         if not ctx.resilient_parsing:  # a shell that completes a word reads no files
             ctx.default_map = _Defaults(ctx)  # type: ignore[assignment]
         try:
@@ -87,7 +88,7 @@ class Command(click.Command):
 
 
 class _Defaults(Mapping[str, Any]):
-    """What the configuration sets, read when the first option is not set in any other way."""
+    """Option defaults, loaded lazily from the configuration file."""
 
     def __init__(self, ctx: click.Context) -> None:
         self._ctx = ctx

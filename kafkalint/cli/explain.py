@@ -1,4 +1,4 @@
-"""`kafkalint explain`: a rule, what Kafka says of a setting, or what rules can ask."""
+"""`kafkalint explain`: documentation of rules, requirements, settings and subjects."""
 
 from __future__ import annotations
 
@@ -55,17 +55,17 @@ def command(
     if paths:
         _show_for_paths(name, paths, rules, kafka_version, rules_dirs, color)
         return
-    own = [*lines(name, kafka_version or "", rules, paint)]
+    page = [*lines(name, kafka_version or "", rules, paint)]
 
     from kafkalint.cli.pages import kind_page
 
-    if not own or name in kind_page.kinds():  # "port" is both
+    if not page or name in kind_page.kinds():  # "port" is both
         kind = kind_page.find(name)
         if kind is not None:
-            own += [*([paint.rule()] if own else []), *kind_page.lines(name, kind, paint)]
-    if not own:
-        raise _nothing(name, [rule.id for rule in rules])
-    show(own)
+            page += [*([paint.rule()] if page else []), *kind_page.lines(name, kind, paint)]
+    if not page:
+        raise _unknown_name_error(name, [rule.id for rule in rules])
+    show(page)
 
 
 def _show_for_paths(
@@ -99,7 +99,7 @@ def _show_for_paths(
 
 
 def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) -> Iterable[str]:
-    """What there is to say of a rule, a setting or a variable; nothing for any other name."""
+    """Return the page of a requirement, rule, setting or variable; empty for other names."""
     from kafkalint.cli.pages import requirement_page, rule_page, setting_page, variable_page
 
     if name in requirements.load():
@@ -119,7 +119,7 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
     return ()
 
 
-def _nothing(name: str, rules: list[str]) -> UsageError:
+def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
     from kafkalint.cli.pages import kind_page, setting_page, variable_page
     from kafkalint.knowledge.definitions.unknown_keys import owner
 

@@ -98,7 +98,7 @@ def _write(fixed: Outcome, around: Sequence[str], configured: Sequence[str]) -> 
 
 
 def _diff(fixed: Outcome) -> Iterator[str]:
-    """A unified diff without context, in which secrets are hidden."""
+    """Yield a unified diff without context lines, with secrets redacted."""
     from difflib import SequenceMatcher
 
     from kafkalint.fixes.source_text import SourceText
@@ -119,13 +119,13 @@ def _diff(fixed: Outcome) -> Iterator[str]:
 
 
 def _lines(text: SourceText) -> list[str]:
-    """The lines as a diff has them, which marks a last one without a line break."""
+    """Return the lines, with diff's marker if the final newline is missing."""
     *lines, last = text.lines()
     return [*lines, f"{last}\n\\ No newline at end of file"] if last else lines
 
 
 def _range(start: int, end: int) -> str:
-    """Lines as a diff has them: "3", "3,2", and "2,0" for the place after line 2."""
+    """Format a hunk range: "3", "3,2", or "2,0" for an insertion after line 2."""
     number = end - start
     return f"{start + 1}" if number == 1 else f"{start + bool(number)},{number}"
 

@@ -13,7 +13,7 @@ _COMMANDS = ("check", "fix", "live", "why", "explain", "rules", "init", "lsp")
 
 
 class _Commands(click.Group):
-    """Finds a subcommand as `command` in the module that is named as it is."""
+    """A group that lazily imports each subcommand from the module of the same name."""
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         return list(_COMMANDS)

@@ -1,4 +1,4 @@
-"""`kafkalint live`: judge a running cluster, or a snapshot of one."""
+"""`kafkalint live`: audit a running cluster or a snapshot."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ from kafkalint.engine.rule import Rule
 from kafkalint.readers.live.snapshot import Snapshot
 from kafkalint.workspace import disk
 
-_STANDS_FOR_BROKERS = ("msk.invalid:9098",)
-"""What a client's settings are read with, until AWS says where the brokers are."""
+_PLACEHOLDER_BOOTSTRAP = ("msk.invalid:9098",)
+"""Used to parse client settings before AWS returns the broker addresses."""
 
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
@@ -103,7 +103,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
                 "--msk gets the brokers from AWS and cannot be combined with --bootstrap, "
                 "--against, --snapshot or --from-snapshot."
             )
-        return outcome.deliver(accepted(_of_msk(args, brokers, chosen), ctx), args)
+        return outcome.deliver(accepted(_audit_msk(args, brokers, chosen), ctx), args)
     ctx.with_resource(no_collection())
     if args.from_snapshot:
         if args.bootstrap or args.command_config or args.extra:
@@ -132,13 +132,13 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     return outcome.deliver(accepted(report, ctx), args)
 
 
-def _of_msk(args: outcome.Arguments, brokers: reach.Reach, chosen: Options) -> Report:
-    """What is wrong with clusters of AWS; raises UsageError and AwsProblem."""
+def _audit_msk(args: outcome.Arguments, brokers: reach.Reach, chosen: Options) -> Report:
+    """Audit MSK clusters. Raises UsageError or AwsProblem."""
     from kafkalint.readers.live import msk_audit
     from kafkalint.readers.live.aws.session import Session
 
     has_client_settings = brokers.command_config or brokers.extra
-    client = brokers.settings(_STANDS_FOR_BROKERS) if has_client_settings else None
+    client = brokers.settings(_PLACEHOLDER_BOOTSTRAP) if has_client_settings else None
     choice = msk_audit.ClusterChoice(args.msk, args.region, args.profile)
     seen = msk_audit.audit(choice, client, brokers.take, Session(args.profile))
     return audit_clusters(seen.clusters, seen.notices, chosen)
@@ -150,7 +150,7 @@ def judged(
     chosen: Options,
     rules: Sequence[Rule] | None = None,
 ) -> Report:
-    """What is wrong with a running cluster, and where the files at `against` differ from it."""
+    """Audit a snapshot, including its drift from the files at `against`."""
     from kafkalint.readers.live import model, notices
 
     all_notices = [*notices.of(snapshot)]

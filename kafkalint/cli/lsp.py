@@ -1,7 +1,6 @@
-"""`kafkalint lsp`: findings, explanations and fixes in an editor that speaks the LSP.
+"""`kafkalint lsp`: a language server with diagnostics, hover pages and quick fixes.
 
-Every document is judged as `kafkalint check` would judge its file, with the text that the editor
-has of it.
+Documents are audited as by `kafkalint check`, using the editor's unsaved text.
 """
 
 from __future__ import annotations
@@ -52,14 +51,14 @@ def command() -> None:
         server = _server()
     except ImportError:
         raise UsageError("the language server needs pygls", remedy="pip install pygls") from None
-    gc.enable()  # which other commands, with their short lives, do without
+    gc.enable()  # only short-lived commands can run without garbage collection
     server.start_io()
 
 
 def audit(path: str, texts: Mapping[str, str]) -> Report:
-    """The report on a file, by the configuration around it, where files hold the `texts`.
+    """Audit a file, with `texts` overriding the file contents on disk.
 
-    Raises KafkalintError for a mistake in that configuration.
+    Raises KafkalintError if the configuration is invalid.
     """
     from kafkalint.cli.pipeline.audit import audit_paths
 
@@ -70,25 +69,34 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
 
 
 def _server() -> LanguageServer:
-    from lsprotocol import types
     from pygls.lsp.server import LanguageServer
 
     server = LanguageServer("kafkalint", __version__)
     answers: dict[str, Answer] = {}
-    mistaken: set[str] = set()  # files for kafkalint itself, marked until they are right
+    _register_diagnostics(server, answers)
+    _register_hover_and_fixes(server, answers)
+    return server
 
-    def judge(uri: str) -> None:
-        documents = [each for each in server.workspace.text_documents.values() if each.path]
+
+def _register_diagnostics(server: LanguageServer, answers: dict[str, Answer]) -> None:
+    from lsprotocol import types
+
+    invalid_uris: set[str] = set()  # configuration and rule files with a published error
+
+    def publish(uri: str) -> None:
+        documents = [doc for doc in server.workspace.text_documents.values() if doc.path]
         document = server.workspace.get_text_document(uri)
         if document not in documents:  # it is in no file yet
             return
         by_uri: defaultdict[str, list[types.Diagnostic]] = defaultdict(list)
-        by_uri.update({each: [] for each in (uri, *mistaken)})
-        mistaken.clear()
+        by_uri.update({target: [] for target in (uri, *invalid_uris)})
+        invalid_uris.clear()
         try:
-            report = audit(document.path, {each.path: each.source for each in documents})
+            report = audit(document.path, {doc.path: doc.source for doc in documents})
             answers[uri] = document.version, report
-            by_uri[uri] += [_diagnostic(each, document) for each in _about(report, document)]
+            by_uri[uri] += [
+                _diagnostic(finding, document) for finding in _findings_in(report, document)
+            ]
         except KafkalintError as problem:
             answers.pop(uri, None)
             if problem.path:  # the configuration or a rule
@@ -96,7 +104,7 @@ def _server() -> LanguageServer:
                 place = types.Range(types.Position(line, 0), types.Position(line + 1, 0))
                 wrong = types.Diagnostic(place, problem.message.split("\n")[0], source="kafkalint")
                 file = Path(problem.path).absolute().as_uri()
-                mistaken.add(file)
+                invalid_uris.add(file)
                 by_uri[file].append(wrong)
         for name, diagnostics in by_uri.items():
             server.text_document_publish_diagnostics(
@@ -105,12 +113,12 @@ def _server() -> LanguageServer:
 
     @server.feature(types.TEXT_DOCUMENT_DID_OPEN)
     def opened(params: types.DidOpenTextDocumentParams) -> None:
-        judge(params.text_document.uri)
+        publish(params.text_document.uri)
 
     @server.feature(types.TEXT_DOCUMENT_DID_SAVE)
     def saved(params: types.DidSaveTextDocumentParams) -> None:
         for uri in [*server.workspace.text_documents]:  # they may describe one cluster
-            judge(uri)
+            publish(uri)
 
     @server.feature(types.TEXT_DOCUMENT_DID_CHANGE)
     async def changed(params: types.DidChangeTextDocumentParams) -> None:
@@ -118,13 +126,17 @@ def _server() -> LanguageServer:
         await asyncio.sleep(PAUSE)
         document = server.workspace.text_documents.get(uri)
         if document is not None and document.version == version:
-            judge(uri)
+            publish(uri)
 
     @server.feature(types.TEXT_DOCUMENT_DID_CLOSE)
     def closed(params: types.DidCloseTextDocumentParams) -> None:
         answers.pop(params.text_document.uri, None)
         nothing = types.PublishDiagnosticsParams(params.text_document.uri, [])
         server.text_document_publish_diagnostics(nothing)
+
+
+def _register_hover_and_fixes(server: LanguageServer, answers: dict[str, Answer]) -> None:
+    from lsprotocol import types
 
     @server.feature(types.TEXT_DOCUMENT_HOVER)
     def hover(params: types.HoverParams) -> types.Hover | None:
@@ -151,15 +163,12 @@ def _server() -> LanguageServer:
                 diagnostics=[_diagnostic(finding, document)],
                 edit=types.WorkspaceEdit(changes=_changes(finding.solution.edits, server)),
             )
-            for finding in _about(report, document)
-            if first <= finding.locations[0].line - 1 <= last and _is_curable(finding)
+            for finding in _findings_in(report, document)
+            if first <= finding.locations[0].line - 1 <= last and _has_quick_fix(finding)
         ]
 
-    return server
 
-
-def _about(report: Report, document: TextDocument) -> Iterator[Finding]:
-    """The findings of the report that are in the document."""
+def _findings_in(report: Report, document: TextDocument) -> Iterator[Finding]:
     path = report_path(document.path)
     return (finding for finding in report.active if finding.locations[0].path == path)
 
@@ -187,17 +196,17 @@ def _diagnostic(finding: Finding, document: TextDocument) -> types.Diagnostic:
 _TOP = ((1, 1), (1, 1))
 
 
-def _is_curable(finding: Finding) -> bool:
-    """Whether edits alone cure it, without a secret that would be lost in them."""
+def _has_quick_fix(finding: Finding) -> bool:
+    """Return whether edits fix the finding in one step and contain no redacted secret."""
     solution = finding.solution
     is_staged = finding.fix_template.is_staged(finding.subjects)
     return bool(solution.edits) and solution.is_whole and not is_staged
 
 
 def _title(finding: Finding) -> str:
-    own = first_sentence(finding.fix)
+    summary = first_sentence(finding.fix)
     mark = "" if risk(finding) is Risk.HARMLESS else "Unsafe: "
-    return f"{mark}{own.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
+    return f"{mark}{summary.rstrip('.')} ({finding.rule.written_in or finding.rule.id})"
 
 
 def _changes(edits: tuple[Edit, ...], server: LanguageServer) -> dict[str, Any]:

@@ -1,7 +1,4 @@
-"""Options that several commands take, and what their values are turned into.
-
-Those that `audit.Options` has under the same name reach it as `**same_options`.
-"""
+"""Shared command-line options and their callbacks."""
 
 from __future__ import annotations
 
@@ -28,7 +25,7 @@ SETTINGS: dict[str, Any] = {
 
 
 def together(*options: Callable[[F], F]) -> Callable[[F], F]:
-    """Several options as one decorator; help lists them in this order."""
+    """Combine option decorators into one, keeping their order in the help."""
     return lambda command: reduce(lambda result, option: option(result), reversed(options), command)
 
 
@@ -40,7 +37,7 @@ class Output(NamedTuple):
 
 
 def outputs(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> list[Output]:
-    """`FORMAT` or `FORMAT=FILE`, where `-` is standard output too; text where none is given."""
+    """Parse `FORMAT[=FILE]` values; `-` is standard output and the default format is text."""
     known = reporters.names()
     chosen = []
     for value in values:
@@ -57,13 +54,13 @@ def outputs(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -
 
 
 def names(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> tuple[str, ...]:
-    """Names separated by commas, each once, in order."""
+    """Split comma-separated values into distinct names, keeping their order."""
     split = (name.strip() for value in values for name in value.split(","))
     return tuple(dict.fromkeys(name for name in split if name))
 
 
 def shown(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> tuple[str, ...]:
-    """Parts of a report for people to list in full, separated by commas."""
+    """Parse and validate the report sections given to `--show`."""
     chosen = names(ctx, param, values)
     for name in chosen:
         if name not in reporters.SHOWABLE:
@@ -74,7 +71,7 @@ def shown(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> 
 
 
 def kafka_version(ctx: click.Context, param: click.Parameter, value: str | None) -> str | None:
-    """A minor version of Apache Kafka, "3.9" of "3.9.1"."""
+    """Validate a Kafka version and return its minor version: "3.9" for "3.9.1"."""
     if value is None:
         return None
     from kafkalint.knowledge import versions
@@ -89,7 +86,7 @@ def kafka_version(ctx: click.Context, param: click.Parameter, value: str | None)
 
 
 def completed_from(listed: Callable[[], Iterable[str]]) -> Callable[..., list[str]]:
-    """What completes a word in a shell: those of the names `listed` that begin with it."""
+    """Return a shell completion callback that offers the names from `listed`."""
 
     def complete(ctx: click.Context, param: click.Parameter, incomplete: str) -> list[str]:
         return [name for name in listed() if name.startswith(incomplete)]
@@ -98,7 +95,7 @@ def completed_from(listed: Callable[[], Iterable[str]]) -> Callable[..., list[st
 
 
 def rule_names() -> list[str]:
-    """The ids and groups of all rules that ship with kafkalint."""
+    """Return the ids and groups of all rules that ship with kafkalint."""
     from kafkalint.engine import catalogue
 
     return sorted({name for rule in catalogue.built_in() for name in (rule.id, rule.group)})
@@ -170,7 +167,7 @@ color_option = click.option(
 
 
 def speak(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
-    """Have reports for people in the language `value` until the command is done."""
+    """Set the report language for the duration of the command."""
     ctx.with_resource(_language.spoken(value or _language.of_environment()))
 
 

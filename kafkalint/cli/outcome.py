@@ -1,4 +1,4 @@
-"""What comes of an audit: reports where they were asked for, and the exit status."""
+"""Report output and the exit status."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from kafkalint.cli.pipeline.audit import Options
 
 TO_READ = Output("text", "")
-_OF_AUDIT = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
+_AUDIT_OPTIONS = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
 """Options that the audit has under the same name."""
 
 
@@ -39,11 +39,11 @@ Arguments = SimpleNamespace
 
 
 def audit_options(ctx: click.Context, **others: Any) -> Options:
-    """What the options of a command and the configuration say of the audit."""
+    """Build the audit options from the command line and the configuration."""
     from kafkalint.cli.pipeline.audit import Options
 
     return Options(
-        **{name: ctx.params[name] for name in _OF_AUDIT if name in ctx.params},
+        **{name: ctx.params[name] for name in _AUDIT_OPTIONS if name in ctx.params},
         environment_chosen_by=chosen_by(ctx),
         gitignore=not ctx.params.get("no_gitignore"),
         configuration=configuration_of(ctx),
@@ -52,7 +52,7 @@ def audit_options(ctx: click.Context, **others: Any) -> Options:
 
 
 def deliver(report: Report, args: Arguments) -> int:
-    """Write the report in every format that was asked for; gives the exit status."""
+    """Write the report in every requested format and return the exit status."""
     _write_each(report, args.outputs, args)
     result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
     if result == 3 and TO_READ not in args.outputs:
@@ -61,7 +61,7 @@ def deliver(report: Report, args: Arguments) -> int:
 
 
 def unreachable(problem: InputError, nothing: Report, args: Arguments) -> int:
-    """Say why there is no cluster to judge: to people in words, to programs as a report."""
+    """Report an unreachable cluster on stderr and in non-terminal outputs; return the status."""
     _write_each(nothing, [output for output in args.outputs if output != TO_READ], args)
     from kafkalint.reporters.redaction import shown_error
 
@@ -70,7 +70,7 @@ def unreachable(problem: InputError, nothing: Report, args: Arguments) -> int:
 
 
 def chosen_by(ctx: click.Context) -> str:
-    """What selected the environment, in the words of the summary."""
+    """Return the source of the environment option, such as "--env" or "default"."""
     source = ctx.get_parameter_source("environment")
     if source is ParameterSource.COMMANDLINE:
         return "--env"
@@ -80,7 +80,7 @@ def chosen_by(ctx: click.Context) -> str:
 
 
 def check_folders(outputs: Sequence[Output]) -> None:
-    """Say before the work what could not be written after it."""
+    """Raise UsageError if the directory of an output file does not exist."""
     for output in outputs:
         folder = os.path.dirname(output.file) or "."
         if output.file and not os.path.isdir(folder):
@@ -89,22 +89,22 @@ def check_folders(outputs: Sequence[Output]) -> None:
             )
 
 
-def style(output: Output, how: Arguments) -> Style:
-    """How the report looks there: in a file of the width that most can read."""
+def style(output: Output, args: Arguments) -> Style:
+    """Return the style for an output. Files are 100 columns wide."""
     if output.file:
-        chosen = Style(how.color == "always", 100, frozenset(how.show), how.full)
+        chosen = Style(args.color == "always", 100, frozenset(args.show), args.full)
     else:
-        chosen = stdout_style(how.color, how.show, how.full)
-    return chosen._replace(fails_on_low=how.fail_on == Severity.LOW.word)
+        chosen = stdout_style(args.color, args.show, args.full)
+    return chosen._replace(fails_on_low=args.fail_on == Severity.LOW.word)
 
 
-def _write_each(report: Report, outputs: Sequence[Output], how: Arguments) -> None:
+def _write_each(report: Report, outputs: Sequence[Output], args: Arguments) -> None:
     """Write what can be written; report separately the crashes that stdout does not show."""
     shown: list[Notice] = []
     for output in outputs:
         text = None
         with contained(report.notices, f"writing the {output.format} report"):
-            text = _text(report, output, how)
+            text = _text(report, output, args)
         if text is not None:
             _write(text, output)
             shown = report.crashes if output == TO_READ else shown
@@ -114,11 +114,13 @@ def _write_each(report: Report, outputs: Sequence[Output], how: Arguments) -> No
             click.echo(f"kafkalint: {visible(place + crash.message)}", err=True)
 
 
-def _text(report: Report, output: Output, how: Arguments) -> str:
+def _text(report: Report, output: Output, args: Arguments) -> str:
     stream = io.StringIO()
     spoken = _language.current() if output.format in reporters.TRANSLATED else "en"
     with _language.spoken(spoken):
-        reporters.load(output.format).write(_language.localized(report), stream, style(output, how))
+        reporters.load(output.format).write(
+            _language.localized(report), stream, style(output, args)
+        )
     return stream.getvalue()
 
 
@@ -136,7 +138,7 @@ def _write(text: str, output: Output) -> None:
 def status(
     report: Report, fail_on: str, allow_incomplete: bool, require_ready: bool = False
 ) -> int:
-    """The exit status; findings win over bugs, and these over what is incomplete."""
+    """Return the exit status: findings take precedence over crashes, then incompleteness."""
     if fail_on != NEVER:
         least = Severity[fail_on.upper()]
         if any(f.severity >= least and not f.rule.is_preview for f in report.active):

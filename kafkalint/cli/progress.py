@@ -1,4 +1,4 @@
-"""What is going on, on one line of a terminal that goes away at the end."""
+"""A transient progress line on the terminal."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalint.reporters.text.paint import columns, fitted
 
 WIDTH = 78
 QUIET_SECONDS = 0.3
-"""What is done before anyone has read a line needs none."""
+"""The delay before progress is first shown."""
 
 
 @contextmanager

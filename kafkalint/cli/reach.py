@@ -1,4 +1,4 @@
-"""How to talk to brokers, as the options say it."""
+"""Options for connecting to brokers."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ client_options = options.together(
 
 
 class Reach(NamedTuple):
-    """A client.properties and settings of its own, seconds for all of it, and whether to probe."""
+    """Connection options: the properties file, `-X` overrides, total timeout and probing."""
 
     command_config: str | None
     extra: tuple[str, ...]
@@ -62,7 +62,7 @@ class Reach(NamedTuple):
     probe: bool
 
     def settings(self, bootstrap: tuple[str, ...]) -> Settings:
-        """How to talk to these brokers. Raises UsageError."""
+        """Load the client settings for these brokers. Raises UsageError."""
         from kafkalint.readers.live.client import properties as client_properties
         from kafkalint.readers.live.client import settings as client_settings
 
@@ -82,7 +82,7 @@ class Reach(NamedTuple):
 
 
 def _prepare() -> None:
-    """Import what judges and reports, while the brokers answer."""
+    """Preload the audit and report modules while waiting for the brokers."""
     from kafkalint.model import facts
 
     for name in ("kafkalint.readers.live.model", "kafkalint.reporters.text.layout"):

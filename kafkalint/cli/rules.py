@@ -88,7 +88,7 @@ def lines(rules: Sequence[Rule], environment: str, paint: Paint) -> Iterator[str
 
 
 def sources(rule: Rule) -> tuple[str, ...]:
-    """The kinds of files that its examples show it to read."""
+    """Return the source formats that the rule's examples use."""
     names = {name for example in rule.examples for name in example.files}
     kinds = {kind for ending, kind in _KINDS.items() for name in names if name.endswith(ending)}
     return tuple(sorted(kinds))

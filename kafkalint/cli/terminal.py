@@ -20,19 +20,19 @@ def _replace_symbols(error: UnicodeError) -> tuple[str, int]:
     """Write the symbols of reports in ASCII, and other unencodable characters as escapes."""
     assert isinstance(error, UnicodeEncodeError)
     characters = error.object[error.start : error.end]
-    return "".join(_SYMBOLS.get(each) or ascii(each)[1:-1] for each in characters), error.end
+    return "".join(_SYMBOLS.get(char) or ascii(char)[1:-1] for char in characters), error.end
 
 
 codecs.register_error(_ASCII_SYMBOLS, _replace_symbols)
 
 
 def stdout_style(color: str, show: Collection[str] = (), full: bool = False) -> Style:
-    """How to write for people on standard output; `color` is auto, always or never."""
+    """Return the style for standard output; `color` is auto, always or never."""
     return Style(_colored(color), _columns(), frozenset(show), full)
 
 
 def _columns() -> int:
-    """COLUMNS, or the terminal's own width, or 100 for a pipe: logs and files are read wide."""
+    """Return COLUMNS, the terminal width, or 100 for a pipe."""
     width = os.environ.get("COLUMNS", "")
     if width.isdigit() and int(width):
         return int(width)
@@ -51,9 +51,9 @@ def _colored(color: str) -> bool:
 
 
 def prepare_stdout(for_program: bool) -> None:
-    """Make standard output take any text: programs get UTF-8, people what their terminal knows.
+    """Configure stdout to accept any text, using UTF-8 for machine-readable output.
 
-    Names of files that are no text are written as escapes, which JSON reads back.
+    Undecodable file names are written as JSON-compatible escapes.
     """
     if isinstance(sys.stdout, io.TextIOWrapper):
         encoding = "utf-8" if for_program else None
@@ -61,7 +61,7 @@ def prepare_stdout(for_program: bool) -> None:
 
 
 def write_stdout(write: Callable[[], object]) -> None:
-    """Carry out `write`, to its last byte. Raises UsageError where there is no room for it."""
+    """Call `write` and flush stdout. Raises UsageError on I/O errors other than a broken pipe."""
     try:
         write()
         sys.stdout.flush()
@@ -73,11 +73,11 @@ def write_stdout(write: Callable[[], object]) -> None:
 
 
 def show(lines: Iterable[str]) -> None:
-    """Write `lines` for people; they hold the colours that were asked for, and no others."""
+    """Write already styled lines to standard output."""
     prepare_stdout(for_program=False)
     write_stdout(lambda: sys.stdout.writelines(f"{line}\n" for line in lines))
 
 
 def silence_stdout() -> None:
-    """Send what is still buffered nowhere, so that Python does not complain at its end."""
+    """Redirect stdout to the null device, so that flushing at exit cannot fail."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

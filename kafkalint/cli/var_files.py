@@ -16,11 +16,10 @@ TF_VAR = "TF_VAR_"
 
 
 def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
-    """The variables of all files, later ones first.
+    """Load variables from files, later files taking precedence.
 
-    A file in Terraform's language is only looked at: it is read where its variables are
-    known. With a `base` revision, no link leads to what Git does not track, and texts that it does
-    not track are withheld. Raises UsageError where one cannot be read.
+    Terraform files are only validated here. With a `base` revision, links to untracked files
+    are rejected and untracked text is withheld. Raises UsageError for an unreadable file.
     """
     variables: dict[str, str] = {}
     for path in paths:
@@ -42,13 +41,13 @@ def read(paths: Iterable[str], base: str = "") -> dict[str, str]:
 
 
 def of_environment(base: str = "") -> dict[str, str]:
-    """What the environment gives to Terraform's variables, under the names that it has there."""
+    """Return the `TF_VAR_*` environment variables, with their prefix."""
     supplied = {name: value for name, value in os.environ.items() if name.startswith(TF_VAR)}
     return _withheld(supplied) if base else supplied
 
 
 def _withheld(supplied: Mapping[str, str]) -> dict[str, str]:
-    """Only what describes a deployment: a stranger's template can find out any text it gets."""
+    """Replace possible secrets with placeholders: an untrusted template could leak them."""
     return {
         name: text if describes_deployment(text) else stand_in(name)
         for name, text in supplied.items()

@@ -1,4 +1,4 @@
-"""Ways to tell a report: one module for each format, named as the format is.
+"""Report formats, each in a module of the same name.
 
 A reporter is a module (or package) of this package with
 
@@ -40,7 +40,7 @@ class Style(NamedTuple):
 
     def problems(self, findings: Iterable[Finding]) -> list[Finding]:
         """Return the findings that are more than suggestions."""
-        return [each for each in findings if each.severity > Severity.LOW or self.fails_on_low]
+        return [f for f in findings if f.severity > Severity.LOW or self.fails_on_low]
 
 
 PLAIN = Style()
@@ -49,15 +49,16 @@ PLAIN = Style()
 class Reporter(Protocol):
     """The shape of a reporter module."""
 
-    def write(self, report: Report, stream: TextIO, style: Style = PLAIN) -> None: ...
+    def write(self, report: Report, stream: TextIO, style: Style = PLAIN) -> None:
+        """Write the report to the stream."""
 
 
 def names() -> list[str]:
-    """The formats there are, without importing any."""
+    """Return the format names without importing their modules."""
     return [name for name in submodules.names(__path__) if name != "redaction"]
 
 
 def load(name: str) -> Reporter:
-    """The reporter for the format `name`, one of `names()`."""
+    """Return the reporter for the format `name`, one of `names()`."""
     module: Reporter = importlib.import_module(f"{__name__}.{name}")
     return module

@@ -93,4 +93,6 @@ def environment_reason(environment: Environment) -> str:
 def severity_counts(findings: Iterable[Finding]) -> dict[Severity, str]:
     """Return "2 critical" and the like for each severity that occurs, the worst first."""
     counts = Counter(finding.severity for finding in findings)
-    return {each: say(f"{counts[each]} {each.word}") for each in reversed(Severity) if counts[each]}
+    return {
+        level: say(f"{counts[level]} {level.word}") for level in reversed(Severity) if counts[level]
+    }

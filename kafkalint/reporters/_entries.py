@@ -104,7 +104,8 @@ def _part(finding: Finding, cause: Cause | None, by_message: bool) -> object:
 
 def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:
     ordered = sorted(
-        findings, key=lambda each: (-each.severity, cause.rules.index(each.rule.id) if cause else 0)
+        findings,
+        key=lambda finding: (-finding.severity, cause.rules.index(finding.rule.id) if cause else 0),
     )
     is_shared = cause and cause.title and len({finding.rule.id for finding in findings}) > 1
     return Entry(tuple(ordered), (cause or ordered[0]).impact, cause if is_shared else None)
@@ -132,9 +133,9 @@ def solution(findings: Sequence[Finding]) -> Solution:
     solver = findings[0].solver
     solutions = solver.solve_together(findings) if solver else ()
     return Solution(
-        edits=tuple(edit for each in solutions for edit in each.edits),
-        commands=tuple(dict.fromkeys(line for each in solutions for line in each.commands)),
-        manual=tuple(dict.fromkeys(line for each in solutions for line in each.manual)),
+        edits=tuple(edit for part in solutions for edit in part.edits),
+        commands=tuple(dict.fromkeys(line for part in solutions for line in part.commands)),
+        manual=tuple(dict.fromkeys(line for part in solutions for line in part.manual)),
     )
 
 

@@ -1,4 +1,4 @@
-"""Korean for what people read, where they ask for it. English is what the code itself says.
+"""Translation of reports from English to Korean.
 
 `schemas/data/ko.yaml` has causes by their ids, and everything else by its English, in which
 "{}" stands for any text. What is missing there stays English.
@@ -35,62 +35,62 @@ class _Translation:
         self.readiness: Mapping[str, Mapping[str, Any]] = written["readiness"]
         self.name = name
         self._patterns: list[tuple[re.Pattern[str], str]] = [
-            (_pattern(text), own) for text, own in written["phrases"].items()
+            (_pattern(text), localized_text) for text, localized_text in written["phrases"].items()
         ]
 
     def say(self, text: str) -> str:
-        for pattern, own in self._patterns:
+        for pattern, localized_text in self._patterns:
             if match := pattern.fullmatch(text):
-                return own.format(*match.groups())
+                return localized_text.format(*match.groups())
         return text
 
 
 def _pattern(text: str) -> re.Pattern[str]:
-    """Matches the English `text` with any text for "{}", any numbers, and in the singular."""
+    """Compile a phrase into a pattern that accepts any "{}" text, numbers and singulars."""
     pattern = re.sub(r"s\b", "s?", re.escape(text))
     return re.compile(re.sub(r"\d+", r"(\\d+)", pattern).replace(r"\{\}", "(.+?)"), re.DOTALL)
 
 
 _translation = cache(_Translation)
-_spoken: _Translation | None = None
+_active: _Translation | None = None
 
 
 def of_environment() -> str:
-    """The language that the user's locale names, English where it is none of `LANGUAGES`."""
+    """Return the locale's language if it is supported, otherwise "en"."""
     names = (os.environ.get(name) for name in ("LC_ALL", "LC_MESSAGES", "LANG"))
-    own = next(filter(None, names), "")[:2]
-    return own if own in LANGUAGES else "en"
+    localized_text = next(filter(None, names), "")[:2]
+    return localized_text if localized_text in LANGUAGES else "en"
 
 
 @contextmanager
 def spoken(name: str) -> Iterator[None]:
-    """Speak the language `name`, one of `LANGUAGES`, within the context."""
-    global _spoken
-    before, _spoken = _spoken, None if name == "en" else _translation(name)
+    """Set the report language within the context."""
+    global _active
+    before, _active = _active, None if name == "en" else _translation(name)
     try:
         yield
     finally:
-        _spoken = before
+        _active = before
 
 
 def current() -> str:
-    """The language that is spoken."""
-    return "en" if _spoken is None else _spoken.name
+    """Return the code of the current report language."""
+    return "en" if _active is None else _active.name
 
 
 def say(text: str) -> str:
-    """`text` in the language of the user."""
-    return text if _spoken is None else _spoken.say(text)
+    """Translate English text to the current report language."""
+    return text if _active is None else _active.say(text)
 
 
 def of(name: str) -> Mapping[str, str]:
-    """The `title` and `fix` of a cause in the user's language; {} in English."""
-    return {} if _spoken is None else _spoken.of.get(name, {})
+    """Return the `title` and `fix` of a cause in the user's language; {} in English."""
+    return {} if _active is None else _active.of.get(name, {})
 
 
 def localized(report: Report) -> Report:
     """Return the report with the messages and fixes of its findings in the current language."""
-    if _spoken is None:
+    if _active is None:
         return report
     findings = (report.hide_finding(_localized(finding)) for finding in report.findings)
     return replace(report, findings=tuple(findings))
@@ -109,7 +109,7 @@ def _localized(finding: Finding) -> Finding:
 
 def readiness_text(section: str, key: str) -> Any:
     """Return the translation of an entry of `requirements.yaml`; None if there is none."""
-    return None if _spoken is None else _spoken.readiness[section].get(key)
+    return None if _active is None else _active.readiness[section].get(key)
 
 
 def plural(number: int, noun: str) -> str:

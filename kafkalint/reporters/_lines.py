@@ -20,40 +20,39 @@ class Lines:
         self._lines: dict[str, list[str]] = {}
 
     def line(self, path: str, number: int) -> str | None:
-        """Line `number` (from 1) of the file, None where it is not at hand."""
+        """Return a line by its 1-based number, or None if it is unavailable."""
         if path not in self._lines:
             self._lines[path] = self._texts.get(path, "").split("\n")
         lines = self._lines[path]
         return lines[number - 1] if 0 < number <= len(lines) else None
 
     def quoted(self, path: str, span: Span) -> tuple[str, Span] | None:
-        """The line on which `span` begins, and the span in it.
+        """Return the first line of `span` and the span within it.
 
-        Of a line that has much more, as in minified JSON, only the span: the rest is about others.
+        A long line, as in minified JSON, is cropped to the span.
         """
         line = self.line(path, span.line)
         if line is None:
             return None
-        own = line[span.column - 1 : span.end_column - 1 if span.end_line == span.line else None]
-        if len(line) - len(own) <= _MOST_BESIDE:
+        excerpt = line[
+            span.column - 1 : span.end_column - 1 if span.end_line == span.line else None
+        ]
+        if len(line) - len(excerpt) <= _MOST_BESIDE:
             return line, span
-        return f"…{own}…", Span(span.line, 2, span.line, 2 + len(own))
+        return f"…{excerpt}…", Span(span.line, 2, span.line, 2 + len(excerpt))
 
     def snippet(self, path: str, span: Span) -> str:
-        """What stands in `span`, ready to show; "" where it is not at hand or is long.
-
-        Several lines, such as a whole container, are not shown: they hold more than the finding.
-        """
+        """Return the redacted text of a span; "" if unavailable, too long or multi-line."""
         text = self.line(path, span.line) if span.line == span.end_line else None
         snippet = shown((text or "")[span.column - 1 : span.end_column - 1])
         return snippet if len(snippet) <= _MOST_CHARACTERS else ""
 
 
 def secrets(line: str) -> list[tuple[int, int]]:
-    """The columns of `line` (from 0, and up to) that secrets take."""
+    """Return the 0-based, half-open column ranges of masked secrets."""
     return [match.span() for match in _SECRET.finditer(line)]
 
 
 def shown(text: str) -> str:
-    """A part of a line, with HIDDEN for each secret and nothing that a terminal obeys."""
+    """Replace masked secrets with HIDDEN and escape control characters."""
     return HIDDEN.join([visible(part, keep="\t") for part in _SECRET.split(text)])

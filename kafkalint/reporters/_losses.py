@@ -93,11 +93,14 @@ def _effects(group: Iterable[Outcome]) -> Iterator[tuple[Status, str]]:
         subjects.setdefault(_effect(outcome), []).append(outcome.subject)
     for status, text in sorted(subjects, key=lambda effect: _ORDER.index(effect[0])):
         is_all = status is Status.MET and len(subjects) == 1
-        yield status, say(text) if is_all else f"{_who(subjects[status, text])}: {say(text)}"
+        yield (
+            status,
+            say(text) if is_all else f"{_join_subjects(subjects[status, text])}: {say(text)}",
+        )
 
 
-def _who(subjects: list[str]) -> str:
-    """ "topics a, b and c"; what is no topic keeps its whole name."""
+def _join_subjects(subjects: list[str]) -> str:
+    """Join subject names, merging their "topic" prefixes: "topics a, b, c"."""
     names = [subject.removeprefix("topic ") for subject in subjects]
     if len(names) > 1 and all(subject.startswith("topic ") for subject in subjects):
         if not names[0].startswith("topics "):

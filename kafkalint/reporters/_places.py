@@ -1,4 +1,4 @@
-"""Where findings are, for formats that are read beside the repository."""
+"""Locations of findings, relative to the repository."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ class Repository:
         self._root = disk.repository(str(self._here)) or (around if is_inside else str(self._here))
 
     def path(self, path: str) -> str:
-        """`path` from the root of the repository, with "/"; "" outside of it."""
+        """Return the POSIX path relative to the repository root; "" if it is outside."""
         relative = Path(os.path.relpath(self._here / path, self._root))
         return "" if relative.parts[:1] == ("..",) else relative.as_posix()
 
 
 def origins(finding: Finding) -> list[Origin]:
-    """Its places in files, the primary first.
+    """Return a finding's file locations, the primary one first.
 
     A finding of a running cluster has a file that the cluster is known from, where there is one.
     """

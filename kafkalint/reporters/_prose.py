@@ -15,7 +15,7 @@ _SENTENCE_END = regex(r"[.!?](?= [A-Z‘“\"`(])|(?<=다)\.(?= )")
 
 
 def parts(text: str) -> Iterator[tuple[bool, list[str]]]:
-    """Runs of lines: (True, configuration as written) or (False, [one paragraph])."""
+    """Split text into (True, code lines) and (False, [paragraph]) blocks."""
     lines = text.strip("\n").split("\n")
     kinds = [
         _is_code(line, following) for line, following in zip(lines, [*lines[1:], ""], strict=True)
@@ -32,20 +32,20 @@ def parts(text: str) -> Iterator[tuple[bool, list[str]]]:
 
 
 def _is_code(line: str, following: str) -> bool:
-    """Configuration, or the key alone that opens an indented block of it."""
+    """Return whether a line is configuration or a key that opens an indented block."""
     opens = following.startswith(" ") and bool(_OPENING.match(line))
     return opens or bool(_CODE.match(line))
 
 
 def first_sentence(text: str) -> str:
-    """The first sentence of `text`, in one line."""
+    """Return the first sentence of `text`, in one line."""
     line = " ".join(text.split())
     end = _SENTENCE_END.search(line)
     return line[: end.end()] if end else line
 
 
 def markdown(text: str) -> str:
-    """`text` as Markdown, its configuration in blocks of code."""
+    """Convert text to Markdown, with configuration in code blocks."""
     return "\n\n".join(
         "\n".join(["```", *lines, "```"]) if is_code else lines[0] for is_code, lines in parts(text)
     )

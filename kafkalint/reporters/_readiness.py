@@ -127,7 +127,7 @@ def verdict_words(report: Report, cluster: Cluster) -> str:
 
 def tally(report: Report, cluster: Cluster) -> str:
     """Return "3 of 9 requirements met, 5 not met, 1 unknown", or its counterpart for later."""
-    counts = Counter(each.status for each in report.checklist_of(cluster).values())
+    counts = Counter(item.status for item in report.checklist_of(cluster).values())
     met = f"{counts[Status.MET]} of {counts.total()} requirements"
     if not report.environment_of(cluster).is_production:
         return say(f"For production, {met} are met (--env production)")
@@ -164,7 +164,7 @@ def worst_first(report: Report) -> Sequence[Cluster]:
     """Return the clusters with production before other environments, each by verdict."""
 
     def rank(cluster: Cluster) -> tuple[bool, int, int]:
-        statuses = [each.status for each in report.checklist_of(cluster).values()]
+        statuses = [item.status for item in report.checklist_of(cluster).values()]
         is_other = not report.environment_of(cluster).is_production
         return (
             is_other,

@@ -15,7 +15,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 
 def _line(finding: Finding) -> str:
-    """The line of a finding; what a running cluster shows has a name instead of a file."""
+    """Format a finding, using its logical location if it has no file."""
     origin = finding.locations[0]
     place = visible_name(origin.path or origin.logical)
     if origin.path:

@@ -34,7 +34,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     problems = style.problems(report.active)
     for finding in problems:
         by_level[_LEVELS[finding.alarm]].append(finding)
-    missing = [each for each in report.notices if each.kind == "base"]
+    missing = [notice for notice in report.notices if notice.kind == "base"]
     for notice in missing:
         stream.write(_command("warning", {"title": "kafkalint"}, visible(notice.message)))
     repository = Repository()
@@ -51,7 +51,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 
 def _chosen(findings: Sequence[Finding], room: int) -> Sequence[Entry]:
-    """Each by itself where there is room for all."""
+    """Return at most `room` entries, grouping the findings only if they do not fit."""
     if len(findings) <= room:
         return [entry for finding in findings for entry in entries([finding])]
     return entries(findings, by_message=True)[:room]

@@ -26,14 +26,14 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 
 def as_dict(report: Report) -> dict[str, Any]:
-    """The report as plain data."""
+    """Return the report as plain data."""
     return {
         "version": VERSION,
         "tool": {"name": "kafkalint", "version": __version__},
         "clusters": _clusters(report),
         "findings": [_finding(finding, report) for finding in report.findings],
         "undecided": [_undecided(undecided) for undecided in report.undecided],
-        "notices": [{**each._asdict(), "line": each.line or None} for each in report.notices],
+        "notices": [{**notice._asdict(), "line": notice.line or None} for notice in report.notices],
     }
 
 
@@ -56,7 +56,7 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
                 "fail": failed[id(cluster)],
                 "undecided": undecided[id(cluster)],
             },
-            **_worked_out(cluster, report),
+            **_derived_fields(cluster, report),
         }
         for cluster in report.clusters
     ]
@@ -80,7 +80,7 @@ def requirements(report: Report, cluster: Cluster) -> list[dict[str, Any]]:
 
 
 def _environment(chosen: Environment) -> dict[str, Any]:
-    """What the cluster was judged for; the rest only where kafkalint chose it."""
+    """Return the environment fields, with the reason only if it was inferred."""
     if not chosen.other:
         return {"environment": chosen.name}
     return {
@@ -96,8 +96,8 @@ def _environment(chosen: Environment) -> dict[str, Any]:
     }
 
 
-def _worked_out(cluster: Cluster, report: Report) -> dict[str, Any]:
-    """What follows from the model; a part that crashes is left out."""
+def _derived_fields(cluster: Cluster, report: Report) -> dict[str, Any]:
+    """Return the derived fields of a cluster, omitting any whose computation crashes."""
     result: dict[str, Any] = {}
     for part in (_version, _survival):
         with contained(report.notices, f"writing the JSON report on {cluster.name}"):
@@ -110,7 +110,7 @@ def _version(cluster: Cluster) -> dict[str, Any]:
 
 
 def _survival(cluster: Cluster) -> dict[str, Any]:
-    """When a running cluster was read, and what it survives by where its replicas are."""
+    """Return the snapshot time and failure tolerance of a running cluster."""
     if cluster.running is None:
         return {}
     from kafkalint.model.facts.availability import remedies, running_losses
@@ -136,8 +136,12 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
                 for loss in running_losses.losses(cluster)
             ],
             "remedies": [
-                {**each._asdict(), "survives": list(each.survives), "topics": list(each.topics)}
-                for each in remedies.remedies(cluster)
+                {
+                    **remedy._asdict(),
+                    "survives": list(remedy.survives),
+                    "topics": list(remedy.topics),
+                }
+                for remedy in remedies.remedies(cluster)
             ],
         },
     }
@@ -147,7 +151,7 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
     solution = Solution()
     with contained(report.notices, f"writing the fix of {finding.rule.id}"):
         solution = finding.solution
-    by_hand = "".join(f"\n\n    {change}" for change in solution.manual)
+    manual_steps = "".join(f"\n\n    {change}" for change in solution.manual)
     return {
         "rule": finding.rule.id,
         "problem": finding.problem.code,
@@ -158,7 +162,7 @@ def _finding(finding: Finding, report: Report) -> dict[str, Any]:
         "also_in": [cluster.id for cluster in finding.also_in],
         "subject": finding.subject,
         "message": finding.message,
-        "fix": finding.fix + by_hand,
+        "fix": finding.fix + manual_steps,
         "edits": [edit._asdict() for edit in solution.edits] if solution.is_whole else [],
         "commands": list(solution.commands),
         "locations": _locations(finding.locations),
@@ -179,7 +183,7 @@ def _undecided(undecided: Undecided) -> dict[str, Any]:
 
 
 def _locations(origins: Sequence[Origin]) -> list[dict[str, Any]]:
-    """Each origin once; line and columns are null where only the file is known."""
+    """Serialize distinct origins; line and columns are null if only the file is known."""
     nowhere = dict.fromkeys(Span._fields)
     return [
         {"path": path, **(span._asdict() if span else nowhere), "logical": logical}

@@ -38,13 +38,15 @@ def _suite(report: Report, cluster: Cluster, style: Style) -> ElementTree.Elemen
     for finding in report.findings:
         if cluster in finding.clusters:
             findings[finding.rule.id].append(finding)
-    open_rules = {each.rule.id: each.reason for each in report.undecided if each.cluster is cluster}
-    passed = {each.rule.id for each in report.passed if each.cluster is cluster}
+    open_rules = {
+        check.rule.id: check.reason for check in report.undecided if check.cluster is cluster
+    }
+    passed = {check.rule.id for check in report.passed if check.cluster is cluster}
     suite = ElementTree.Element("testsuite", name=visible(cluster.path or cluster.name))
     for row in _readiness.rows(report, cluster):
         _requirement_test(suite, row)
     for rule in sorted({*findings, *open_rules, *passed}):
-        active = [each for each in findings[rule] if each.suppressed is None and each.new]
+        active = [f for f in findings[rule] if f.suppressed is None and f.new]
         if active and active[0].rule.is_preview:
             _test(suite, rule, "skipped", f"new in this version: {active[0].message}")
         elif active and not style.problems(active):
@@ -90,7 +92,7 @@ def _test(
     text: str = "",
     kind: str = "",
 ) -> None:
-    """A test; without an `outcome` it passed."""
+    """Add a test case to the suite; an empty `outcome` means that it passed."""
     classname = suite.get("name", "")
     test = ElementTree.SubElement(suite, "testcase", name=visible(name), classname=classname)
     if outcome:

@@ -41,15 +41,18 @@ def _lines(report: Report, style: Style) -> Iterator[str]:
     problems, names = style.problems(report.active), _clusters.names(report.clusters)
     head = ["### kafkalint", "", f"**{escaped(_readiness.overall(report))}**"]
     head += [*_requirements(report, names), "", _counts(report, problems)]
-    for notice in (each for each in report.notices if each.kind == "base"):
+    for notice in (n for n in report.notices if n.kind == "base"):
         head += ["", f"**No base**: {escaped(notice.message)}."]
     rows = entries(problems, by_message=True)
     if rows:
         head += ["", "| severity | cluster | rule | problem | location |", "|---|---|---|---|---|"]
     yield from head
     notices = sorted(
-        (each for each in report.notices if each.kind in _SHOWN_NOTICES),
-        key=lambda each: (each.kind != "compared", bool(each.path)),  # what else there is to review
+        (notice for notice in report.notices if notice.kind in _SHOWN_NOTICES),
+        key=lambda notice: (
+            notice.kind != "compared",
+            bool(notice.path),
+        ),  # what else there is to review
     )
     shown = list[str]()
     room, repository = ROOM - sum(map(len, head)), Repository()
@@ -75,10 +78,10 @@ def _requirements(report: Report, names: Mapping[Cluster, str]) -> Iterator[str]
     """Yield the matrix of production clusters, and for a single one what is not met or unknown."""
     clusters = _readiness.production_clusters(report)
     if clusters:
-        headings = ["cluster", "verdict", *(each.title for each in _readiness.all_requirements())]
+        headings = ["cluster", "verdict", *(item.title for item in _readiness.all_requirements())]
         yield from ("", f"| {' | '.join(headings)} |", "|---|---|" + ":-:|" * (len(headings) - 2))
     for cluster in clusters[:_MAX_CLUSTERS]:
-        marks = [_readiness.MARKS[each.status] for each in report.checklist_of(cluster).values()]
+        marks = [_readiness.MARKS[item.status] for item in report.checklist_of(cluster).values()]
         cells = [escaped(names[cluster][:200]), _readiness.verdict_words(report, cluster), *marks]
         yield f"| {' | '.join(cells)} |"
     items = (
@@ -118,21 +121,21 @@ def _row(entry: Entry, names: Mapping[Cluster, str], repository: Repository) -> 
     text = f"**{escaped(entry.title)}**<br>{escaped(finding.message)}"
     if entry.advice:
         text += f"<br>Fix: {escaped(entry.advice)}"
-    clusters = listed((names[cluster] for each in entry.findings for cluster in each.clusters), 2)
+    clusters = listed((names[cluster] for f in entry.findings for cluster in f.clusters), 2)
     rule = f"`{finding.rule.id}` {escaped(finding.rule.written_in)}".rstrip()
     place = _place(finding, repository) + (f" and {others} more" if others else "")
     return f"| {entry.severity.word} | {escaped(clusters)} | {rule} | {text} | {place} |"
 
 
 def _place(finding: Finding, repository: Repository) -> str:
-    """The file and line, with a link where the CI says where the repository is."""
+    """Format the finding's location, as a link when running in GitHub Actions."""
     origin = origins(finding)[0]
     if not finding.locations[0].path:
         return escaped(finding.locations[0].logical)
     shown = escaped(f"{origin.path}:{origin.line}" if origin.line else origin.path)
     path = repository.path(origin.path)
     server, name, commit = (
-        os.environ.get(f"GITHUB_{each}", "") for each in ("SERVER_URL", "REPOSITORY", "SHA")
+        os.environ.get(f"GITHUB_{key}", "") for key in ("SERVER_URL", "REPOSITORY", "SHA")
     )
     if not (server and name and commit and path):
         return shown
@@ -150,7 +153,7 @@ def _notice(notice: Notice) -> str:
 
 
 def escaped(text: str) -> str:
-    """`text` in one line, with nothing in it that Markdown or HTML would read."""
+    """Return the text on one line, with Markdown and HTML escaped."""
     line = visible(" ".join(text[:_MOST].split())) + ("…" if len(text) > _MOST else "")
     line = line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
     line = _REFERENCE.sub(r"\g<0><!-- -->", _SPECIAL.sub(r"\\\1", line))

@@ -1,4 +1,4 @@
-"""The way out: what a report says of a deployment, without its secrets and safe to show."""
+"""Removal of secrets and control characters from reports."""
 
 from __future__ import annotations
 
@@ -75,7 +75,9 @@ class Redaction:
         contents: Sequence[str] = (),
     ) -> None:
         self._content = content
-        url_passwords = {each for text in contents if "@" in text for each in OF_URL.findall(text)}
+        url_passwords = {
+            password for text in contents if "@" in text for password in OF_URL.findall(text)
+        }
         passwords = "|".join(
             re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
         )
@@ -92,7 +94,7 @@ class Redaction:
             for text in (*whole.splitlines(), whole, *(_values(whole) if name == HIDDEN else ()))
             if is_distinct(text)
         }
-        misplaced = (each for text in contents for each in secret_lines.misplaced(text))
+        misplaced = (secret for text in contents for secret in secret_lines.misplaced(text))
         self._replacements = names | dict.fromkeys(filter(is_distinct, misplaced), HIDDEN)
         records = []
         for item in records_and_secrets(entities):
@@ -122,7 +124,7 @@ class Redaction:
                 self._hide_name(record)
 
     def _hide_name(self, record: Record) -> None:
-        """A secret may be what something is called."""
+        """Redact secrets in a record's name and ID."""
         for field in ("name", "id"):
             text = vars(record).get(field)
             if isinstance(text, str) and self._secrets.search(text):
@@ -130,18 +132,18 @@ class Redaction:
                 object.__setattr__(record, field, self._without_secrets(text))
 
     def _without_secrets(self, text: str) -> str:
-        """`text` without the secrets that can be told from other words."""
+        """Replace the known secrets that are distinguishable from ordinary words."""
         return self._secrets.sub(lambda match: self._replacements[match[0]], self._named(text))
 
     def _named(self, text: str) -> str:
-        """`text` with names for what the user supplied.
+        """Replace user-supplied values with their variable names.
 
         This comes first: a file could declare a secret that overlaps the beginning of such a value.
         """
         return self._supplied.sub(lambda match: self._names[match[0]], text)
 
     def _hide(self, text: str) -> str:
-        """`text` without known secrets, what keys of secrets are set to, and credentials.
+        """Redact known secrets, values of sensitive keys and credentials.
 
         A command is shown whole or not at all: hiding a part could take a quote with it.
         """
@@ -157,17 +159,17 @@ class Redaction:
         return _PASTED.sub(lambda line: line[0] if line[0] in whole else line[1] + HIDDEN, shown)
 
     def text(self, text: str) -> str:
-        """A sentence or an advice without any secret, in characters that can be seen."""
+        """Redact secrets and escape control characters in a message."""
         return visible(self.hide(text), keep="\n\t")
 
     def _sentence(self, text: str) -> str:
-        """The same, cut to a readable length: a command can have a megabyte."""
+        """Redact and truncate a message, which may quote a very long command."""
         if len(text) > _LONGEST:
             text = self._url_passwords.sub(HIDDEN, self._without_secrets(text))[:_LONGEST] + "…"
         return self.text(text)
 
     def line(self, path: str, text: str) -> str:
-        """A line of the file `path`, as it is or edited, without any secret."""
+        """Redact an original or edited line of the file `path`."""
         masked = self.source("", text)  # first, as a fragment may be a part of a secret's key
         for piece in self._secret_fragments(path):
             masked = masked.replace(piece, MASK * len(piece))
@@ -177,7 +179,7 @@ class Redaction:
         return self.text(_MASKED.sub(HIDDEN, self.source("", text)))
 
     def _secret_fragments(self, path: str) -> list[str]:
-        """What a file has of secrets on lines that do not show by themselves that they hold one."""
+        """Return the file's secret fragments that cannot be detected from their line alone."""
         if path not in self._fragments:
             pieces = {
                 piece
@@ -190,7 +192,7 @@ class Redaction:
         return self._fragments[path]
 
     def _limited_source(self, path: str, text: str) -> str:
-        """The content of a file with MASK for every character of a secret, and "\\n" for breaks."""
+        """Replace each secret character of a file with MASK and normalize line breaks."""
         lines = split_lines(self._secrets.sub(lambda match: _masked(match[0]), text))
         written = split_lines(text)  # a known secret may be a part of another one's key
         places = [*secret_lines.find(written), *self._sensitive_places(path, lines)]
@@ -203,7 +205,7 @@ class Redaction:
         return "\n".join(lines)
 
     def _sensitive_places(self, path: str, lines: list[str]) -> Iterator[secret_lines.Place]:
-        """Where the sensitive values of the model stand."""
+        """Yield the line and columns of the model's sensitive values in a file."""
         for span in self._spans.get(path, ()):
             for number in range(span.line, min(span.end_line, len(lines)) + 1):
                 start, end = _columns(span, number, lines[number - 1])
@@ -211,7 +213,7 @@ class Redaction:
                     yield number - 1, start, end
 
     def report(self, report: Report) -> Report:
-        """All that leaves with a report."""
+        """Return the report with secrets redacted from all its parts."""
         for record in self._records:
             self._hide_name(record)
         return replace(
@@ -222,7 +224,7 @@ class Redaction:
             findings=tuple([self._finding(finding) for finding in report.findings]),
             undecided=tuple([self._undecided(undecided) for undecided in report.undecided]),
             checklists={
-                key: {name: self._assessment(each) for name, each in checklist.items()}
+                key: {name: self._assessment(item) for name, item in checklist.items()}
                 for key, checklist in report.checklists.items()
             },
             notices=[self._notice(notice) for notice in report.notices],
@@ -241,7 +243,7 @@ class Redaction:
         )
 
     def _whole_command(self, command: re.Match[str]) -> str:
-        """A command in advice, or nothing of it: a part that is hidden or cut may be a quote."""
+        """Return a command intact or hide it entirely: partial redaction could break quoting."""
         is_whole = len(command[0]) < _LONGEST // 2 and self.hide(command[0]) == command[0]
         return command[0] if is_whole else HIDDEN
 
@@ -262,10 +264,10 @@ class Redaction:
         )
 
     def _places(self, places: Iterable[Origin]) -> tuple[Origin, ...]:
-        return tuple([each._replace(logical=self.hide(each.logical)) for each in places])
+        return tuple([origin._replace(logical=self.hide(origin.logical)) for origin in places])
 
     def _notice(self, notice: Notice) -> Notice:
-        """What is wrong with a line may be said in words of a secret on it."""
+        """Redact a notice, including words from secrets on the line that it refers to."""
         words = set[str]()
         for line, shown in self._lines(notice.path)[notice.line - 1 :][:1] if notice.line else ():
             for match in _MASKED.finditer(shown):
@@ -279,7 +281,7 @@ class Redaction:
         return notice._replace(path=path, message=self._sentence(message))
 
     def _lines(self, path: str) -> list[tuple[str, str]]:
-        """The lines of a file that was read, each as it is and as it is shown."""
+        """Return the original and masked form of each line of a file."""
         if path not in self._lines_of:
             text = self._content(path) or ""
             shown = self.source(path, text).split("\n")
@@ -288,7 +290,7 @@ class Redaction:
 
 
 class _Sources(Mapping[str, str]):
-    """Files without their secrets, each looked through when a line of it is shown."""
+    """File contents, masked lazily on access."""
 
     def __init__(self, texts: Mapping[str, str], source: Callable[[str, str], str]) -> None:
         self._texts = texts
@@ -310,17 +312,17 @@ def _any_of(texts: Iterable[str]) -> re.Pattern[str]:
 
 
 def _with_lines(secret: str) -> list[str]:
-    """A secret and its lines. Kafka takes a later one for a key, without the padding of Base64."""
-    return [secret, *(each for line in secret.splitlines() for each in (line, line.rstrip("=")))]
+    """Return a secret and its lines, also without Base64 padding, as Kafka parses keys."""
+    return [secret, *(form for line in secret.splitlines() for form in (line, line.rstrip("=")))]
 
 
 def _values(properties: str) -> Iterator[str]:
-    """The values in a secret that is a whole property file."""
+    """Return the values in a secret that is a whole property file."""
     return (line.partition("=")[2].strip() for line in properties.splitlines())
 
 
 def _without_assigned(text: str) -> str:
-    """`key=‹hidden›` for every secret; what refers to one that is elsewhere stays.
+    """Redact values assigned to sensitive keys, keeping references to external secrets.
 
     What another key is set to may begin with one of these: `a=password=…`.
     """
@@ -342,7 +344,7 @@ def _without_assigned(text: str) -> str:
 
 
 def _without_random(text: str, shortest: int = 0) -> str:
-    for word in {each[0] for each in random_words(text) if len(each[0]) >= shortest}:
+    for word in {match[0] for match in random_words(text) if len(match[0]) >= shortest}:
         text = text.replace(word, HIDDEN)
     return text
 
@@ -358,7 +360,7 @@ def _masked(text: str) -> str:
 
 
 def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
-    """What a sensitive value covers of a line: after the key on the first one, all later."""
+    """Return the columns that a sensitive value occupies on a line, excluding its key."""
     end = len(text.rstrip()) if span.end_line > line else span.end_column - 1
     if line > span.line:
         return (len(text) - len(text.lstrip()), end)
@@ -370,18 +372,18 @@ def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
 
 
 def without_credentials(text: str) -> str:
-    """A line from outside of any report without what may be a secret."""
+    """Redact possible secrets from a line that is not part of a report."""
     return Redaction((), {}).line("", text)
 
 
 def shown_error(error: Exception) -> str:
-    """An error without secrets. It may quote values, and show a line of a file above a caret."""
+    """Format an error with secrets redacted from its message and source excerpt."""
     text = _EXCERPT.sub(lambda match: without_credentials(match[0]), str(error))
     return Redaction((), {}).hide(_without_random(text, _SHORTEST_KEY))
 
 
 def secret_texts(data: object) -> Iterator[str]:
-    """A secret, and the secrets in a login configuration; the name of a class alone is none."""
+    """Yield the secret strings in a value, including JAAS options but not class names."""
     if isinstance(data, str):
         if "=" in data or not CLASS.match(data):
             yield data
@@ -397,7 +399,7 @@ def secret_texts(data: object) -> Iterator[str]:
 
 
 def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
-    """Every record of the model, and every sensitive value that one holds."""
+    """Return every record of the model, and every sensitive value that one holds."""
     seen: set[int] = set()
     pending: list[Any] = [*entities]
     while pending:
@@ -423,19 +425,19 @@ def records_and_secrets(entities: Iterable[Record]) -> Iterator[Any]:
 
 
 def _holds_secret(variable: Variable) -> bool:
-    """By its name: an image's own variables become no setting that would say so."""
+    """Return whether a variable has a sensitive name and a value that is not a path."""
     text = variable.value.or_else("")
     return is_sensitive(variable.name) and bool(text) and not _PATH.fullmatch(text)
 
 
 def _secrets_in_names(names: Iterable[object]) -> Iterator[Value[str]]:
-    """Secrets that a slip makes a part of a name.
+    """Yield secrets that became part of a name through a typo.
 
     It is a wrong separator (`- KAFKA_SSL_KEY_PASSWORD: text`), or one between the lines of a key.
     """
-    for name in (each for each in names if isinstance(each, str)):
+    for name in (item for item in names if isinstance(item, str)):
         parts = _NAME_AND_VALUE.match(name)
         if parts and (is_sensitive(parts[1]) or resembles_sensitive(parts[1])):
             yield Value(parts[2], sensitive=True)
-        if any(any(random_words(each)) for each in _ENCODED.findall(name)):
+        if any(any(random_words(encoded)) for encoded in _ENCODED.findall(name)):
             yield Value(name, sensitive=True)

@@ -1,1 +1,1 @@
-"""What a team decides: `.kafkalint.yaml`, accepted findings, and first versions of its files."""
+"""Loading of `.kafkalint.yaml`, and the files that `kafkalint init` generates."""

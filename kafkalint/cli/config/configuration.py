@@ -1,4 +1,4 @@
-"""`.kafkalint.yaml`: what a team has decided about its deployments.
+"""Discovery and parsing of `.kafkalint.yaml`.
 
 The nearest one above the checked paths counts, up to the root of their repository. Patterns and
 paths in it start from its folder; `schemas/config.schema.json` says what it may hold.
@@ -45,16 +45,16 @@ those of a cluster below `live`."""
 
 
 class Configuration(Record):
-    """The content of one file; without a `path` there is none.
+    """A parsed configuration file; `path` is empty if there is no file.
 
-    `folder` is absolute: what patterns and paths start from. `notices` say what does not count.
+    `folder` is the absolute base of patterns and paths. `notices` report ignored changes.
     """
 
     path: str = ""
     folder: str = ""
     text: str = ""
     values: Mapping[str, Any] = field(default_factory=dict)
-    is_all_checked: bool = False  # all files below its folder: what matches nothing is a mistake
+    is_all_checked: bool = False  # the whole directory is audited, so unused patterns are errors
     notices: tuple[Notice, ...] = ()
 
     def __post_init__(self) -> None:
@@ -85,7 +85,7 @@ class Configuration(Record):
     def alerts(self) -> tuple[str, ...]:
         """The paths of alerting rules, relative to the working directory."""
         paths = self.values.get("alerts", ())
-        return tuple(_shown(os.path.join(self.folder, path)) for path in paths)
+        return tuple(_relative_path(os.path.join(self.folder, path)) for path in paths)
 
     @cached_property
     def zones(self) -> Mapping[str, str]:
@@ -98,7 +98,7 @@ class Configuration(Record):
         return {name: self._patterns(key, name) for name in self.values.get(key, ())}
 
     def error(self, where: Path, message: str, name: str = "") -> FileError:
-        """A mistake in the value at `where`, or in the key `name` there."""
+        """Return an error located at the value at `where`, or at its key `name`."""
         from kafkalint.syntax import checked_yaml
 
         return checked_yaml.error(self.path, self.text, where, message, -len(name))
@@ -109,7 +109,7 @@ class Configuration(Record):
         return checked_yaml.line_of(self.path, self.text, where)
 
     def options(self, cluster: str = "") -> dict[str, Any]:
-        """What the file sets of the command line's options, by the names of their parameters.
+        """Return the command-line defaults that the file sets, by parameter name.
 
         `cluster` is a running cluster that the file names. Raises UsageError for another one.
         """
@@ -125,7 +125,7 @@ class Configuration(Record):
         return options
 
     def option_error(self, option: str, message: str) -> FileError:
-        """A mistake in what sets `option`."""
+        """Return an error located at the key that sets `option`."""
         return self.error((next(key for key, name in OPTIONS.items() if name == option),), message)
 
     def _running(self, name: str) -> Mapping[str, Any]:
@@ -137,15 +137,17 @@ class Configuration(Record):
             raise UsageError(f"{where} has no running cluster of that name", remedy=names)
         cluster = {**clusters[name], "bootstrap": [clusters[name]["bootstrap"]]}
         if "command-config" in cluster:
-            cluster["command-config"] = _shown(os.path.join(self.folder, cluster["command-config"]))
+            cluster["command-config"] = _relative_path(
+                os.path.join(self.folder, cluster["command-config"])
+            )
         return cluster
 
     def _inside(self, where: Path, written: str) -> str:
-        """A path of the file, seen from the working directory; it may not lead elsewhere."""
+        """Resolve a configured path, rejecting paths outside the repository."""
         path = os.path.normpath(os.path.join(self.folder, written))
         if Boundary([self.folder]).objection(path):
             raise self.error(where, f"'{written}' is outside the repository")
-        return _shown(path)
+        return _relative_path(path)
 
     def applied_to(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
         """Return the clusters with the zones of machines and the threshold that the file sets."""
@@ -155,7 +157,7 @@ class Configuration(Record):
         return tuple(replace(x, zones=self.zones, required_min_isr=threshold) for x in clusters)
 
     def unmatched(self, paths: Collection[str]) -> Iterator[Notice]:
-        """Clusters that it lists, of which no file is among `paths`."""
+        """Yield a notice for each configured cluster whose patterns match none of `paths`."""
         for name, patterns in self.clusters.items():
             if not any(map(patterns.match, paths)):
                 line = self._line("clusters", name)
@@ -163,23 +165,25 @@ class Configuration(Record):
                 yield Notice("suppression", self.path, line, message)
 
     def environment(self, cluster: Cluster) -> Environment | None:
-        """What the file says that a cluster is for: the first that names one of its files.
+        """Return the first configured environment that matches a file of the cluster.
 
-        A folder for production stays so, wherever the modules lie that it calls.
+        A production directory stays production regardless of where its modules are.
         """
         is_folder = cluster.path not in cluster.files
-        own = [each for each in cluster.own_files if self.environment_name(each) in FOR_PRODUCTION]
+        own = [path for path in cluster.own_files if self.environment_name(path) in FOR_PRODUCTION]
         for name, patterns in self.environments.items():
             if any(map(patterns.match, own if is_folder and own else cluster.files)):
                 return Environment(name, f"it matches {patterns} in {self.path}")
         return None
 
     def environment_name(self, path: str) -> str:
-        """What the file says that a path is for; "" if nothing."""
-        return next((name for name, each in self.environments.items() if each.match(path)), "")
+        """Return the environment configured for a path, or ""."""
+        return next(
+            (name for name, patterns in self.environments.items() if patterns.match(path)), ""
+        )
 
     def is_for_production(self, path: str) -> bool:
-        """Whether the file says so of a path, or else a word of that path does."""
+        """Return whether a path is production, by configuration or else by its name."""
         name = self.environment_name(path)
         return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
 
@@ -214,7 +218,7 @@ class Configuration(Record):
         return Entry(line, entry["rule"], entry.get("subject", "*"), files, reason)
 
     def _patterns(self, *where: str | int) -> PathPatterns:
-        """The patterns at `where`. Raises FileError where one is broken."""
+        """Compile the patterns at `where`. Raises FileError for an invalid one."""
         patterns: Any = self.values
         for key in where:
             patterns = patterns[key]
@@ -227,9 +231,9 @@ class Configuration(Record):
 
 
 def read(path: str, revision: str = "") -> Configuration:
-    """The configuration in the file that the user named, seen from the working directory.
+    """Load a configuration file, from the Git `revision` if given.
 
-    With a Git `revision`, as it is there. Raises UsageError where there is none.
+    Its paths are relative to the working directory. Raises UsageError if the file is missing.
     """
     try:
         content = _committed(path, revision) if revision else disk.content(path)
@@ -240,35 +244,34 @@ def read(path: str, revision: str = "") -> Configuration:
     if content is None:
         where = f" in {revision}" if revision else ""
         raise UsageError(f"configuration file does not exist{where}", path=path)
-    return _parsed(_shown(path), os.getcwd(), content)
+    return _parsed(_relative_path(path), os.getcwd(), content)
 
 
 def find(paths: Sequence[str], revision: str = "") -> Configuration:
-    """The nearest file above all of `paths`, as it is in the Git `revision` if one is given.
+    """Load the nearest configuration file above all `paths`, from `revision` if given.
 
-    Raises FileError for a mistake in it.
+    Raises FileError if the file is invalid.
     """
     folder = _common_folder(paths)
-    top = _highest(folder, revision)
+    top = _search_root(folder, revision)
     notices: tuple[Notice, ...] = ()
     while True:
         path = os.path.join(folder, NAME)
         present = _content(path, top) if disk.exists(path) else None
         content = _committed(path, revision) if revision else present
         if content is not None:
-            parsed = _parsed(_shown(path), folder, content)
-            notices += _changes(path, revision, present != content)
+            parsed = _parsed(_relative_path(path), folder, content)
+            notices += _ignored_change_notices(path, revision, present != content)
             is_all_checked = folder in map(os.path.abspath, paths)
             return replace(parsed, notices=notices, is_all_checked=is_all_checked)
         if present is not None:
-            notices += _changes(path, revision, True)
+            notices += _ignored_change_notices(path, revision, True)
         if folder == top:
             return Configuration(notices=notices)
         folder = os.path.dirname(folder)
 
 
-def _shown(path: str) -> str:
-    """`path` from the working directory."""
+def _relative_path(path: str) -> str:
     return os.path.relpath(path).replace(os.sep, "/")
 
 
@@ -280,10 +283,10 @@ def _common_folder(paths: Sequence[str]) -> str:
     return os.path.commonpath(folders) if folders else os.getcwd()
 
 
-def _highest(folder: str, revision: str) -> str:
-    """The last folder to look in: the repository's, or the working directory without one.
+def _search_root(folder: str, revision: str) -> str:
+    """Return the last directory to search: the repository root or the working directory.
 
-    A pull request can make any folder a submodule or a link to one: the `revision`'s own counts.
+    With `revision`, use the outer repository: a pull request can add a submodule anywhere.
     """
     here, own = os.getcwd(), disk.repository(".")
     if revision and own and os.path.join(folder, "").startswith(os.path.join(own, "")):
@@ -293,12 +296,12 @@ def _highest(folder: str, revision: str) -> str:
 
 
 def _content(path: str, top: str) -> bytes:
-    """Raises UsageError where the file leads out of the folder `top` or cannot be read."""
+    """Read a file. Raises UsageError if it is unreadable or resolves outside `top`."""
     try:
         return Boundary([top]).content(path)
     except (InputError, OSError) as problem:
         reason = problem.message if isinstance(problem, InputError) else disk.say(problem)
-        raise UsageError(reason, path=_shown(path)) from None
+        raise UsageError(reason, path=_relative_path(path)) from None
 
 
 def _committed(path: str, revision: str) -> bytes | None:
@@ -307,12 +310,11 @@ def _committed(path: str, revision: str) -> bytes | None:
     return git.committed(revision, path)
 
 
-def _changes(path: str, revision: str, is_changed: bool) -> tuple[Notice, ...]:
-    """What to say of a file that is another one in `revision`."""
+def _ignored_change_notices(path: str, revision: str, is_changed: bool) -> tuple[Notice, ...]:
     if not revision or not is_changed:
         return ()
     message = f"changes since {revision} are ignored"
-    return (Notice("suppression", _shown(path), 0, message),)
+    return (Notice("suppression", _relative_path(path), 0, message),)
 
 
 def _parsed(path: str, folder: str, content: bytes) -> Configuration:

@@ -26,25 +26,25 @@ spec:
 
 
 def expressions(clusters: Sequence[Cluster]) -> dict[str, str]:
-    """Signals that nothing watches yet, with the expressions of alerts; "" if none is possible."""
+    """Return a PromQL expression for each unmonitored signal; "" if no metric exists."""
     unwatched = {
         signal: [
-            each
-            for each in clusters
-            if signal in (*FIRST, *recommended(each))
-            and watched_signals(each)[signal].or_else(False) is not True
+            cluster
+            for cluster in clusters
+            if signal in (*FIRST, *recommended(cluster))
+            and watched_signals(cluster)[signal].or_else(False) is not True
         ]
         for signal in signals.load()
     }
     return {
-        signal: next(filter(None, (proposed_expression(each, signal) for each in group)), "")
+        signal: next(filter(None, (proposed_expression(cluster, signal) for cluster in group)), "")
         for signal, group in unwatched.items()
         if group
     }
 
 
 def text(clusters: Sequence[Cluster], alerts: dict[str, str]) -> str:
-    """The file: a resource where an operator runs Kafka, otherwise a rule file of Prometheus."""
+    """Render the alerts as a PrometheusRule on Kubernetes, otherwise as a rule file."""
     is_resource = any(cluster.platform in (*OPERATORS, "kubernetes") for cluster in clusters)
     lines = ["groups:", "  - name: kafka", "    rules:"]
     lines += [f"      {line}" for signal in alerts for line in rule(signal, alerts[signal])]

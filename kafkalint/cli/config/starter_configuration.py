@@ -12,7 +12,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import ENVIRONMENTS, Report
 
 BASELINE = "kafkalint-baseline.json"
-"""What the baseline is called, unless the user calls it something else."""
+"""The default name of the baseline file."""
 
 _TEST_DATA = regex(r"(?i)^((?:.+/)?(?:__)?(?:fixtures?|test-?data|snapshots?)(?:__)?)/")
 _SPECIAL = regex(r"([\\*?\[\]!#])")
@@ -20,7 +20,7 @@ _PLAIN = regex(r"/[\w./-]*")
 
 
 class Guess(NamedTuple):
-    """What the clusters at a path are for, and why."""
+    """The inferred environment of the clusters at a path, with the reason."""
 
     path: str  # of a folder, it ends with "/"
     environment: str
@@ -28,11 +28,11 @@ class Guess(NamedTuple):
 
 
 def text(report: Report) -> str:
-    """The file for a repository with the clusters and findings of `report`."""
+    """Render an initial `.kafkalint.yaml` for the clusters and findings of `report`."""
     lines = ["# What holds for every check with kafkalint. Correct what is marked as a guess.", ""]
     lines += _section("environments", _environments(report))
     folders = sorted({match[1] for path in _paths(report) if (match := _TEST_DATA.match(path))})
-    lines += _section("exclude", [f"  - {_pattern(each)}/  # guess: test data" for each in folders])
+    lines += _section("exclude", [f"  - {_pattern(path)}/  # guess: test data" for path in folders])
     if any(cluster.nodes for cluster in report.clusters):
         alerts = [cluster.path for cluster in report.clusters if cluster.id.endswith("#alerts")]
         lines += _section("alerts", [f"  - {json.dumps(path)}  # guess" for path in alerts])
@@ -52,7 +52,7 @@ def text(report: Report) -> str:
 
 
 def guesses(report: Report) -> list[Guess]:
-    """What each cluster is for; as one for a folder in which all are for the same."""
+    """Return the inferred environments, merged per top-level directory if they agree."""
     by_folder: defaultdict[str, list[Guess]] = defaultdict(list)
     for cluster in report.clusters:
         chosen = report.environment_of(cluster)
@@ -71,10 +71,10 @@ def guesses(report: Report) -> list[Guess]:
 def _environments(report: Report) -> Iterator[str]:
     all_guesses = guesses(report)
     for name in ENVIRONMENTS:
-        own = [guess for guess in all_guesses if guess.environment == name]
-        if own:
+        matching = [guess for guess in all_guesses if guess.environment == name]
+        if matching:
             yield f"  {name}:"
-        for guess in own:
+        for guess in matching:
             reason = report.hide(visible(guess.reason))  # an address from a file, for example
             yield f"    - {_pattern(guess.path)}  # guess: {reason}"
 
@@ -89,6 +89,6 @@ def _section(key: str, lines: Iterable[str]) -> list[str]:
 
 
 def _pattern(path: str) -> str:
-    """A pattern for just this path, as YAML has it."""
+    """Return a YAML scalar with a pattern that matches only this path."""
     pattern = "/" + _SPECIAL.sub(r"\\\1", path)
     return pattern if _PLAIN.fullmatch(pattern) else json.dumps(pattern)

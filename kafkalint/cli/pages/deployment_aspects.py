@@ -15,10 +15,10 @@ from kafkalint.reporters.text.paint import Paint, columns
 
 
 def variables(defaults: Iterable[ImageDefault], paint: Paint) -> list[str]:
-    """Which variable sets it, and in which images."""
+    """Render a table of the variables that control a setting, with their images."""
     rows: dict[str, list[str]] = {}
-    for one in defaults:
-        rows.setdefault(one.variable, []).append(title(one.family))
+    for default in defaults:
+        rows.setdefault(default.variable, []).append(title(default.family))
     none = rows.pop("", [])
     shown = list(rows.items())
     if none and shown:
@@ -27,12 +27,12 @@ def variables(defaults: Iterable[ImageDefault], paint: Paint) -> list[str]:
 
 
 def image_defaults(defaults: Iterable[ImageDefault], version: str, paint: Paint) -> list[str]:
-    """What images that start Kafka themselves write unasked, and when."""
+    """Render a table of a setting's defaults in images that start Kafka themselves."""
     rows: dict[tuple[str, str], list[str]] = {}
-    for one in defaults:
-        if one.text is not None and one.family.starts:
-            note = "only if no variable sets a Kafka setting" if one.until_configured else ""
-            rows.setdefault((_shown(one), note), []).append(_dated(one, version))
+    for default in defaults:
+        if default.text is not None and default.family.starts:
+            note = "only if no variable sets a Kafka setting" if default.until_configured else ""
+            rows.setdefault((_shown(default), note), []).append(_dated(default, version))
     return table(
         [
             (text, f"{', '.join(images)}{f' ({note})' if note else ''}")
@@ -42,28 +42,32 @@ def image_defaults(defaults: Iterable[ImageDefault], version: str, paint: Paint)
     )
 
 
-def _shown(one: ImageDefault) -> str:
-    return HIDDEN if is_sensitive(one.key) else wording.amount(one.key, one.text or "")
+def _shown(default: ImageDefault) -> str:
+    return HIDDEN if is_sensitive(default.key) else wording.amount(default.key, default.text or "")
 
 
-def _dated(one: ImageDefault, version: str) -> str:
-    of_another = one.version and one.version != version
-    return f"{title(one.family)} {f'with Kafka {one.version}' if of_another else ''}".rstrip()
+def _dated(default: ImageDefault, version: str) -> str:
+    of_another = default.version and default.version != version
+    return (
+        f"{title(default.family)} {f'with Kafka {default.version}' if of_another else ''}".rstrip()
+    )
 
 
 def title(family: Family) -> str:
-    """ "bitnami/kafka", "cp-kafka"."""
+    """Return the short name of an image family, such as "cp-kafka"."""
     return family.title.removeprefix("the ").removesuffix(" image")
 
 
 def table(rows: list[tuple[str, str]], paint: Paint) -> list[str]:
-    """Names and their descriptions, side by side; below each other where a name is long."""
+    """Render names and descriptions in two columns; a long name gets its own line."""
     rows = [row for row in rows if row[1]]
-    widest = max((columns(name) for name, _ in rows if columns(name) <= _room(paint)), default=0)
+    widest = max(
+        (columns(name) for name, _ in rows if columns(name) <= _max_name_width(paint)), default=0
+    )
     lines = []
     for name, text in rows:
         hanging = widest + 4
-        if columns(name) > _room(paint):
+        if columns(name) > _max_name_width(paint):
             lines += paint.wrap(name, 2, 4)
             lines += paint.wrap(text, hanging)
             continue
@@ -73,20 +77,19 @@ def table(rows: list[tuple[str, str]], paint: Paint) -> list[str]:
     return lines
 
 
-def _room(paint: Paint) -> int:
-    """The columns that a name may take."""
+def _max_name_width(paint: Paint) -> int:
     return paint.page // 2
 
 
 def platform_defaults(key: str, paint: Paint) -> list[str]:
-    """What managed platforms set, fix and let one set of brokers' settings."""
+    """Render the defaults and restrictions of managed platforms for a broker setting."""
     return table(
         [(known.title, "; ".join(_platform_notes(known, key))) for known in _platforms()], paint
     )
 
 
 def topic_limits(key: str, paint: Paint) -> list[str]:
-    """Where topics cannot be told this."""
+    """Render the platforms that forbid or limit a topic setting."""
     rows = []
     for known in _platforms():
         if known.topic_keys and key not in known.topic_keys:

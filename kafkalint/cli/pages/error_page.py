@@ -21,8 +21,10 @@ from kafkalint.reporters.text.paint import Paint, fitted
 
 _WORD = regex(r"[\w.-]{3,100}")
 _COLOUR = regex(r"\x1b\[[\d;]{0,20}m")
-_OF_KAFKA = regex(r"(?i)username or password|invalid credentials|password (?:was|is) incorrect")
-"""Words of error messages, which stand beside no secret."""
+_HARMLESS_PHRASES = regex(
+    r"(?i)username or password|invalid credentials|password (?:was|is) incorrect"
+)
+"""Phrases in error messages that mention credentials without containing any."""
 
 _MOST_ENTRIES = 5  # of one cause
 _MOST_LINES = 5  # that a fix writes
@@ -31,7 +33,7 @@ _MOST_LINES = 5  # that a fix writes
 def lines(
     errors: Mapping[KnownError, str], reports: Sequence[Report], paint: Paint
 ) -> Iterator[str]:
-    """The first of `errors` in full with its line of the text, the titles of the others."""
+    """Yield the explanation and causes of the first error, then the titles of the others."""
     (error, line), *others = errors.items()
     yield from paint.wrap(paint.text(error.title, "bold"), 0)
     yield _quoted(error, line, paint)
@@ -47,7 +49,7 @@ def lines(
             for finding in report.findings
             if finding.matches(cause.rules)
         ]
-        places = list(_places([each for each in findings if each.identity not in shown], paint))
+        places = list(_finding_lines([f for f in findings if f.identity not in shown], paint))
         shown.update(finding.identity for finding in findings)
         if cause.is_advertised and not findings:
             places += _advertised(line, reports, paint)
@@ -61,7 +63,7 @@ def lines(
             possible += paint.wrap(f"→ {cause.advice}", 4, 6) if cause.advice else []
     unlinked = [finding for finding in broken(reports) if finding.identity not in shown]
     yield from paint.titled("Found", present)
-    yield from paint.titled("Broken in this deployment", [*_places(unlinked, paint)])
+    yield from paint.titled("Broken in this deployment", [*_finding_lines(unlinked, paint)])
     yield from paint.titled("Also possible" if present or unlinked else "Possible causes", possible)
     yield from paint.titled("Not the cause here", excluded)
     yield from paint.titled("Also in this text", [f"  {other.title}" for other, _ in others])
@@ -97,7 +99,7 @@ def _coverage(reports: Sequence[Report], paint: Paint) -> Iterator[str]:
 def guesses(errors: Sequence[KnownError], reports: Sequence[Report], paint: Paint) -> Iterator[str]:
     """Yield the page for an unknown error: what is broken, then the most similar known errors."""
     yield say("No known error is in this text.")
-    yield from paint.titled("Broken in this deployment", [*_places(broken(reports), paint)])
+    yield from paint.titled("Broken in this deployment", [*_finding_lines(broken(reports), paint)])
     if errors:
         yield ""
         yield from paint.wrap(say("These errors are the closest, and only a guess:"), 0)
@@ -109,8 +111,8 @@ def guesses(errors: Sequence[KnownError], reports: Sequence[Report], paint: Pain
             yield from paint.wrap(f"→ {advice}", 4, 6)
 
 
-def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
-    """What was found, where, and the change that cures it."""
+def _finding_lines(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
+    """Yield the location, message and fix of each group of findings."""
     listed = entries(findings, by_message=True)
     for entry in listed[:_MOST_ENTRIES]:
         finding = entry.findings[0]
@@ -132,9 +134,9 @@ def _places(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
 
 
 def _quoted(error: KnownError, line: str, paint: Paint) -> str:
-    """The line that shows the error; where it is long, the part around the phrase."""
+    """Return the redacted log line, cropped around the error if it is long."""
     line = _COLOUR.sub("", line)  # which some loggers put between a key and its value
-    if any(is_sensitive(word) for word in _WORD.findall(_OF_KAFKA.sub("", line))):
+    if any(is_sensitive(word) for word in _WORD.findall(_HARMLESS_PHRASES.sub("", line))):
         line = f"{HIDDEN} (the line names a secret)"
     text = visible(without_credentials(line.strip()))
     start = error.place_in(Text(text)) - paint.page // 3 if len(text) > paint.page - 2 else 0
@@ -142,27 +144,27 @@ def _quoted(error: KnownError, line: str, paint: Paint) -> str:
 
 
 def _advertised(line: str, reports: Sequence[Report], paint: Paint) -> Iterator[str]:
-    """The listeners that advertise the address in an error's line, and where."""
+    """Yield the locations of listeners that advertise the address in a log line."""
     nodes = [node for report in reports for cluster in report.clusters for node in cluster.nodes]
     for listener in (listener for node in nodes for listener in advertised_listeners(node)):
         host, port = listener.advertised_host, listener.advertised_port.or_else(0)
-        if host.or_else("") and _names(line, str(host.data), port):
+        if host.or_else("") and _mentions_address(line, str(host.data), port):
             origin = host.origins[0]
             text = f"{listener.node.name} advertises {host.data}:{port} on {listener.name}"
             yield from paint.wrap(f"{visible_name(origin.path)}:{origin.line}  {text}", 2, 4)
 
 
-def _names(line: str, host: str, port: int) -> bool:
-    """Whether the line is about this address, or about a host name that is not resolved."""
+def _mentions_address(line: str, host: str, port: int) -> bool:
+    """Return whether the line contains the address or a DNS failure for the host."""
     name = rf"(?<![\w.-]){re.escape(host)}(?![\w.-])"
     unresolved = r"(?:UnknownHostException:|ENOTFOUND|EAI_AGAIN|lookup) "
     return re.search(rf"{name}(?:/[\d.]+)?:{port}\b|{unresolved}{name}", line) is not None
 
 
 def _is_excluded(cause: PossibleCause, reports: Sequence[Report]) -> bool:
-    """Some rule could look for it, and none that could was left undecided."""
+    """Return whether a rule for the cause passed and none is undecided or implied."""
     undecided = {undecided.rule.id for report in reports for undecided in report.undecided}
     passed = {passed.rule.id for report in reports for passed in report.passed}
     rules = {name.partition("/")[0] for name in cause.rules}
-    is_implied = any(each.matches(cause.rules) for report in reports for each in report.implied)
+    is_implied = any(f.matches(cause.rules) for report in reports for f in report.implied)
     return bool(passed & rules) and undecided.isdisjoint(rules) and not is_implied

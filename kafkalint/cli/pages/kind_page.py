@@ -1,4 +1,4 @@
-"""What `kafkalint explain KIND` shows: the fields of a kind of subjects, for rules of one's own."""
+"""The page of `kafkalint explain KIND`: the fields available to custom rules."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from kafkalint.reporters.text.paint import Paint
 
 
 def find(name: str) -> type | None:
-    """The class of a kind of subjects ("listener"), or of what their fields hold ("Container")."""
+    """Return the class of a subject kind ("listener") or field type ("Container")."""
     facts.load()
     subject = types.subject_type(name)
     return subject.thing if subject is not None else _reachable_classes().get(name)
 
 
 def _reachable_classes() -> dict[str, type]:
-    """Every class that a rule can reach from some subject, by name."""
+    """Return every class that a rule can reach from some subject, by name."""
     by_name: dict[str, type] = {}
     waiting = [subject for kind in kinds() if (subject := types.subject_type(kind)) is not None]
     while waiting:
@@ -32,13 +32,13 @@ def _reachable_classes() -> dict[str, type]:
 
 
 def kinds() -> list[str]:
-    """The kinds of subjects that there are."""
+    """Return the names of all subject kinds."""
     facts.load()
     return checker.kinds()
 
 
 def lines(name: str, subject_class: type, paint: Paint) -> Iterator[str]:
-    """The page of the kind `name`, whose subjects are instances of `subject_class`."""
+    """Yield the description and fields of the subject kind `name`."""
     yield paint(name, "bold")
     lister = facts.SUBJECTS.get(name)
     yield (
@@ -65,7 +65,7 @@ def lines(name: str, subject_class: type, paint: Paint) -> Iterator[str]:
 
 
 def _meaning(subject_class: type, field: str) -> str:
-    """The first paragraph of the docstring of a fact or a property; "" where it has none."""
+    """Return the first paragraph of the docstring of a fact or a property; "" where it has none."""
     member = facts.find(subject_class, field) or getattr(subject_class, field, None)
     doc = member.__doc__ if callable(member) or isinstance(member, property) else None
     return " ".join((doc or "").split("\n\n")[0].split())

@@ -12,7 +12,7 @@ from kafkalint.reporters.text.paint import Paint
 
 def lines(name: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
     """Yield why the requirement `name` matters, when it is met, and the rules that check it."""
-    requirement = next(each for each in _readiness.all_requirements() if each.id == name)
+    requirement = next(item for item in _readiness.all_requirements() if item.id == name)
     sections = ", ".join(f"§{section}" for section in requirement.guide)
     yield f"{paint(name, 'bold')}  {paint(say(f'readiness requirement, guide {sections}'), 'dim')}"
     yield from paint.wrap(requirement.why, 0)

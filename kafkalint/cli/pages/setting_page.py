@@ -19,7 +19,7 @@ _LISTENER = "listener.name."
 
 
 class Aspect(NamedTuple):
-    """What the readers in `scopes` take a setting for, the most important of them first.
+    """A setting's definition as shared by `scopes`, the primary scope first.
 
     `definition` is of Kafka `version`: the requested one, or the nearest that has the setting.
     `rows` are the versions that changed it and what each changed.
@@ -32,16 +32,17 @@ class Aspect(NamedTuple):
 
     @property
     def scope(self) -> str:
+        """The primary scope."""
         return self.scopes[0]
 
     @property
     def readers(self) -> str:
-        """ "brokers and controllers, topics"."""
+        """The scopes as display text, such as "brokers and controllers, topics"."""
         return ", ".join(settings.READERS[scope] for scope in self.scopes)
 
 
 def _aspects(key: str, version: str) -> list[Aspect]:
-    """The definitions of `key` in every scope; scopes with the same definition are grouped."""
+    """Return the definitions of `key`, grouping scopes that share a definition."""
     by_definition: dict[object, Aspect] = {}
     for scope in settings.readers(key):
         aspect = _aspect(key, version or versions.NEWEST, scope)
@@ -59,14 +60,14 @@ def _aspects(key: str, version: str) -> list[Aspect]:
 
 
 def _aspect(key: str, wanted: str, scope: str) -> Aspect:
-    version = _with_it(key, wanted, scope)
+    version = _nearest_version(key, wanted, scope)
     definition = settings.definition(key, version, scope)
     assert definition is not None  # some version has it
     return Aspect((scope,), version, definition, tuple(_rows(key, scope)))
 
 
-def _with_it(key: str, wanted: str, scope: str) -> str:
-    """The version `wanted` or, where it does not have `key`, the nearest before or after it."""
+def _nearest_version(key: str, wanted: str, scope: str) -> str:
+    """Return `wanted` if it has `key`, otherwise the nearest version that does."""
     if settings.definition(key, wanted, scope) is not None:
         return wanted
     having = [v for v in versions.released() if settings.definition(key, v, scope) is not None]
@@ -85,7 +86,7 @@ def _rows(key: str, scope: str) -> Iterator[tuple[str, tuple[str, ...]]]:
 
 
 def _status(aspect: Aspect, wanted: str) -> Iterator[tuple[str, str]]:
-    """When it came and went, with what to write instead, as labels and words."""
+    """Yield table rows for the setting's introduction, deprecation, removal and replacement."""
     key, scope = aspect.definition.key, aspect.scope
     gone, deprecated = settings.removed_in(key, scope), history.deprecated_in(key, scope)
     since, advice = settings.since(key, scope), history.advice(key, scope)
@@ -104,23 +105,23 @@ def _status(aspect: Aspect, wanted: str) -> Iterator[tuple[str, str]]:
 
 
 def is_known(key: str) -> bool:
-    """Whether there is a page about `key`."""
+    """Return whether there is a page about `key`."""
     return bool(settings.readers(key)) or key in zookeeper.known_keys() or history.is_ancient(key)
 
 
 def names() -> list[str]:
-    """Every key that has a page, without prefixed ones."""
+    """Return every key that has a page, without prefixed ones."""
     keys = {key for scope in settings.READERS for key in settings.keys(scope)}
     return sorted(keys | zookeeper.known_keys())
 
 
 def lines(key: str, version: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
-    """Everything about `key`, as Kafka `version` has it; "" is the newest that does."""
+    """Yield the page of a setting in Kafka `version`; "" selects the newest that has it."""
     all_aspects = _aspects(key, version)
     base = settings.base_key(key)
     yield from _heading(key, base, all_aspects, paint)
     if not all_aspects and key not in zookeeper.known_keys():
-        yield from _forgotten(key, paint)
+        yield from _legacy_page(key, paint)
         return
     for aspect in all_aspects:
         yield from _definition(aspect, version, paint, alone=len(all_aspects) == 1)
@@ -131,7 +132,7 @@ def lines(key: str, version: str, rules: Sequence[Rule], paint: Paint) -> Iterat
 def _deployments(
     key: str, base: str, all_aspects: list[Aspect], wanted: str, paint: Paint
 ) -> Iterator[str]:
-    """What images and platforms do about it; nothing where the version does not have it."""
+    """Yield the image and platform sections, if the version has the setting."""
     if not all_aspects:
         yield from _images(image_defaults.image_defaults(key, "", role="zookeeper"), "", paint)
     elif all_aspects[0].version == (wanted or all_aspects[0].version):
@@ -162,7 +163,7 @@ def _heading(key: str, base: str, all_aspects: list[Aspect], paint: Paint) -> It
 
 
 def _prefixed(key: str, base: str) -> str:
-    """What the words before a setting's name narrow it to."""
+    """Describe the effect of the key's listener or client prefix."""
     if key.startswith(_LISTENER):
         listener, *mechanism = key[len(_LISTENER) : -len(base) - 1].split(".", 1)
         whom = f"the listener {listener.upper()}"
@@ -174,8 +175,8 @@ def _prefixed(key: str, base: str) -> str:
     return f"This is {base} for clients that the program runs internally."
 
 
-def _forgotten(key: str, paint: Paint) -> Iterator[str]:
-    """A setting that went before there is data of it."""
+def _legacy_page(key: str, paint: Paint) -> Iterator[str]:
+    """Yield the page of a setting removed before the oldest version with definitions."""
     advice = history.advice(key)
     yield ""
     rows = [("removed", f"in Kafka {advice.gone}; if left in, {advice.left_in}")]
@@ -199,7 +200,7 @@ def _definition(aspect: Aspect, wanted: str, paint: Paint, alone: bool) -> Itera
         rows.append(("changed", wording.update(definition)))
     if definition.sensitive:
         rows.append(("secret", "yes: kafkalint never shows its value"))
-    rows += _kin(aspect)
+    rows += _synonym_rows(aspect)
     rows += _status(aspect, wanted)
     yield from deployment_aspects.table([row for row in rows if row[1]], paint)
     yield from _history(aspect, wanted, paint)
@@ -211,14 +212,14 @@ def _default(aspect: Aspect) -> str:
     return f"{text}, unless the broker sets it" if synonyms else text
 
 
-def _kin(aspect: Aspect) -> Iterator[tuple[str, str]]:
-    """The settings of topics and of brokers that stand for each other."""
+def _synonym_rows(aspect: Aspect) -> Iterator[tuple[str, str]]:
+    """Yield table rows that link topic settings to their broker synonyms."""
     key = aspect.definition.key
     if {"broker", "topic"} <= {*aspect.scopes} and settings.synonyms(key) == (key,):
         yield "topics", "can override it; the broker's value is their default"
         return
     if "topic" in aspect.scopes:
-        own = [f"{broker}{_times(key, broker)}" for broker in settings.synonyms(key)]
+        own = [f"{broker}{_factor_suffix(key, broker)}" for broker in settings.synonyms(key)]
         if len(own) == 1:
             yield "brokers", f"{own[0]} is the default for topics"
         elif own:
@@ -235,14 +236,14 @@ def _kin(aspect: Aspect) -> Iterator[tuple[str, str]]:
                 yield "topics", f"{topic} overrides it{unit}"
 
 
-def _times(topic: str, broker: str) -> str:
-    """How many of the topic's units one of the broker's is."""
+def _factor_suffix(topic: str, broker: str) -> str:
+    """Format the conversion factor from the broker setting's unit to the topic setting's."""
     factor = settings.factor(topic, broker)
     return f" (× {factor})" if factor != 1 else ""
 
 
 def _history(aspect: Aspect, wanted: str, paint: Paint) -> Iterator[str]:
-    """The versions in which something changed; the one that holds for `wanted` stands out."""
+    """Yield the changes by version, highlighting the row that applies to `wanted`."""
     rows = aspect.rows
     if len(rows) < 2:
         return
@@ -271,7 +272,7 @@ def _images(defaults: list[ImageDefault], version: str, paint: Paint) -> Iterato
 
 
 def _rules(key: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
-    """The rules that name the setting, or one that a topic takes instead of it."""
+    """Yield the rules that mention the setting or one of its synonyms."""
     topics = [topic for topic in settings.keys("topic") if key in settings.synonyms(topic)]
     keys = {key, *settings.synonyms(key), *topics}
     rows = [(rule.id, rule.title) for rule in rules if any(map(rule.mentions, keys))]

@@ -1,4 +1,4 @@
-"""What `kafkalint explain KAFKA_…` shows: the key that each image makes of a variable."""
+"""The page of `kafkalint explain KAFKA_…`: the setting that a variable maps to per image."""
 
 from __future__ import annotations
 
@@ -19,22 +19,22 @@ _ROLES = ("broker", "zookeeper")
 
 
 def looks_like_one(name: str) -> bool:
-    """Whether `name` is written as variables are."""
+    """Return whether `name` has the form of an environment variable."""
     return bool(_VARIABLE.fullmatch(name))
 
 
 def is_known(name: str) -> bool:
-    """Whether some image makes a setting of it, or reads it for itself."""
-    return looks_like_one(name) and bool(keys(name, "") or _own_of(name))
+    """Return whether any image maps the variable to a setting or uses it internally."""
+    return looks_like_one(name) and bool(keys(name, "") or _internal_users(name))
 
 
-def _own_of(name: str) -> list[Family]:
-    """The images that read it for themselves, and make no setting of it."""
+def _internal_users(name: str) -> list[Family]:
+    """Return the image families that use the variable internally."""
     return [family for family in _families() if name in family.own | family.excluded]
 
 
 def names() -> list[str]:
-    """The variables of the images that most are made like."""
+    """Return the variable names of the common images, for spelling suggestions."""
     variables = {f"KAFKA_{_written(key)}" for key in settings.keys("broker")}
     variables |= {f"KAFKA_CFG_{_written(key)}" for key in settings.keys("broker")}
     for family in defaults.known_families("zookeeper"):
@@ -47,8 +47,8 @@ def _written(key: str) -> str:
 
 
 def keys(name: str, version: str) -> list[str]:
-    """The settings that images make of it, the one that most of them make first."""
-    candidates = [key for family in _families() if (key := _made(family, name, version))]
+    """Return the settings that images map the variable to, the most common first."""
+    candidates = [key for family in _families() if (key := _mapped_key(family, name, version))]
     return sorted(set(candidates), key=lambda key: (-candidates.count(key), key))
 
 
@@ -56,8 +56,8 @@ def _families() -> list[Family]:
     return [family for role in _ROLES for family in defaults.known_families(role)]
 
 
-def _made(family: Family, name: str, version: str) -> str:
-    """The setting that an image makes of it; "" where it makes none that means anything."""
+def _mapped_key(family: Family, name: str, version: str) -> str:
+    """Return the known setting that the image maps the variable to, or ""."""
     key = images.property_of(family, name, Value(version or versions.NEWEST)) or ""
     if family.role == "zookeeper":
         return key if key in zookeeper.known_keys() else ""
@@ -65,7 +65,7 @@ def _made(family: Family, name: str, version: str) -> str:
 
 
 def lines(name: str, version: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
-    """What each image makes of it, and all about the setting that is meant."""
+    """Yield the variable's mapping per image, then the pages of those settings."""
     setting_keys = keys(name, version)
     yield paint(name, "bold")
     yield paint("environment variable of container images", "dim")
@@ -73,13 +73,13 @@ def lines(name: str, version: str, rules: Sequence[Rule], paint: Paint) -> Itera
     if setting_keys:
         role = "zookeeper" if setting_keys[0] in zookeeper.known_keys() else "broker"
         for family in defaults.known_families(role):
-            setting = _made(family, name, version) or _otherwise(
+            setting = _mapped_key(family, name, version) or _alternative(
                 family, name, setting_keys[0], version
             )
             rows.setdefault(setting, []).append(deployment_aspects.title(family))
     else:
         rows["not a Kafka setting: read by the image itself"] = list(
-            map(deployment_aspects.title, _own_of(name))
+            map(deployment_aspects.title, _internal_users(name))
         )
     yield ""
     yield from deployment_aspects.table([(key, ", ".join(who)) for key, who in rows.items()], paint)
@@ -89,8 +89,8 @@ def lines(name: str, version: str, rules: Sequence[Rule], paint: Paint) -> Itera
         yield from setting_page.lines(key, version, rules, paint)
 
 
-def _otherwise(family: Family, name: str, key: str, version: str) -> str:
-    """What sets `key` in an image that makes nothing of the variable."""
+def _alternative(family: Family, name: str, key: str, version: str) -> str:
+    """Describe how to set `key` in an image that does not map the variable."""
     variable = naming.variable_of(family, key, Value(version or versions.NEWEST))
     if name in family.own | family.excluded:
         return "not a Kafka setting; read by the image itself"

@@ -1,4 +1,4 @@
-"""What Kafka's definitions say, in words for people: values, units, how a setting is changed."""
+"""Display text for the types, defaults and update modes of Kafka settings."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _LARGEST = {str((1 << bits) - 1) for bits in (31, 63)}
 
 
 def default(definition: Definition) -> str:
-    """ "604800000 (7 days)", "none", "empty", "required"."""
+    """Format a setting's default: "604800000 (7 days)", "none", "empty" or "required"."""
     if not definition.has_default:
         return "required"
     if definition.default is None:
@@ -30,7 +30,7 @@ def default(definition: Definition) -> str:
 
 
 def amount(key: str, text: str) -> str:
-    """ "604800000 (7 days)": a number with what it is in larger units; lists with room to wrap."""
+    """Format a value, adding a larger unit ("604800000 (7 days)") or spaces after commas."""
     more = _larger(key, text)
     return f"{text} ({more})" if more else _COMMA.sub(", ", text)
 
@@ -63,7 +63,7 @@ def _size(number: int) -> str:
 
 
 def takes(definition: Definition) -> str:
-    """ "int, 1 or more", "list of compact, delete", "boolean"."""
+    """Describe a setting's type and valid values, such as "int, 1 or more"."""
     values = _values(definition)
     if not values:
         return definition.type
@@ -77,7 +77,7 @@ def takes(definition: Definition) -> str:
 
 
 def _values(definition: Definition) -> str:
-    """ "1 or more", "compact, delete"; "" where anything goes."""
+    """Describe the valid values; "" if they are unrestricted."""
     valid = _SIMPLE.get(definition.valid, definition.valid)
     bounds = RANGE.fullmatch(valid)
     if bounds:
@@ -92,12 +92,12 @@ def _values(definition: Definition) -> str:
 
 
 def update(definition: Definition) -> str:
-    """How it is changed, "" for what no broker reads."""
+    """Describe whether a change needs a restart; "" for non-broker settings."""
     return _UPDATES.get(definition.update, "")
 
 
 def changes(before: Definition | None, now: Definition | None) -> list[str]:
-    """What a version changed in a setting; everything where it brought it."""
+    """Describe the differences between two definitions; None means that the setting is absent."""
     if now is None:
         return ["removed"]
     new = _words(now)
@@ -114,7 +114,7 @@ def changes(before: Definition | None, now: Definition | None) -> list[str]:
 
 
 def _words(definition: Definition) -> dict[str, str]:
-    """What the history of a setting is about; every version has another version as default."""
+    """Return the attributes to compare, ignoring defaults that only track the release."""
     is_own = bool(_VERSION.fullmatch(definition.default or ""))
     return {
         "": definition.type if is_own else takes(definition),

@@ -1,10 +1,6 @@
-"""Running clusters: how to reach one, what is read of it, and what that says.
+"""Reading of running clusters.
 
-    command line ─▶ client_properties   how to connect, configured like Kafka's own tools
-                 ─▶ connection          whether that works, and why not
-                 ─▶ cluster_reading     every fact that can be read, by what `collection` asks
-                 ─▶ snapshot            plain data: all that was read, and what was refused
-                 ─▶ model               the same clusters, nodes and topics that files describe
-
-Nothing here is imported unless a running cluster or a snapshot of one is looked at.
+`client` parses the connection settings and `connection` diagnoses connection failures.
+`cluster_reading` runs the requests of `collection` to build a `snapshot`, which `model` converts
+to the same model as the file readers. This package is imported only for live audits.
 """

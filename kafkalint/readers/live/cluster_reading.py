@@ -1,4 +1,4 @@
-"""From settings to a snapshot: everything that a cluster tells is asked at once, within a time."""
+"""Concurrent collection of a cluster snapshot under a deadline."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ LATE = "the time limit was reached (--timeout)"
 
 Progress = Callable[[str], None]
 Fetch = Callable[..., Any]
-"""Gives a Snapshot or several, of a Reader, the cluster, and what was learned before."""
+"""Returns partial snapshots, given a Reader, the cluster and its prerequisites' results."""
 
 
 class UnreachableCluster(InputError):
@@ -52,10 +52,9 @@ def take(
     probe: bool = True,
     progress: Progress = lambda text: None,
 ) -> Snapshot:
-    """Everything that the cluster tells within `seconds`, however little.
+    """Take a possibly partial snapshot of a cluster within `seconds`.
 
-    Raises UnreachableCluster where that is not even its brokers.
-    `progress` is called with what is being read, for people.
+    `progress` receives the pending task names. Raises UnreachableCluster if no broker responds.
     """
     begun = Snapshot(
         tool=f"kafkalint {__version__}",
@@ -77,7 +76,7 @@ def take(
                 ended = wait(pending, left, FIRST_COMPLETED).done
                 if not ended:
                     break
-                pending = {each: task for each, task in pending.items() if each not in ended}
+                pending = {future: task for future, task in pending.items() if future not in ended}
                 if beginning in ended:
                     pending = beginning.result()
                 progress(", ".join(pending.values()))
@@ -109,11 +108,11 @@ _TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
     ("members", "DescribeGroups", group_lag.fetch_members, ("groups",)),
     ("offsets", "OffsetFetch", group_lag.fetch_offsets, ("groups", "topics")),
 )
-"""What is to be learned, by which request, how, and after what."""
+"""The name, request, function and prerequisites of each task."""
 
 
 class _Reading:
-    """One pass over everything that can be asked; `pieces` is what was learned so far."""
+    """One collection run; `pieces` holds the partial snapshots so far."""
 
     def __init__(
         self,
@@ -160,32 +159,32 @@ class _Reading:
             if call == "Connect":
                 return {}
             cluster = self.pieces[0]
-        fenced = [each.id for each in cluster.brokers or () if each.fenced]
+        fenced = [broker.id for broker in cluster.brokers or () if broker.fenced]
         refusals = (
             Refusal("Connect", f"broker {number}", "unavailable", "the broker is fenced")
             for number in fenced
         )
         self.pieces.append(replace(cluster, refusals=tuple(refusals)))
         serving = tuple(  # each once, and where it was reached: the answer may name other hosts
-            replace(each, host=place.host, port=place.port)
-            for number, each in {each.id: each for each in cluster.brokers or ()}.items()
+            replace(broker, host=place.host, port=place.port)
+            for number, broker in {b.id: b for b in cluster.brokers or ()}.items()
             if number not in fenced and (place := reached.reachable.get(number))
         )
-        reader.brokers = {each.id: reached.reachable[each.id] for each in serving}
-        return self._ask(reader, replace(cluster, brokers=serving, refusals=()))
+        reader.brokers = {broker.id: reached.reachable[broker.id] for broker in serving}
+        return self._submit_tasks(reader, replace(cluster, brokers=serving, refusals=()))
 
-    def _ask(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
-        """All tasks, by what is to be learned; those that do not need each other run at once."""
+    def _submit_tasks(self, reader: Reader, cluster: Snapshot) -> dict[Future[Any], str]:
+        """Submit all tasks and return their futures with their names."""
         tasks: dict[str, Future[Snapshot]] = {}
         probing = (("listeners", "Probe", self._probed, ("brokers",)),) if self._probe else ()
         for task, call, fetch, before in (*_TASKS, *probing):
-            prerequisites = [tasks[each] for each in before]
+            prerequisites = [tasks[name] for name in before]
             tasks[task] = self._pool.submit(
-                self._learn, call, fetch, reader, cluster, prerequisites
+                self._run_task, call, fetch, reader, cluster, prerequisites
             )
         return {future: task for task, future in tasks.items()}
 
-    def _learn(
+    def _run_task(
         self,
         call: str,
         fetch: Fetch,
@@ -193,11 +192,11 @@ class _Reading:
         cluster: Snapshot,
         prerequisites: Iterable[Future[Snapshot]],
     ) -> Snapshot:
-        """Run one task and keep each piece that it gives; the last one is returned.
+        """Run a task, store its partial snapshots and return the last one.
 
-        What it did not foresee costs its own facts, never the others'.
+        An exception is recorded as a refusal and does not affect other tasks.
         """
-        inputs = [each.result() for each in prerequisites]
+        inputs = [future.result() for future in prerequisites]
         piece = Snapshot()
         try:
             learned = fetch(reader, cluster, *inputs)
@@ -209,12 +208,12 @@ class _Reading:
         return piece
 
     def _probed(self, reader: Reader, cluster: Snapshot, configured: Snapshot) -> Snapshot:
-        """Try what the brokers' settings say of their listeners."""
+        """Probe the listeners found in the broker settings."""
         configs = {broker.id: broker.configs for broker in configured.brokers or ()}
         listening = tuple(
-            replace(each, configs=configs.get(each.id))
-            for each in cluster.brokers or ()
-            if reader.brokers[each.id] not in reader.of_other_clusters
+            replace(broker, configs=configs.get(broker.id))
+            for broker in cluster.brokers or ()
+            if reader.brokers[broker.id] not in reader.of_other_clusters
         )
         seconds = min(probing.SECONDS, self._call_seconds, reader.seconds_left)
         return probing.probe(listening, self._settings, seconds)
@@ -230,32 +229,33 @@ def _unreached(reached: connection.ReachableBrokers) -> Iterator[Refusal]:
 
 
 _PARTS = {"brokers": "id", "topics": "name", "groups": "id"}
-"""The fields whose members may come piece by piece, and what these are known by."""
+"""The fields that are merged item by item, with their key attributes."""
 _fields = cache(fields)  # it reads all annotations of a class each time
 
 
 def joined(pieces: Iterable[Snapshot]) -> Snapshot:
-    """All that the pieces know, brokers by id, topics and groups by name."""
+    """Merge partial snapshots, matching brokers by ID and topics and groups by name."""
     whole: dict[str, Any] = {}
     parts: dict[str, dict[Any, Any]] = {}
     refusals: set[Refusal] = set()
     for piece in pieces:
-        changes = _known(piece)
+        changes = _non_default_fields(piece)
         refusals.update(changes.pop("refusals", ()))
         for name in _PARTS.keys() & changes.keys():
             members = parts.setdefault(name, {})
             for part in changes.pop(name):
                 key = getattr(part, _PARTS[name])
-                members[key] = replace(members[key], **_known(part)) if key in members else part
+                members[key] = (
+                    replace(members[key], **_non_default_fields(part)) if key in members else part
+                )
         whole |= changes
     for name, members in parts.items():
         whole[name] = tuple(members[key] for key in sorted(members))
-    ordered = sorted(refusals, key=lambda each: (each.scope, each.call, each.error))
+    ordered = sorted(refusals, key=lambda failure: (failure.scope, failure.call, failure.error))
     return Snapshot(**whole, refusals=tuple(ordered))
 
 
-def _known(piece: Plain) -> dict[str, Any]:
-    """The fields of `piece` that are not as they are by default."""
+def _non_default_fields(piece: Plain) -> dict[str, Any]:
     return {
         field.name: value
         for field in _fields(type(piece))

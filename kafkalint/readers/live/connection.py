@@ -1,8 +1,7 @@
-"""Whether the cluster is reachable, and if not, why, within about a second.
+"""Bootstrap connection with a diagnosis of failures.
 
-Each address is tried step by step: its name, the port, TLS, Kafka's protocol, logging in, the
-first question. Where a step fails in a way that more than one mistake explains, the address is
-asked again in the way that tells them apart.
+Each address is tested in steps: DNS, TCP, TLS, ApiVersions, authentication and Metadata. If a
+failure has several possible causes, another connection distinguishes them.
 """
 
 from __future__ import annotations
@@ -63,7 +62,7 @@ class ReachableBrokers(NamedTuple):
     @property
     def reachable(self) -> Mapping[int, Address]:
         """The brokers that may be asked."""
-        return {n: each for n, each in self.brokers.items() if n not in self.unreachable}
+        return {n: address for n, address in self.brokers.items() if n not in self.unreachable}
 
 
 def connect(settings: Settings, seconds: float = SECONDS) -> ReachableBrokers:
@@ -72,7 +71,10 @@ def connect(settings: Settings, seconds: float = SECONDS) -> ReachableBrokers:
     problems: dict[Address, ConnectionProblem] = {}
     pool = ThreadPoolExecutor(len(addresses))
     try:
-        going = {pool.submit(_talk, settings, each, seconds): each for each in addresses}
+        going = {
+            pool.submit(_discover_brokers, settings, address, seconds): address
+            for address in addresses
+        }
         while going:
             finished, _ = wait(going, return_when=FIRST_COMPLETED)
             for future in finished:
@@ -83,10 +85,10 @@ def connect(settings: Settings, seconds: float = SECONDS) -> ReachableBrokers:
                     problems[address] = problem
     finally:
         pool.shutdown(wait=False, cancel_futures=True)
-    raise _together([problems[address] for address in addresses])
+    raise _combine_problems([problems[address] for address in addresses])
 
 
-def _together(problems: Sequence[ConnectionProblem]) -> ConnectionProblem:
+def _combine_problems(problems: Sequence[ConnectionProblem]) -> ConnectionProblem:
     if len(problems) == 1:
         return problems[0]
     remedies = dict.fromkeys(problem.remedy for problem in problems if problem.remedy)
@@ -98,7 +100,7 @@ def _together(problems: Sequence[ConnectionProblem]) -> ConnectionProblem:
 def _reached(
     settings: Settings, first: Address, named: Mapping[int, Address], seconds: float
 ) -> ReachableBrokers:
-    """Try what the brokers advertise; raises ConnectionProblem where nothing of it is there."""
+    """Test the advertised addresses. Raises ConnectionProblem if none is reachable."""
     if not named:
         return ReachableBrokers(first, named, {})
     brokers = dict(islice(named.items(), MAX_BROKERS))
@@ -118,10 +120,10 @@ def _reached(
         number: trial.result() if trial in done else of_socket(brokers[number], late)
         for number, trial in tried.items()
     }
-    unreachable = {number: each for number, each in problems.items() if each}
+    unreachable = {number: error for number, error in problems.items() if error}
     if len(unreachable) == len(brokers):
         reasons = "; ".join(
-            f"broker {number}: {each.message}" for number, each in unreachable.items()
+            f"broker {number}: {error.message}" for number, error in unreachable.items()
         )
         raise ConnectionProblem(
             f"the bootstrap broker answers, but the advertised addresses cannot be reached: "
@@ -132,7 +134,7 @@ def _reached(
 
 
 def _problem(settings: Settings, address: Address, seconds: float) -> ConnectionProblem | None:
-    """Why a broker is not asked: nothing takes connections there, or what does never answers."""
+    """Return the problem if a broker is unreachable or unresponsive, otherwise None."""
     try:
         reach(address, seconds).close()
     except OSError as problem:
@@ -147,10 +149,12 @@ def _problem(settings: Settings, address: Address, seconds: float) -> Connection
     return None
 
 
-def _talk(settings: Settings, address: Address, seconds: float) -> Mapping[int, Address]:
-    """The brokers that the one at `address` reports; raises ConnectionProblem."""
+def _discover_brokers(
+    settings: Settings, address: Address, seconds: float
+) -> Mapping[int, Address]:
+    """Return the brokers that the one at `address` reports; raises ConnectionProblem."""
     try:
-        reach(address, seconds).close()  # what fails from here on is not the way there
+        reach(address, seconds).close()  # separates network errors from protocol errors
     except OSError as problem:
         raise of_socket(address, problem) from None
     try:
@@ -166,17 +170,17 @@ def _talk(settings: Settings, address: Address, seconds: float) -> Mapping[int, 
         ) from None
     except ConnectionProblem:
         raise
-    except Exception:  # what decodes an answer fails in any way where that is not one
+    except Exception:  # decoding garbage can raise any exception
         raise ConnectionProblem(f"{address} does not speak the Kafka protocol") from None
 
 
 def _advice_about(mechanism: str, offered: Sequence[str]) -> str:
-    """What to do about a mechanism that is not on offer; never to take a weaker one.
+    """Return advice for an unsupported SASL mechanism, never suggesting a weaker one.
 
     The offer may come from an attacker who would like the password to be sent.
     """
     weaker = _BY_STRENGTH[: _BY_STRENGTH.index(mechanism) + 1] if mechanism in _BY_STRENGTH else ()
-    stronger = [each for each in _BY_STRENGTH if weaker and each in offered and each not in weaker]
+    stronger = [name for name in _BY_STRENGTH if weaker and name in offered and name not in weaker]
     if stronger:
         return f"Set sasl.mechanism={stronger[-1]}, with credentials for it."
     return f"Check the address, and use the port of a listener that accepts {mechanism}."
@@ -242,7 +246,7 @@ class _Conversation:
     def _learn_versions(self, wire: BrokerConnection) -> None:
         try:
             versions = wire.learn_versions()
-        except ssl.SSLError as problem:  # TLS 1.3 tells only now what it thinks of a client
+        except ssl.SSLError as problem:  # TLS 1.3 rejects clients only after the handshake
             raise self._no_tls(problem) from None
         except (ClosedError, InvalidResponseError, ConnectionError, TimeoutError) as problem:
             if not self.settings.is_encrypted and is_encrypted(self.address, self._briefly, True):
@@ -271,7 +275,7 @@ class _Conversation:
         try:
             wire.log_in(self.settings)
         except SaslRefusedError as refused:
-            raise self._not_let_in(refused, sasl.mechanism) from None
+            raise self._authentication_problem(refused, sasl.mechanism) from None
         except ServerNotTrusted as problem:
             raise ConnectionProblem(
                 f"{self.address}: {sasl.mechanism} login aborted: {problem.text}",
@@ -285,7 +289,9 @@ class _Conversation:
                 "credentials.",
             ) from None
 
-    def _not_let_in(self, refused: SaslRefusedError, mechanism: str) -> ConnectionProblem:
+    def _authentication_problem(
+        self, refused: SaslRefusedError, mechanism: str
+    ) -> ConnectionProblem:
         offered = ", ".join(refused.mechanisms)
         if refused.code == UNSUPPORTED_MECHANISM and refused.mechanisms:
             return ConnectionProblem(
@@ -318,5 +324,9 @@ class _Conversation:
             raise ConnectionProblem(
                 f"{self.address} closes the connection on the first request"
             ) from None
-        brokers = {each.node_id: Address(each.host or "", each.port) for each in answer.brokers}
-        return {number: each for number, each in brokers.items() if 0 < len(each.host) <= MAX_NAME}
+        brokers = {node.node_id: Address(node.host or "", node.port) for node in answer.brokers}
+        return {
+            number: address
+            for number, address in brokers.items()
+            if 0 < len(address.host) <= MAX_NAME
+        }

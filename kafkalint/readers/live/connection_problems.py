@@ -28,7 +28,7 @@ class ConnectionProblem(Exception):
 
 
 def of_socket(address: Address, problem: OSError) -> ConnectionProblem:
-    """Why no connection came about."""
+    """Convert a socket error to a connection problem with advice."""
     if isinstance(problem, UnresolvedError):
         return ConnectionProblem(
             f"cannot resolve {address.host} ({problem})",
@@ -56,7 +56,7 @@ def of_socket(address: Address, problem: OSError) -> ConnectionProblem:
 
 
 def of_silence(address: Address) -> ConnectionProblem:
-    """Someone takes connections and says nothing."""
+    """Return the problem for a server that accepts connections but does not respond."""
     return ConnectionProblem(
         f"{address} accepts connections but does not answer",
         "Check the broker's log: it may hang or be overloaded, or another program may use this "
@@ -68,7 +68,7 @@ def of_silence(address: Address) -> ConnectionProblem:
 def of_certificate(
     address: Address, seconds: float, problem: ssl.SSLCertVerificationError
 ) -> ConnectionProblem:
-    """Why a listener's certificate is not accepted."""
+    """Convert a certificate verification error to a connection problem with advice."""
     code = problem.verify_code
     certificate = next(iter(offered_tls.chain(address, seconds) or ()), None)
     if code in WRONG_NAME or "ostname mismatch" in str(problem):

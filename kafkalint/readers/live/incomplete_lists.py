@@ -1,7 +1,6 @@
-"""What a cluster keeps to itself without a word.
+"""Detection of topic and group lists that ACLs may have filtered.
 
-Kafka leaves out of its lists the topics and groups that the principal may not describe. That a
-list is short is then no fact about the cluster, and an empty one is not known.
+Kafka silently omits resources that the principal may not describe.
 """
 
 from __future__ import annotations
@@ -15,7 +14,7 @@ ADMINISTRATES = frozenset({"ALL", "ALTER"})
 
 
 def with_incomplete_lists(snapshot: Snapshot) -> Snapshot:
-    """`snapshot` with what may be missing from its lists told as refused."""
+    """Return the snapshot with a refusal for each list that may be incomplete."""
     operations = snapshot.authorized_operations
     failed = any(refusal.call == "DescribeCluster" for refusal in snapshot.refusals)
     if not snapshot.authorizer or failed or ADMINISTRATES.intersection(operations or ()):

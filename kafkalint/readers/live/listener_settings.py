@@ -7,18 +7,18 @@ from kafkalint.readers.live.snapshot import Broker
 
 
 def setting(broker: Broker, key: str) -> str:
-    """The text of a setting, "" where the broker does not show it."""
+    """Return the text of a setting, "" where the broker does not show it."""
     config = (broker.configs or {}).get(key)
     return (config.value or "") if config else ""
 
 
 def advertised(broker: Broker) -> tuple[Endpoint, ...]:
-    """The listeners that the broker tells others, or else has."""
+    """Return the broker's `advertised.listeners`, falling back to `listeners`."""
     return endpoints(setting(broker, "advertised.listeners") or setting(broker, "listeners"))
 
 
 def protocols(broker: Broker) -> dict[str, str]:
-    """The protocols of listeners by their names."""
+    """Return the protocols of listeners by their names."""
     pairs = (
         entry.strip().partition(":")
         for entry in setting(broker, "listener.security.protocol.map").split(",")
@@ -27,6 +27,6 @@ def protocols(broker: Broker) -> dict[str, str]:
 
 
 def of_controllers(broker: Broker) -> list[str]:
-    """The names of the listeners that only controllers have."""
+    """Return the names of the controller listeners."""
     names = setting(broker, "controller.listener.names").split(",")
     return [name.strip().upper() for name in names if name.strip()]

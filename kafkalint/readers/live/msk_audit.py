@@ -46,22 +46,22 @@ class AuditedClusters(NamedTuple):
 def audit(
     choice: ClusterChoice, client: Settings | None, take: Take, session: Session
 ) -> AuditedClusters:
-    """Every cluster of `choice`; `client` is how to talk to brokers, IAM where that is None.
+    """Read the selected MSK clusters, using IAM authentication if `client` is None.
 
-    Raises UsageError for what is not there, AwsProblem where AWS cannot be asked.
+    Raises UsageError if none matches, and AwsProblem if AWS is inaccessible.
     """
     regions, notices = _regions(choice, session)
     listed, more = account.find(choice.wanted, regions, session.client_of)
     notices += more
     clusters = []
-    for each in listed:
-        reading = platforms.clusters(each.stack)
-        notices += [*each.notices, *reading.notices]
+    for described in listed:
+        reading = platforms.clusters(described.stack)
+        notices += [*described.notices, *reading.notices]
         for cluster in reading.clusters:
             if len(listed) == 1:
-                cluster, own_notices = _with_brokers(cluster, each, choice, client, take)
-                notices += own_notices
-            clusters.append(replace(cluster, id=f"{each.region}/{each.name}", files=()))
+                cluster, broker_notices = _with_brokers(cluster, described, choice, client, take)
+                notices += broker_notices
+            clusters.append(replace(cluster, id=f"{described.region}/{described.name}", files=()))
     return AuditedClusters(tuple(clusters), tuple(notices))
 
 
@@ -85,7 +85,7 @@ def _with_brokers(
     client: Settings | None,
     take: Take,
 ) -> tuple[Cluster, list[Notice]]:
-    """What the brokers say themselves, with what only AWS says of them."""
+    """Add data from the brokers to a cluster described by the AWS API."""
     from kafkalint.readers.live import model, notices
 
     settings = _settings(listed, choice, client)
@@ -96,8 +96,8 @@ def _with_brokers(
         snapshot = take(settings)
     except InputError as problem:
         return cluster, [_unread_brokers(listed, problem.message.splitlines()[0])]
-    own_notices = [*notices.of(snapshot)]
-    return _joined(cluster, model.readable_cluster(snapshot, own_notices)), own_notices
+    broker_notices = [*notices.of(snapshot)]
+    return _joined(cluster, model.readable_cluster(snapshot, broker_notices)), broker_notices
 
 
 def _unread_brokers(msk: account.DescribedCluster, why: str) -> Notice:
@@ -130,7 +130,7 @@ def _signs(client: Settings) -> bool:
 
 
 def _joined(managed: Cluster, running: Cluster) -> Cluster:
-    """The brokers' word on what they run with, AWS' on all that Kafka has no setting for."""
+    """Merge the brokers' settings and state with the fields that only AWS reports."""
     if not running.nodes:
         return managed
     return replace(

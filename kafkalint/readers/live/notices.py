@@ -1,4 +1,4 @@
-"""What a cluster did not tell, as notices of the report."""
+"""Notices for failed and denied requests."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
 NAMED = 6  # subjects of one notice
 ADMIN = "admin.properties"
-"""What the settings of someone who may change ACLs are called in a command."""
+"""The placeholder for an administrator's properties file in suggested commands."""
 _KINDS = {"version": "skipped", "limit": "skipped"}
 _ADDRESS = regex(r"(?<!\S)\S+:\d+(:)?(?!\S) ?")
 
 
 def of(snapshot: Snapshot) -> tuple[Notice, ...]:
-    """What was refused or failed, which makes the audit incomplete: alike things as one notice."""
-    forbidden = [each for each in snapshot.refusals if each.kind == "permission"]
+    """Return the notices for a snapshot's failed requests, grouping equal failures."""
+    forbidden = [refusal for refusal in snapshot.refusals if refusal.kind == "permission"]
     others: dict[tuple[str, str], list[str]] = {}
     for refusal in snapshot.refusals:
         if refusal.kind != "permission":
@@ -44,7 +44,7 @@ def _named(subjects: Sequence[str]) -> str:
 
 
 def _subject(refusal: Refusal) -> str:
-    """What is named before the words: a broker, or the request if no single broker failed it."""
+    """Return the scope of a failure, or the request name if it is cluster-wide."""
     if refusal.kind == "limit":
         return ""
     is_of_cluster = refusal.scope == "cluster" and refusal.call != "Connect"
@@ -52,7 +52,7 @@ def _subject(refusal: Refusal) -> str:
 
 
 def _words(refusal: Refusal) -> str:
-    """What follows the subject, the same for all to which the same happened."""
+    """Describe a failure without its subject, so that equal failures can be grouped."""
     if refusal.kind == "limit":
         return refusal.error
     if refusal.call == "Connect":
@@ -62,24 +62,24 @@ def _words(refusal: Refusal) -> str:
 
 
 def _forbidden(refusals: Sequence[Refusal], snapshot: Snapshot) -> str:
-    """What the user may not read, and the command with which an administrator allows it."""
+    """Describe the missing permissions and the commands that grant them."""
     user = visible(f"User:{snapshot.principal}") if snapshot.principal else "this user"
-    answers = dict.fromkeys(NEEDS[each.call].answer for each in refusals if each.call in NEEDS)
+    answers = dict.fromkeys(NEEDS[r.call].answer for r in refusals if r.call in NEEDS)
     text = f"{user} may not read {_listed([*answers] or ['all of it'])}"
     if not snapshot.principal:
-        needs = dict.fromkeys(visible(each.needs) for each in refusals if each.needs)
+        needs = dict.fromkeys(visible(refusal.needs) for refusal in refusals if refusal.needs)
         return f"{text}; it needs {_listed([*needs])}" if needs else text
-    commands = "\n".join(f"$ {visible(each)}" for each in _grants(user, snapshot))
+    commands = "\n".join(f"$ {visible(command)}" for command in _grants(user, snapshot))
     return f"{text}; an administrator, with settings in {ADMIN}, allows it by\n{commands}"
 
 
 def _grants(user: str, snapshot: Snapshot) -> Iterator[str]:
-    """The commands that let a user read all that is read here, and change nothing."""
+    """Yield the kafka-acls.sh commands that grant the audit's read-only permissions."""
     reach = ["--bootstrap-server", ",".join(snapshot.bootstrap)]
     reach += ["--command-config", ADMIN] if snapshot.principal else []
     program = shell_words.join(["kafka-acls.sh", *reach, "--add", "--allow-principal", user])
     both = "--operation Describe --operation DescribeConfigs --cluster --topic '*'"
-    # Before Kafka 4.0, which tells what is fenced, groups have no settings to describe.
+    # Group configs exist since Kafka 4.0, the first version to report fencing.
     if any(broker.fenced is not None for broker in snapshot.brokers or ()):
         yield f"{program} {both} --group '*'"
     else:

@@ -1,4 +1,4 @@
-"""Asks a cluster, and can do nothing but ask.
+"""A Kafka admin client restricted to read-only requests.
 
 Only requests that are named here leave this module: each of them reads. (FindCoordinator is
 not among them, as a broker creates `__consumer_offsets` to answer it: the broker that lists a group
@@ -55,8 +55,8 @@ READING = frozenset(
 )
 AT_ONCE = 2  # requests that one broker is asked at the same time: one answers while one is read
 THREADS = 32
-GIVE_UP = 2  # requests of a kind that a broker leaves without an answer, until it is not asked more
-TRIED = 3  # brokers, for what any of them knows
+GIVE_UP = 2  # timeouts after which a request type is no longer sent to a broker
+TRIED = 3  # brokers to try for a request that any broker can serve
 MEDIATORS = 2  # brokers that are asked for what the controller knows
 MAX_BYTES = 128 << 20  # that are read of a cluster: a million partitions take less
 
@@ -82,8 +82,8 @@ class Reader:
         self.of_other_clusters: set[Address] = set()
         self._first = Address.of(settings.bootstrap[0])
         self._idle: defaultdict[Address, list[BrokerConnection]] = defaultdict(list)
-        self._rooms = {each: Semaphore(AT_ONCE) for each in (self._first, *brokers.values())}
-        self._silences: Counter[tuple[Address, str]] = Counter()
+        self._slots = {address: Semaphore(AT_ONCE) for address in (self._first, *brokers.values())}
+        self._timeouts: Counter[tuple[Address, str]] = Counter()
         self._size = 0
         self._is_closed = False
         self._cluster_id: str | None = None
@@ -100,7 +100,7 @@ class Reader:
 
     @property
     def seconds_left(self) -> float:
-        """How long everything together may still take."""
+        """The time until the overall deadline."""
         return max(0.05, self._deadline - time.monotonic())
 
     @property
@@ -108,21 +108,21 @@ class Reader:
         return min(self._call_seconds, self.seconds_left)
 
     def speaks(self, name: str, version: int = 0) -> bool:
-        """Whether the cluster knows a request, in that version or a later one."""
+        """Return whether the cluster supports an API in at least `version`."""
         return any(
             called(ApiKey, key) == name and newest >= version
             for key, (_, newest) in self._versions.items()
         )
 
     def fetch(self, request: Any, broker: int | None = None) -> Any:
-        """The answer of `broker`, or of any; raises what is wrong with it."""
+        """Send a request to `broker`, or to any broker; return the response or raise."""
         answer = self._answer(broker, request)
         if isinstance(answer, BaseException):
             raise answer
         return answer
 
     def fetch_all(self, requests: Sequence[tuple[int | None, Any]]) -> list[Any]:
-        """The answers in order, an exception where there is none; brokers are asked at once."""
+        """Send requests concurrently; return their responses or exceptions in order."""
         if not requests:
             return []
         targets = {broker for broker, _ in requests}
@@ -131,7 +131,7 @@ class Reader:
             return list(pool.map(self._answer, *zip(*requests, strict=True), count()))
 
     def fetch_of_controller(self, request: Any) -> Any:
-        """The answer of the controller, by way of brokers; raises what is wrong with it.
+        """Send a request that brokers forward to the controller; return the first response.
 
         A broker waits for a controller that is gone, so several are asked at once.
         """
@@ -151,33 +151,33 @@ class Reader:
         raise error
 
     def _addresses(self, broker: int | None, turn: int = 0) -> list[Address]:
-        """Where `broker` is; where any will do, some, from the one on whose `turn` it is."""
+        """Return the broker's address, or round-robin candidates if `broker` is None."""
         if broker is not None:
             return [self.brokers[broker]] if broker in self.brokers else []
         known = list(dict.fromkeys((self._first, *self.brokers.values())))
         return [known[(turn + more) % len(known)] for more in range(min(TRIED, len(known)))]
 
     def _answer(self, broker: int | None, request: Any, turn: int = 0) -> Any:
-        """The answer, or what is wrong with it; where any broker will do, others are tried."""
+        """Return the response or exception, trying other brokers if `broker` is None."""
         name = _name_of(request)
         error: Exception = kafka_errors.NodeNotReadyError()
         for address in self._addresses(broker, turn):
-            if self._silences[address, name] >= GIVE_UP:
+            if self._timeouts[address, name] >= GIVE_UP:
                 error = TimeoutError()
                 continue
-            if not self._rooms[address].acquire(timeout=self.seconds_left):
+            if not self._slots[address].acquire(timeout=self.seconds_left):
                 return TimeoutError()
             try:
                 return self._fetch_at(address, request)
             except kafka_errors.IncompatibleBrokerVersion as problem:
                 return problem
             except TimeoutError as problem:
-                self._silences[address, name] += 1
+                self._timeouts[address, name] += 1
                 error = problem
             except Exception as problem:  # garbage on the wire makes any kind of them
                 error = problem
             finally:
-                self._rooms[address].release()
+                self._slots[address].release()
         return error
 
     def _fetch_at(self, address: Address, request: Any) -> Any:
@@ -207,7 +207,7 @@ class Reader:
         return wire
 
     def _exchange(self, wire: BrokerConnection, request: Any) -> Any:
-        """The answer to a request; the connection is kept for others if all went well."""
+        """Send a request, returning the connection to the pool on success."""
         request = copy(request)
         try:
             request.API_VERSION = BrokerVersionData((0,), wire.versions).api_version(request)
@@ -231,7 +231,7 @@ def _name_of(request: Any) -> str:
 
 
 def called(kind: type[IntEnum], number: int) -> str:
-    """Kafka's name for a number of its protocol; the number where it has come since."""
+    """Return the enum name of a protocol code, or the number as text if it is unknown."""
     try:
         return kind(number).name
     except ValueError:

@@ -1,4 +1,4 @@
-"""Why a call gave nothing."""
+"""Classification of failed requests."""
 
 from __future__ import annotations
 
@@ -42,13 +42,13 @@ class ApiError(Exception):
 
 
 def check(code: int, message: str | None = None) -> None:
-    """Raises ApiError for an answer with an error in it."""
+    """Raise ApiError if the error code is not zero."""
     if code:
         raise ApiError(code, message)
 
 
 def refusal(call: str, scope: str, error: BaseException | None, count: int = 1) -> Refusal:
-    """What `error` means for the facts of `scope`."""
+    """Classify a failed request, recording the permission or version that it needs."""
     kind = _kind(error)
     needs = ""
     need = NEEDS.get(call)
@@ -64,7 +64,7 @@ def refusal(call: str, scope: str, error: BaseException | None, count: int = 1) 
 def combined_refusal(
     call: str, plural: str, errors: Iterable[tuple[str, BaseException]]
 ) -> list[Refusal]:
-    """One refusal for all things (`plural` of them, by scope) that failed in the same way."""
+    """Return one refusal per distinct error, with `plural` as the scope of a group."""
     alike: dict[tuple[str, str], list[tuple[str, BaseException]]] = {}
     for scope, error in errors:
         alike.setdefault((_kind(error), _text(error)), []).append((scope, error))
@@ -91,7 +91,7 @@ def _kind(error: BaseException | None) -> str:
 
 
 def _text(error: BaseException | None) -> str:
-    """What to say of it on one line: brokers' words as they are, libraries' not at all."""
+    """Describe an error, quoting broker messages but never library messages."""
     if error is None or isinstance(error, ApiError):
         return str(error or "")
     if isinstance(error, InvalidResponseError):

@@ -19,26 +19,26 @@ _SHORTEST_IN_NAMES = 8  # characters: shorter passwords are parts of honest name
 
 
 def in_error(text: str, settings: Settings) -> str:
-    """An error's text without any secret of `settings`, also where it is escaped."""
+    """Redact the client's secrets, including escaped forms, from an error message."""
     return _without(text, _forms(settings))
 
 
 def _forms(settings: Settings) -> set[str]:
-    return {form for each in settings.secrets() for form in (each, visible(each))}
+    return {form for secret in settings.secrets() for form in (secret, visible(secret))}
 
 
 def in_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
-    """`snapshot` without secrets in its errors, nor in names and values unless they are words."""
+    """Redact the client's secrets from errors, and distinctive ones from all other fields."""
     hidden = cache(partial(_without, secrets=_forms(settings)))
-    refusals = (replace(each, error=hidden(each.error)) for each in snapshot.refusals)
+    refusals = (replace(failure, error=hidden(failure.error)) for failure in snapshot.refusals)
     snapshot = replace(snapshot, refusals=tuple(refusals))
     encoded = msgspec.json.encode(snapshot)
     repeated = [
-        each
+        form
         for secret in {*settings.secrets()}  # a broker can ask for the same login again and again
-        for each in {secret, secret.upper()}  # as the name of a listener
-        if len(each) >= _SHORTEST_IN_NAMES and is_distinct(each)
-        if msgspec.json.encode(each)[1:-1] in encoded
+        for form in {secret, secret.upper()}  # as the name of a listener
+        if len(form) >= _SHORTEST_IN_NAMES and is_distinct(form)
+        if msgspec.json.encode(form)[1:-1] in encoded
     ]
     return _everywhere(snapshot, repeated) if repeated else snapshot
 
@@ -50,7 +50,7 @@ def _everywhere(data: Any, secrets: list[str]) -> Any:
         return replace(data, **{name: _everywhere(x, secrets) for name, x in asdict(data).items()})
     if isinstance(data, dict):
         return dict(_everywhere(tuple(data.items()), secrets))
-    return tuple(_everywhere(each, secrets) for each in data) if isinstance(data, tuple) else data
+    return tuple(_everywhere(item, secrets) for item in data) if isinstance(data, tuple) else data
 
 
 def _without(text: str, secrets: Iterable[str]) -> str:

@@ -1,4 +1,4 @@
-"""All that was read of a running cluster, as plain data that can be kept and judged again.
+"""The serializable data collected from a running cluster.
 
 `None` always means that a fact is not known: its call was refused, is not in that version of Kafka,
 or took too long; `Snapshot.refusals` says which. Names of enumerations are Kafka's own ("TOPIC").
@@ -18,7 +18,7 @@ Text = Annotated[str, msgspec.Meta(max_length=LONGEST)]
 
 
 class Plain(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknown_fields=False):
-    """Fixed plain data; in JSON what is as it is by default is left out."""
+    """An immutable struct whose default values are omitted from JSON."""
 
 
 class Synonym(Plain, frozen=True):
@@ -168,7 +168,7 @@ class Member(Plain, frozen=True):
 
 
 class Offset(Plain, frozen=True):
-    """How far a group is in a partition.
+    """A group's position in a partition.
 
     `committed` is the next record it will read, `end` the offset after the partition's last
     record (None where it is not known), `lag` what lies between. `start` is the oldest record
@@ -214,7 +214,7 @@ class Acl(Plain, frozen=True):
 
 
 class ScramCredential(Plain, frozen=True):
-    """That a user has a SCRAM credential, without the credential."""
+    """The mechanism and iteration count of a SCRAM credential."""
 
     mechanism: Text  # "SCRAM-SHA-512"
     iterations: int
@@ -252,7 +252,7 @@ class Reassignment(Plain, frozen=True):
 
 
 class PartitionHealth(Plain, frozen=True):
-    """How a partition was at a second look."""
+    """A partition's leader and ISR at the health recheck."""
 
     topic: Text
     partition: int
@@ -286,7 +286,7 @@ class Certificate(Plain, frozen=True):
 
 
 class Probe(Plain, frozen=True):
-    """What a listener answers from where the audit runs. None: not tried or not to be told.
+    """The result of probing a listener. None means not tested or inconclusive.
 
     `protocol` is what is spoken there ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").
     `accepts_unauthenticated`: a client without any credentials is served, and may do to the
@@ -326,7 +326,7 @@ class OpenPort(Plain, frozen=True):
 
 
 class Refusal(Plain, frozen=True):
-    """A call that gave nothing, and with it the facts of `scope`.
+    """A failed request, which leaves the facts of `scope` unknown.
 
     `call` is the name of Kafka's request ("DescribeConfigs"), or "Connect". `scope` is
     "cluster", "broker 1", "topic orders", "group billing"; `count` is how many of that kind it
@@ -344,7 +344,7 @@ class Refusal(Plain, frozen=True):
 
     @property
     def outcome(self) -> str:
-        """What became of the call: "timed out", "needs Kafka 2.6"."""
+        """The failure as display text, such as "timed out" or "needs Kafka 2.6"."""
         if self.kind == "permission":
             return f"was refused{f': it needs {self.needs}' if self.needs else ''}"
         if self.kind == "version":
@@ -355,7 +355,7 @@ class Refusal(Plain, frozen=True):
 
 
 class Snapshot(Plain, frozen=True):
-    """A cluster at a moment.
+    """The state of a cluster at one point in time.
 
     `bootstrap` are the addresses that were given, `config_file` the file that findings point at:
     the one with the client's settings as it was named, else the one this was kept in, or "".

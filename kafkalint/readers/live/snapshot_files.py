@@ -1,4 +1,4 @@
-"""Snapshots as files that people can read too."""
+"""JSON serialization of snapshots."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ P = TypeVar("P", bound=Plain)
 
 
 def storable(piece: P) -> P:
-    """`piece`, if a file can hold it; raises what is wrong with it.
+    """Return `piece` after checking that it survives a JSON round trip; raise otherwise.
 
-    A broker may send null for a name, a text without an end, and numbers that are none.
+    A broker may send null names, oversized strings or NaN.
     """
     msgspec.json.decode(msgspec.json.encode(piece), type=type(piece))
     return piece
 
 
 def to_json(snapshot: Snapshot) -> bytes:
-    """`snapshot` as JSON that people can read too, its version always in it."""
+    """Serialize a snapshot as indented JSON, always including its version."""
     plain = {"version": snapshot.version, **msgspec.to_builtins(snapshot)}
     text = msgspec.json.format(msgspec.json.encode(plain), indent=1).decode()
     return visible_json(text).encode() + b"\n"
 
 
 def from_json(data: bytes, path: str = "") -> Snapshot:
-    """The snapshot that `to_json` wrote; raises SyntaxProblem, naming `path` and the place."""
+    """Parse a snapshot. Raises SyntaxProblem with `path` if it is invalid."""
     try:
         version = msgspec.json.decode(data, type=_Versioned).version
         if version > VERSION:

@@ -53,7 +53,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
 
 
 def _shown(hide: Callable[[str], str], value: Any) -> Any:
-    """What a template prints: no secret, and nothing that hides or reorders what is beside it."""
+    """Redact a template value and escape control and bidirectional characters."""
     return visible(hide(value), keep="\n\t") if type(value) is str else value
 
 
@@ -65,7 +65,7 @@ def _solution(report: Report, findings: Sequence[Finding]) -> list[str]:
 
 
 def _quoted(lines: Lines, finding: Finding) -> str:
-    """The first line that the finding is about."""
+    """Return the first line that the finding is about."""
     origin = finding.locations[0] if finding.locations else None
     quoted = lines.quoted(origin.path, origin.span) if origin and origin.span else None
     return shown(quoted[0].strip()) if quoted else ""

@@ -1,4 +1,4 @@
-"""What the page says of one cluster: its zones with their nodes, and what was found."""
+"""Template data for a cluster's section of the HTML report."""
 
 from __future__ import annotations
 
@@ -34,16 +34,16 @@ _REACH = {
 _ROLES = {"ui": "web console", "init": "runs once", "host": "on the brokers' machines"}
 
 Printed = dict[str, Any]
-"""What the template prints of something, by name."""
+"""Template variables by name."""
 
 
 def sections(report: Report) -> Iterator[Printed]:
     """Yield the values for the section of each cluster, the worst first."""
     names = _clusters.names(report.clusters)
-    by_cluster = {own.clusters[0]: own for own in report.by_cluster()}
+    by_cluster = {part.clusters[0]: part for part in report.by_cluster()}
     for cluster in _readiness.worst_first(report):
-        own, environment = by_cluster[cluster], report.environment_of(cluster)
-        problems = [finding for finding in own.active if finding.severity > Severity.LOW]
+        part_report, environment = by_cluster[cluster], report.environment_of(cluster)
+        problems = [finding for finding in part_report.active if finding.severity > Severity.LOW]
         all_entries = entries(problems)
         yield {
             "title": names[cluster],
@@ -53,20 +53,20 @@ def sections(report: Report) -> Iterator[Printed]:
             "verdict": report.verdict_of(cluster),
             "verdict_words": _readiness.verdict_words(report, cluster),
             "tally": _readiness.tally(report, cluster),
-            "checklist": _readiness.rows(own, cluster),
+            "checklist": _readiness.rows(part_report, cluster),
             "zones": _zones(cluster, problems),
-            "clients": [*_clients(cluster, own.active)],
+            "clients": [*_clients(cluster, part_report.active)],
             "losses": [*_effects_of_losses(cluster)],
             "broken": [entry for entry in all_entries if entry.is_broken],
             "problems": [entry for entry in all_entries if not entry.is_broken],
-            "suggestions": entries(each for each in own.active if each.severity is Severity.LOW),
-            "suppressed": len(own.suppressed),
-            "undecided": len(own.undecided),
+            "suggestions": entries(f for f in part_report.active if f.severity is Severity.LOW),
+            "suppressed": len(part_report.suppressed),
+            "undecided": len(part_report.undecided),
         }
 
 
 def _zones(cluster: Cluster, findings: Sequence[Finding]) -> dict[str, list[Printed]]:
-    """The nodes by zone."""
+    """Return the nodes by zone."""
     zones: dict[str, list[Printed]] = {}
     users: defaultdict[int, list[str]] = defaultdict(list)
     for service in cluster.related_services:
@@ -75,22 +75,24 @@ def _zones(cluster: Cluster, findings: Sequence[Finding]) -> dict[str, list[Prin
     for node in cluster.nodes:
         place = zone(node)
         name = f"Zone {place.data}" if place.is_known else "Zone unknown"
-        zones.setdefault(name, []).append(_machine(node, findings, users))
+        zones.setdefault(name, []).append(_node_data(node, findings, users))
     return dict(sorted(zones.items()))
 
 
-def _machine(
+def _node_data(
     node: Node, findings: Iterable[Finding], users: Mapping[int, Sequence[str]]
 ) -> Printed:
-    """A node of the drawing; `number` is that of nodes like this one."""
-    own = roles(node)
+    """Return the template data of a node; `number` is its replica count."""
+    node_roles = roles(node)
     about = [finding.severity for finding in findings if _is_about(finding, node)]
     return {
         "name": node.name,
-        "roles": " and ".join(own.data) if own.is_known else "role unknown",
+        "roles": " and ".join(node_roles.data) if node_roles.is_known else "role unknown",
         "number": copies(node).or_else(1) or 1,
         "is_up": bool(node.is_up.or_else(True)),
-        "doors": [_door(each, users.get(id(each), ())) for each in listeners(node)],
+        "doors": [
+            _listener_data(listener, users.get(id(listener), ())) for listener in listeners(node)
+        ],
         "counts": Counter(about),
         "worst": max(about).word if about else "",
     }
@@ -104,8 +106,8 @@ def _is_about(finding: Finding, node: Node) -> bool:
     )
 
 
-def _door(listener: Listener, clients: Sequence[str]) -> Printed:
-    """A listener: who can come in, and how it is protected."""
+def _listener_data(listener: Listener, clients: Sequence[str]) -> Printed:
+    """Return the template data of a listener: its clients and protection."""
     protocol = str(listener.protocol.or_else(""))
     protection, details = _PROTECTION.get(protocol, ("unknown", "protocol unknown"))
     if protocol == "SSL" and requires_authentication(listener).or_else(False):
@@ -127,7 +129,7 @@ def _door(listener: Listener, clients: Sequence[str]) -> Printed:
 
 
 def _clients(cluster: Cluster, findings: Sequence[Finding]) -> Iterator[Printed]:
-    """The services beside the brokers, and why one cannot connect."""
+    """Yield the template data of related services, with their connection problems."""
     messages = {
         scope["related_service"].name: finding.message
         for finding in reversed(findings)

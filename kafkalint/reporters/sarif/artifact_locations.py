@@ -32,7 +32,7 @@ class Places:
         number: int = -1,
         is_quoted: bool = False,
     ) -> om.Location:
-        """`origin` as a location; `number` is its id among related locations.
+        """Convert an origin to a SARIF location; `number` is its related-location ID.
 
         Only a finding's own line `is_quoted`: one of .env may not show that it holds a password.
         """
@@ -45,14 +45,14 @@ class Places:
         )
 
     def change(self, path: str, edits: Iterable[Edit]) -> om.ArtifactChange:
-        """The edits of one file."""
+        """Convert the edits of one file to a SARIF artifact change."""
         return om.ArtifactChange(
             artifact_location=om.ArtifactLocation(uri=self._uri(path)),
             replacements=[self._replacement(edit) for edit in edits],
         )
 
     def _replacement(self, edit: Edit) -> om.Replacement:
-        """An edit; lines that are added after the last one begin with its missing break."""
+        """Convert an edit, adding the missing newline when appending to a file."""
         text, region = "\n".join(edit.new), om.Region(start_line=edit.line, start_column=1)
         if edit.old:
             region.end_line, region.end_column = edit.end_line, len(edit.old[-1]) + 1
@@ -72,7 +72,7 @@ class Places:
         )
 
     def _region(self, origin: Origin, is_quoted: bool) -> om.Region:
-        """The span with what stands there; the start of the file where only that is known."""
+        """Return the origin's region, or the start of the file if it has no span."""
         if origin.span is None:
             return om.Region(start_line=1, start_column=1, end_line=1, end_column=1)
         line, column, end_line, end_column = origin.span
@@ -86,7 +86,7 @@ class Places:
         )
 
     def _make_uri(self, path: str) -> str:
-        """Relative to the repository with "/", or file:/// outside of it."""
+        """Return a repository-relative URI, or a file URI for a path outside the repository."""
         inside = self._repository.path(path)
         return quote(os.fsencode(inside)) if inside else Path(path).resolve().as_uri()
 

@@ -10,7 +10,7 @@ _PROPERTIES: dict[type, list[tuple[str, str, Any]]] = {}
 
 
 def as_plain(data: Any) -> Any:
-    """`data` with every sarif_om object as a dict by SARIF's own property names.
+    """Convert sarif_om objects recursively to dicts with SARIF property names.
 
     What equals the default is left out, as SARIF asks, but for the level: a reader would
     take the rule's level for one that is not there. A dict or list is taken as it is.
@@ -33,7 +33,7 @@ def as_plain(data: Any) -> Any:
 
 
 def _properties(kind: type) -> list[tuple[str, str, Any]]:
-    """Attribute, SARIF's name for it and its default, for every property of a class."""
+    """Return the attribute name, SARIF name and default of each property of a class."""
     return [
         (field.name, field.metadata["schema_property_name"], _default(field.default))
         for field in attr.fields(kind)

@@ -31,7 +31,7 @@ MOST_RELATED = 100
 
 
 def run_of(report: Report) -> om.Run:
-    """`report` as a run."""
+    """Convert a report to a SARIF run."""
     places = Places(Lines(report))
     rules = Rules(report)
     results = _results(report, rules, places)
@@ -86,7 +86,7 @@ def _results(report: Report, rules: Rules, places: Places) -> list[om.Result]:
 
 
 def _worst(findings: tuple[Finding, ...], most: int) -> Iterable[Finding]:
-    """At most `most` findings, the most severe, in the report's order."""
+    """Return at most `most` findings, the most severe, in the report's order."""
     if len(findings) <= most:
         return findings
     by_severity = sorted(range(len(findings)), key=lambda index: -findings[index].severity)
@@ -113,7 +113,7 @@ def _result(finding: Finding, rules: Rules, places: Places) -> om.Result:
 
 
 def _fixes(finding: Finding, places: Places) -> list[om.Fix] | None:
-    """The edits that a viewer can apply: none where a secret is hidden in them."""
+    """Return the finding's SARIF fixes; None if there are no edits or they are redacted."""
     solution = finding.solution
     if not solution.edits or not solution.is_whole:
         return None
@@ -182,7 +182,7 @@ def _is_failure(notice: Notice) -> bool:
 
 
 def _message(text: str) -> om.Message:
-    """`text` literally, with an end, as viewers show messages one after the other.
+    """Build a literal message with final punctuation, since viewers concatenate messages.
 
     What would be a link or a placeholder is escaped as SARIF says in 3.11.5 and 3.11.6.
     """

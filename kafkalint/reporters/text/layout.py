@@ -64,8 +64,8 @@ class Layout:
             yield from self._broken(broken, detailed)
             yield self._matrix()
         yield from self._entries(problems[len(broken) :], detailed)
-        for own in report.by_cluster() if self._style.show else ():
-            yield from self._on_request(own, is_named=len(report.clusters) == 1)
+        for part in report.by_cluster() if self._style.show else ():
+            yield from self._on_request(part, is_named=len(report.clusters) == 1)
 
     def _broken(self, broken: Sequence[Entry], detailed: Sequence[Entry]) -> Iterator[_Block]:
         if broken:
@@ -86,18 +86,20 @@ class Layout:
         if len(report.clusters) != 1:
             yield self._title()
             yield self._matrix()
-        for own in report.by_cluster():
-            (cluster,) = own.clusters
-            all_entries = entries(own.active)
+        for part in report.by_cluster():
+            (cluster,) = part.clusters
+            all_entries = entries(part.active)
             separator = [paint.rule()] if len(report.clusters) > 1 else []
             yield separator
-            yield overview.heading(own, cluster, self._names[cluster], paint)
-            yield from (self._diagnostics.full(each) for each in all_entries if each.is_broken)
-            yield overview.verdict(own, cluster, paint)
-            yield overview.checklist(own, cluster, paint)
+            yield overview.heading(part, cluster, self._names[cluster], paint)
+            yield from (self._diagnostics.full(entry) for entry in all_entries if entry.is_broken)
+            yield overview.verdict(part, cluster, paint)
+            yield overview.checklist(part, cluster, paint)
             yield overview.losses_in_full(cluster, paint)
-            yield from (self._diagnostics.full(each) for each in all_entries if not each.is_broken)
-            yield from self._on_request(own, is_named=True)
+            yield from (
+                self._diagnostics.full(entry) for entry in all_entries if not entry.is_broken
+            )
+            yield from self._on_request(part, is_named=True)
 
     def _title(self) -> _Block:
         return self._paint.wrap(self._paint.text(_readiness.overall(self._report), "bold"), 0)
@@ -106,15 +108,15 @@ class Layout:
         if self._report.clusters:
             yield from overview.matrix(self._report, self._names, self._style, self._paint)
 
-    def _on_request(self, own: Report, is_named: bool) -> Iterator[_Block]:
-        """Yield what `--show` asks for, of the one cluster in `own`."""
+    def _on_request(self, part: Report, is_named: bool) -> Iterator[_Block]:
+        """Yield the `--show` sections of a single-cluster report."""
         show, paint = self._style.show, self._paint
         if not is_named:
-            yield paint.wrap(paint.text(self._names[own.clusters[0]], "bold"), 0)
-        for option, findings in (("suppressed", own.suppressed), ("accepted", own.accepted)):
+            yield paint.wrap(paint.text(self._names[part.clusters[0]], "bold"), 0)
+        for option, findings in (("suppressed", part.suppressed), ("accepted", part.accepted)):
             if option in show:
                 yield from map(self._diagnostics.full, entries(findings))
         if "undecided" in show:
-            yield footer.undecided_checks(own, paint)
+            yield footer.undecided_checks(part, paint)
         if "passed" in show:
-            yield footer.passed_checks(own, paint)
+            yield footer.passed_checks(part, paint)

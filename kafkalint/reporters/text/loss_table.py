@@ -18,7 +18,7 @@ from kafkalint.reporters._readiness import MARKS
 from kafkalint.reporters.text.paint import Paint
 
 AT_MOST = 3
-"""How many losses of a kind that take something have a line of their own."""
+"""The maximum number of rows for harmful losses of one kind."""
 
 
 class Row(NamedTuple):
@@ -33,8 +33,8 @@ _WORD = {"broker": "broker", "host": "machine", "rack": "rack"}
 
 
 def lines(cluster: Cluster, paint: Paint) -> Iterator[str]:
-    """The table, then the topics that are hit worst, then the cheapest changes."""
-    all_losses = _telling(losses(cluster))
+    """Yield the failure table, the most affected topics and the cheapest fixes."""
+    all_losses = _distinct_losses(losses(cluster))
     if not all_losses:
         return
     yield from _table(table(cluster), paint)
@@ -54,8 +54,8 @@ def lines(cluster: Cluster, paint: Paint) -> Iterator[str]:
 
 
 def table(cluster: Cluster) -> list[Row]:
-    """The rows below HEAD: what is unavailable now, and after each kind of loss."""
-    all_losses = _telling(losses(cluster))
+    """Return the rows below HEAD: what is unavailable now, and after each kind of loss."""
+    all_losses = _distinct_losses(losses(cluster))
     if not all_losses:
         return []
     now, partitions = unavailable_now(cluster), all_losses[0].partitions
@@ -63,7 +63,7 @@ def table(cluster: Cluster) -> list[Row]:
     rows = [
         row
         for kind in _WORD
-        for row in _rows([each for each in all_losses if each.kind == kind], hidden)
+        for row in _rows([loss for loss in all_losses if loss.kind == kind], hidden)
     ]
     if now.offline or now.refusing:
         shares = (_share(now.offline, partitions), _share(now.refusing, partitions))
@@ -71,24 +71,24 @@ def table(cluster: Cluster) -> list[Row]:
     return rows
 
 
-def _telling(all_losses: Sequence[Loss]) -> list[Loss]:
-    """Without machines, where each of them is one broker and takes no more than that."""
+def _distinct_losses(all_losses: Sequence[Loss]) -> list[Loss]:
+    """Drop host losses if they all duplicate single-broker losses."""
     alone = {
-        (each.brokers, each.quorum.data is False) for each in all_losses if each.kind == "broker"
+        (loss.brokers, loss.quorum.data is False) for loss in all_losses if loss.kind == "broker"
     }
-    machines = [each for each in all_losses if each.kind == "host"]
-    if all((each.brokers, each.quorum.data is False) in alone for each in machines):
-        return [each for each in all_losses if each.kind != "host"]
+    machines = [loss for loss in all_losses if loss.kind == "host"]
+    if all((loss.brokers, loss.quorum.data is False) in alone for loss in machines):
+        return [loss for loss in all_losses if loss.kind != "host"]
     return list(all_losses)
 
 
 def _rows(same_kind: Sequence[Loss], hidden: bool) -> Iterator[Row]:
-    """The losses of one kind that take something, worst first, and one line for all others.
+    """Yield rows for the harmful losses, worst first, and one row for the others.
 
     Where topics are `hidden`, a loss cannot be shown to be harmless.
     """
     worst = sorted(
-        (each for each in same_kind if not each.is_harmless),
+        (loss for loss in same_kind if not loss.is_harmless),
         key=lambda loss: (loss.quorum.or_else(True), -loss.offline, -loss.refusing),
     )
     for loss in worst[:AT_MOST]:
@@ -97,11 +97,11 @@ def _rows(same_kind: Sequence[Loss], hidden: bool) -> Iterator[Row]:
         more = worst[AT_MOST]
         name = f"{len(worst) - AT_MOST} more {_WORD[more.kind]}s, at worst"
         yield Row(_cells(name, more), Status.NOT_MET)
-    fine = [each for each in same_kind if each.is_harmless]
+    fine = [loss for loss in same_kind if loss.is_harmless]
     if fine:
         name = f"any other {_WORD[fine[0].kind]}" if worst else f"any {_WORD[fine[0].kind]}"
-        unclear = [each for each in fine if each.quorum.is_unknown]
-        uncounted = max(each.uncounted for each in fine)
+        unclear = [loss for loss in fine if loss.quorum.is_unknown]
+        uncounted = max(loss.uncounted for loss in fine)
         is_blind = hidden and not fine[0].partitions
         offline = "unknown" if is_blind else "0"
         refusing = f"0, {uncounted} unknown" if uncounted else offline

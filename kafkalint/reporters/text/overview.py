@@ -91,7 +91,7 @@ def matrix(
     worst = {}
     for own in report.by_cluster():
         counts = _clusters.severity_counts(
-            each.lead for each in entries(style.problems(own.active))
+            entry.lead for entry in entries(style.problems(own.active))
         )
         worst[own.clusters[0]] = next((Text(text, s.word) for s, text in counts.items()), Text())
     fixed = 5 + columns(" ".join(headings)) + 1 + max(text.cell_len for text in worst.values())
@@ -101,7 +101,7 @@ def matrix(
         yield " " * (width + 5 if names_fit else 2) + paint(" ".join(headings), "dim")
     for cluster in clusters:
         cluster_verdict, name = report.verdict_of(cluster), names[cluster]
-        statuses = [each.status for each in report.checklist_of(cluster).values()]
+        statuses = [item.status for item in report.checklist_of(cluster).values()]
         cells = [
             paint(MARKS[status].center(columns(title)), status)
             for status, title in zip(statuses, headings, strict=False)

@@ -1,6 +1,5 @@
-"""Amazon MSK, asked through AWS' own API: what the control plane says of clusters.
+"""Reading of Amazon MSK clusters through the AWS API.
 
-Only `List…`, `Describe…` and `Get…` are called. What is answered becomes the same resources
-that Terraform and CloudFormation describe, so that the same is said of a cluster wherever it
-is read. What is refused leaves its facts unknown, and names the action that is missing.
+Only `List…`, `Describe…` and `Get…` are called. Responses become the same resources as Terraform
+and CloudFormation produce. A denied call leaves its facts unknown and reports the IAM action.
 """

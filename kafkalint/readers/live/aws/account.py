@@ -1,4 +1,4 @@
-"""What an account's control plane says of its clusters, as stacks of resources."""
+"""Discovery of an account's MSK clusters and their related resources."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ REGIONS_AT_ONCE, CLUSTERS_AT_ONCE, TOPICS_AT_ONCE = 12, 8, 8
 
 
 class DescribedCluster(NamedTuple):
-    """A cluster: all resources around it, what could not be asked, and where its brokers are.
+    """An MSK cluster with its resources, notices of failed calls and broker addresses.
 
     `bootstrap` is GetBootstrapBrokers' answer, empty where it was refused.
     """
@@ -37,9 +37,9 @@ class DescribedCluster(NamedTuple):
 def find(
     wanted: str, regions: Sequence[str], client_of: ClientOf
 ) -> tuple[list[DescribedCluster], list[Notice]]:
-    """The clusters that `wanted` (an ARN, a name or "all") stands for in `regions`.
+    """Describe the clusters in `regions` that match `wanted`: an ARN, a name or "all".
 
-    Raises UsageError where there is none of that name, AwsProblem where AWS cannot be asked.
+    Raises UsageError if none matches, and AwsProblem if AWS is inaccessible.
     """
     if wanted.startswith("arn:"):
         region = Region(_region_of(wanted), client_of)
@@ -56,17 +56,17 @@ def find(
         what = "no MSK cluster" if wanted == ALL else f"no MSK cluster called '{wanted}'"
         raise UsageError(f"{what} in {where}", remedy="--region names another region")
     with ThreadPoolExecutor(CLUSTERS_AT_ONCE) as pool:
-        clusters = list(pool.map(lambda each: ClusterReader(*each).read(), listed))
+        clusters = list(pool.map(lambda pair: ClusterReader(*pair).read(), listed))
     return clusters, notices
 
 
 def enabled_regions(client_of: ClientOf, first: str) -> tuple[list[str], list[Notice]]:
-    """The regions that the account uses; just `first` where that may not be asked."""
+    """Return the account's enabled regions, or only `first` if listing them fails."""
     try:
         answer = Region(first, client_of).pages("regions")
     except Refused as refused:
         return [first], [_notice(refused, f"only {first} is audited")]
-    return sorted(str(each["RegionName"]) for each in answer), []
+    return sorted(str(region["RegionName"]) for region in answer), []
 
 
 def _region_of(arn: str) -> str:
@@ -104,7 +104,7 @@ def _notice(refused: Refused, consequence: str) -> Notice:
 
 
 class ClusterReader:
-    """Everything around one cluster; what is refused costs its own facts alone."""
+    """Reads the resources of one cluster, continuing after failed calls."""
 
     def __init__(self, region: Region, info: dict[str, Any]) -> None:
         self.region = region
@@ -114,7 +114,7 @@ class ClusterReader:
         self.notices: list[Notice] = []
 
     def read(self) -> DescribedCluster:
-        """The stack and what is missing in it."""
+        """Fetch the cluster's resources and bootstrap addresses."""
         provisioned = self.info.get("Provisioned") or {}
         resources = [cluster(self.info, self._keys(provisioned))]
         resources += self._network(provisioned)
@@ -134,7 +134,7 @@ class ClusterReader:
         )
 
     def _try(self, fetch: Callable[[], Any], lost: str) -> Any:
-        """The answer, or None and a notice that says what is not known without it."""
+        """Return the result of `fetch`; on failure, record a notice and return None."""
         try:
             return fetch()
         except Refused as refused:
@@ -142,7 +142,7 @@ class ClusterReader:
             return None
 
     def _keys(self, provisioned: dict[str, Any]) -> dict[str, str]:
-        """The owner of its disk encryption key: the API names AWS' own where none was chosen."""
+        """Return the manager of the disk encryption key: the API also reports AWS's default key."""
         held = (provisioned.get("EncryptionInfo") or {}).get("EncryptionAtRest") or {}
         key = held.get("DataVolumeKMSKeyId")
         if not key:
@@ -161,12 +161,14 @@ class ClusterReader:
         if subnets:
             lost = "the zones of its subnets are unknown"
             answer = self._try(lambda: self.region.pages("subnets", SubnetIds=subnets), lost)
-            resources += [api.subnet(each, self._place(each, "SubnetId")) for each in answer or ()]
+            resources += [
+                api.subnet(subnet, self._place(subnet, "SubnetId")) for subnet in answer or ()
+            ]
         if groups:
             lost = "the rules of its security groups are unknown"
             answer = self._try(lambda: self.region.pages("groups", GroupIds=groups), lost)
             resources += [
-                api.security_group(each, self._place(each, "GroupId")) for each in answer or ()
+                api.security_group(item, self._place(item, "GroupId")) for item in answer or ()
             ]
         return resources
 
@@ -201,7 +203,9 @@ class ClusterReader:
             for arn in listed
         ]
         held = [
-            api.secret(each, self._place(each, "Name")) for each in described if each is not None
+            api.secret(secret, self._place(secret, "Name"))
+            for secret in described
+            if secret is not None
         ]
         return [api.scram_secrets(self.arn, listed, place(self.name)), *held]
 
@@ -222,7 +226,7 @@ class ClusterReader:
             return list(pool.map(self._topic, listed))
 
     def _topic(self, seen: dict[str, Any]) -> Resource:
-        """A topic with its own settings; without them what it does not show is left open."""
+        """Fetch a topic's settings, marking the resource as partial on failure."""
         name = str(seen.get("TopicName", ""))
         here = place(f"topic {name}")
         try:
@@ -237,13 +241,13 @@ class ClusterReader:
         return [*(alarms or ()), *(scaling or ())]
 
     def _scaling(self) -> list[Resource]:
-        def own(call: str) -> list[Any]:
+        def for_cluster(call: str) -> list[Any]:
             answers = self.region.pages(call, ServiceNamespace="kafka")
             return [answer for answer in answers if answer.get("ResourceId") == self.arn]
 
         here = place(self.arn)
-        targets = [api.scalable_target(answer, here) for answer in own("targets")]
-        policies = own("policies") if targets else []
+        targets = [api.scalable_target(answer, here) for answer in for_cluster("targets")]
+        policies = for_cluster("policies") if targets else []
         return [*targets, *(api.scaling_policy(answer, here) for answer in policies)]
 
     def _place(self, answer: dict[str, Any], name: str) -> Origin:
@@ -262,11 +266,11 @@ class ClusterReader:
 
 
 def _alarms(region: Region) -> list[Resource]:
-    """Those on Kafka's metrics, and all that are made of others."""
+    """Fetch the alarms on Kafka metrics and all composite alarms."""
     single = region.pages("alarms", AlarmTypes=["MetricAlarm"])
     composite = region.pages("composite alarms", AlarmTypes=["CompositeAlarm"])
-    watching = [each for each in single if _KAFKA.search(str(each))]
-    alarms = [api.alarm(each, place(f"alarm {each.get('AlarmName')}")) for each in watching]
+    watching = [alarm for alarm in single if _KAFKA.search(str(alarm))]
+    alarms = [api.alarm(alarm, place(f"alarm {alarm.get('AlarmName')}")) for alarm in watching]
     return [*alarms, *map(composite_alarm, composite)]
 
 
@@ -277,19 +281,19 @@ _KAFKA = regex(r"(?i)AWS/(Kafka|MSK)\b")
 
 
 def place(owner: str) -> Origin:
-    """ "orders" of an account."""
+    """Return the logical origin of an AWS resource."""
     return Origin("", None, owner)
 
 
 def cluster(info: dict[str, Any], keys: dict[str, str]) -> Resource:
-    """A cluster of DescribeClusterV2; `keys` says whose its key is, where that was told."""
+    """Convert a DescribeClusterV2 response; `keys` maps KMS keys to their managers."""
     resource = aws_responses.cluster(info, place(str(info.get("ClusterName", ""))), keys)
     resource.guards["prevent_destroy"] = unknown(NO_GUARD, resource.anchor)
     return resource
 
 
 def composite_alarm(answer: dict[str, Any]) -> Resource:
-    """An alarm made of others."""
+    """Convert a CloudWatch composite alarm to a resource."""
     name = str(answer.get("AlarmName", ""))
     here = place(f"alarm {name}")
     rule = str(answer.get("AlarmRule", ""))

@@ -1,4 +1,4 @@
-"""AWS' API, one call at a time: pages put together, refusals kept, secrets never asked for."""
+"""Read-only AWS API calls, with pagination and error classification."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ ClientOf = Callable[[str, str], Any]
 
 
 class AwsProblem(InputError):
-    """AWS cannot be asked at all."""
+    """AWS is inaccessible, for example because credentials are missing."""
 
 
 class Refused(Exception):
@@ -52,7 +52,7 @@ class Call(NamedTuple):
 
     @property
     def action(self) -> str:
-        """As IAM names it: "kafka:ListClustersV2"."""
+        """The IAM action, such as "kafka:ListClustersV2"."""
         if self.permission:
             return self.permission
         words = "".join(part.capitalize() for part in self.operation.split("_"))
@@ -78,11 +78,11 @@ CALLS = {
     "targets": Call("application-autoscaling", "describe_scalable_targets", "ScalableTargets"),
     "policies": Call("application-autoscaling", "describe_scaling_policies", "ScalingPolicies"),
 }
-"""Everything that is ever asked; the least policy is made of it."""
+"""All API calls of an audit; the minimal IAM policy is derived from them."""
 
 
 class Region:
-    """One region, asked by name of a call in `CALLS`."""
+    """Runs the calls of `CALLS` in one region."""
 
     def __init__(self, name: str, client_of: ClientOf) -> None:
         self.name = name
@@ -90,7 +90,7 @@ class Region:
         self._clients: dict[str, Any] = {}
 
     def fetch(self, name: str, **arguments: Any) -> dict[str, Any]:
-        """One answer; raises Refused and AwsProblem."""
+        """Return the response of one call. Raises Refused or AwsProblem."""
         call = CALLS[name]
         client = self._client(call.service)
         answer: dict[str, Any] = _checked_call(
@@ -99,7 +99,7 @@ class Region:
         return answer
 
     def pages(self, name: str, **arguments: Any) -> list[Any]:
-        """All members of the answer's list; raises Refused and AwsProblem."""
+        """Return the items of all response pages. Raises Refused or AwsProblem."""
         call = CALLS[name]
         client = self._client(call.service)
 
@@ -124,7 +124,7 @@ def _checked_call(call: Call, fetch: Callable[[], Any]) -> Any:
     try:
         return fetch()
     except exceptions.ClientError as problem:
-        raise _of_answer(call, problem) from None
+        raise _classify_error(call, problem) from None
     except (exceptions.NoCredentialsError, exceptions.PartialCredentialsError):
         raise AwsProblem("no AWS credentials", remedy="Set AWS_PROFILE or --profile NAME") from None
     except exceptions.TokenRetrievalError as problem:
@@ -135,7 +135,7 @@ def _checked_call(call: Call, fetch: Callable[[], Any]) -> Any:
         raise Refused(call.action, _short(problem), False) from None
 
 
-def _of_answer(call: Call, problem: Any) -> Exception:
+def _classify_error(call: Call, problem: Any) -> Exception:
     error = problem.response.get("Error", {})
     code, message = str(error.get("Code", "")), str(error.get("Message", ""))
     if code in _NO_CREDENTIALS:
@@ -155,12 +155,12 @@ def _short(problem: BaseException) -> str:
 
 
 def actions() -> Iterator[str]:
-    """Every permission that a whole audit needs."""
+    """Yield the IAM actions that a complete audit needs."""
     yield from sorted({call.action for call in CALLS.values()})
 
 
 def policy() -> str:
-    """As JSON, to be pasted into IAM. None of it reads a record, a secret or changes anything."""
+    """Return the minimal IAM policy as JSON. It grants no writes, records or secret values."""
     return json.dumps(
         {
             "Version": "2012-10-17",

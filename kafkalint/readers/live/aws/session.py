@@ -1,4 +1,4 @@
-"""Credentials and regions, as every tool of AWS' finds them."""
+"""Standard AWS credential and region resolution."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from kafkalint.readers.live.aws.calls import (
 
 
 class Session:
-    """A profile of the user's; raises AwsProblem where there is none of that name."""
+    """An AWS session. Raises AwsProblem if the profile does not exist."""
 
     def __init__(self, profile: str = "") -> None:
         import boto3
@@ -30,12 +30,12 @@ class Session:
 
     @property
     def region(self) -> str:
-        """The one that the profile or the environment chooses; "" where none is chosen."""
+        """The region from the profile or the environment, or ""."""
         return str(self._session.region_name or "")
 
     @property
     def client_of(self) -> ClientOf:
-        """Clients that wait no longer than they have to, and come again when AWS is busy."""
+        """A factory for clients with timeouts and adaptive retries."""
         from botocore.config import Config
 
         config = Config(
@@ -45,7 +45,7 @@ class Session:
             user_agent_extra="kafkalint",
         )
 
-        session: Any = self._session  # its stubs know every service by a literal of its own
+        session: Any = self._session  # the type stubs require literal service names
 
         def make(service: str, region: str) -> Any:
             return session.client(service, region_name=region, config=config)

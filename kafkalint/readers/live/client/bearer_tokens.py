@@ -16,23 +16,23 @@ _MOST_REASON = 200  # characters of an error that are shown
 
 
 class TokenProblem(Exception):
-    """Why there is no token; never with a secret in it."""
+    """A token could not be obtained. The message contains no secret."""
 
 
 def token(tokens: Tokens) -> str:
-    """A new token; raises TokenProblem."""
+    """Obtain a bearer token and register it for redaction. Raises TokenProblem."""
     makers = {
         "endpoint": _from_endpoint,
         "file": _from_file,
         "msk": _from_aws,
         "unsecured": _unsecured,
     }
-    LOGINS.append(made := makers[tokens.source](tokens))
-    return made
+    LOGINS.append(bearer := makers[tokens.source](tokens))
+    return bearer
 
 
 def _from_endpoint(tokens: Tokens) -> str:
-    """OAuth's client credentials grant (RFC 6749, 4.4)."""
+    """Request a token with OAuth's client credentials grant (RFC 6749, 4.4)."""
     import http.client
     import ssl
     import urllib.error
@@ -40,7 +40,7 @@ def _from_endpoint(tokens: Tokens) -> str:
     import urllib.request
 
     class Redirects(urllib.request.HTTPRedirectHandler):
-        """None: a token from elsewhere is not the broker's business."""
+        """Rejects redirects, so that no other server's token reaches the broker."""
 
         def redirect_request(self, *_: object) -> None:
             return None
@@ -92,7 +92,7 @@ def _from_file(tokens: Tokens) -> str:
 
 
 def _from_aws(tokens: Tokens) -> str:
-    """What Amazon MSK takes: a request to connect, signed with AWS's credentials."""
+    """Sign an MSK IAM token with the AWS credentials."""
     from aws_msk_iam_sasl_signer import MSKAuthTokenProvider as Signer
     from botocore.exceptions import BotoCoreError, ClientError
 
@@ -111,7 +111,7 @@ def _from_aws(tokens: Tokens) -> str:
 
 
 def _unsecured(tokens: Tokens) -> str:
-    """An unsigned token, as Kafka's own handler makes them for development."""
+    """Create an unsigned token, like Kafka's development handler."""
     now = int(time.time())
     claims = {"sub": tokens.subject, "iat": now, "exp": now + LIFETIME}
     if tokens.scope:

@@ -1,4 +1,4 @@
-"""How to reach a cluster: what a client needs to know, whatever it was written as.
+"""Connection settings, independent of the properties dialect.
 
 Secrets live in these records alone, in memory, and nothing prints them.
 """
@@ -9,21 +9,21 @@ from collections.abc import Iterator
 
 import msgspec
 
-SHORTEST_SECRET = 3  # what is shorter is in every other word
+SHORTEST_SECRET = 3  # shorter strings occur in ordinary words
 LOGINS: list[str] = []
-"""What was sent to log in, beside the settings: tokens, and messages as they may be quoted."""
+"""Tokens and encoded authentication messages that were sent and must be redacted."""
 PROTOCOLS = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
 
 
 class SecretSettings(msgspec.Struct, frozen=True, omit_defaults=True):
-    """Fixed plain data that never shows what is in it."""
+    """An immutable struct whose repr hides its fields."""
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}(…)"
 
 
 class Tls(SecretSettings, frozen=True):
-    """Whom to trust and what to show. All texts are PEM; the key is not encrypted any more.
+    """TLS trust and client certificate settings, as PEM with a decrypted key.
 
     `authorities` None means those that the operating system trusts.
     """
@@ -82,10 +82,11 @@ class Settings(SecretSettings, frozen=True):
 
     @property
     def is_encrypted(self) -> bool:
+        """Whether the protocol uses TLS."""
         return self.protocol in ("SSL", "SASL_SSL")
 
     def secrets(self) -> Iterator[str]:
-        """Every text that must not be seen anywhere."""
+        """Return all strings that must be redacted."""
         texts = [self.tls.key, *self.hidden, *LOGINS]
         if self.sasl:
             texts.append(self.sasl.password)
@@ -94,5 +95,5 @@ class Settings(SecretSettings, frozen=True):
 
     @property
     def principal(self) -> str:
-        """The user whose name is known before connecting; "" where the cluster decides it."""
+        """The SASL user name; "" if the broker determines the principal."""
         return self.sasl.username if self.sasl else ""

@@ -1,4 +1,4 @@
-"""Which of the addresses that a cluster names are contacted.
+"""Limits on which broker-supplied addresses may be contacted.
 
 Brokers name hosts of their choice: in the metadata, in their listeners, in zookeeper.connect.
 Without limits, a hostile one could have the operator's machine scan a network.
@@ -35,41 +35,41 @@ IP = ipaddress.IPv4Address | ipaddress.IPv6Address
 
 
 def is_link_local(address: Address, seconds: float) -> bool:
-    """Whether a cloud's metadata service can be there, and no broker."""
+    """Return whether the address resolves to a link-local or cloud metadata address."""
     return any(_LINK_LOCAL in _networks(ip) for ip in _ips(address, seconds))
 
 
 def probeable(
     addresses: Iterable[Address], bootstrap: Address, brokers: Iterable[Address], seconds: float
 ) -> frozenset[Address]:
-    """Those of `addresses` that are on the brokers' own hosts, as many as may be probed.
+    """Return the addresses on broker hosts, up to the probe limits.
 
-    A host that the metadata names is no broker's own if it is in another kind of network than
-    `bootstrap`, which the user chose: on this machine, link-local, or in another private range.
+    Local, link-local and private addresses are excluded unless `bootstrap`, which the user
+    chose, is in the same kind of network.
     """
     known = {bootstrap, *brokers}
-    names = {each.host.lower() for each in known}
+    names = {broker.host.lower() for broker in known}
     # Hosts that are brokers by name go first: others may be there just to fill the places.
-    ordered = sorted(dict.fromkeys(addresses), key=lambda each: each.host.lower() not in names)
+    ordered = sorted(dict.fromkeys(addresses), key=lambda target: target.host.lower() not in names)
     wanted = ordered[:MAX_PROBED]
     every = tuple(known.union(wanted))
     with ThreadPoolExecutor(THREADS) as pool:
-        ips = dict(zip(every, pool.map(lambda each: _ips(each, seconds), every), strict=True))
+        ips = dict(zip(every, pool.map(lambda target: _ips(target, seconds), every), strict=True))
     networks = {_PUBLIC}.union(*map(_networks, ips[bootstrap]))
-    own = frozenset().union(*(ips[each] for each in known))
+    broker_ips = frozenset().union(*(ips[broker] for broker in known))
     ports: Counter[frozenset[IP]] = Counter()
     chosen = set()
-    for each in wanted:
-        is_near = all(_networks(ip) & networks for ip in ips[each])
-        if ips[each] and ips[each] <= own and is_near:
-            ports[ips[each]] += 1
-            if ports[ips[each]] <= MAX_PORTS:
-                chosen.add(each)
+    for address in wanted:
+        is_near = all(_networks(ip) & networks for ip in ips[address])
+        if ips[address] and ips[address] <= broker_ips and is_near:
+            ports[ips[address]] += 1
+            if ports[ips[address]] <= MAX_PORTS:
+                chosen.add(address)
     return frozenset(chosen)
 
 
 def _ips(address: Address, seconds: float) -> frozenset[IP]:
-    """The IP addresses that `reach` connects to; none where the name cannot be resolved."""
+    """Resolve an address; return an empty set on failure."""
     try:
         places = resolve(address, seconds)
     except UnresolvedError:
@@ -84,12 +84,12 @@ def _unmapped(text: str) -> IP:
 
 
 def _networks(ip: IP) -> set[str]:
-    """The kinds of network that an address belongs to; this machine's own has two."""
+    """Classify the network of an IP address; a local interface has two classes."""
     if ip.is_link_local or str(ip) in _METADATA_SERVICES:
         return {_LINK_LOCAL}
     if ip.is_loopback or ip.is_unspecified:
         return {_THIS_MACHINE}
-    block = next((str(each) for each in _PRIVATE if ip in each), "")
+    block = next((str(network) for network in _PRIVATE if ip in network), "")
     kind = block or (_PUBLIC if ip.is_global and not ip.is_multicast else _RESERVED)
     return {kind, _THIS_MACHINE} if _is_of_this_machine(ip) else {kind}
 

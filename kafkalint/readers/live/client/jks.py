@@ -29,7 +29,7 @@ class BadStoreError(Exception):
 
 
 class Key(NamedTuple):
-    """A private key, still covered, and its certificate with those that signed it, as DER."""
+    """An encrypted private key with its DER certificate chain."""
 
     alias: str
     covered: bytes
@@ -44,7 +44,10 @@ class Store(NamedTuple):
 
 
 def read(data: bytes, password: str | None) -> Store:
-    """The entries; raises BadStoreError, BadPasswordError. Without a password none is checked."""
+    """Parse a keystore, verifying its integrity if a password is given.
+
+    Raises BadStoreError or BadPasswordError.
+    """
     body, digest = data[:-_DIGEST], data[-_DIGEST:]
     if not data.startswith(MAGIC) or len(data) < 12 + _DIGEST:
         raise BadStoreError("not a JKS keystore")
@@ -70,7 +73,7 @@ def read(data: bytes, password: str | None) -> Store:
 
 
 def uncover(key: Key, password: str) -> bytes:
-    """The private key as PKCS#8 DER; raises BadPasswordError, BadStoreError."""
+    """Decrypt a private key to PKCS#8 DER. Raises BadPasswordError or BadStoreError."""
     outer = _Cursor(*_element(_Cursor(key.covered, 0), 0x30))
     _element(outer, 0x30)  # which algorithm: there is one
     covered = _Cursor(*_element(outer, 0x04)).rest()
@@ -91,7 +94,7 @@ def _bytes(password: str) -> bytes:
 
 
 class _Cursor:
-    """Reads bytes from a place on; raises BadStoreError behind their end."""
+    """A sequential byte reader that raises BadStoreError at the end of the data."""
 
     def __init__(self, data: bytes, at: int) -> None:
         self._data = data
@@ -121,7 +124,7 @@ class _Cursor:
 
 
 def _element(cursor: _Cursor, tag: int) -> tuple[bytes, int]:
-    """The content of the DER element that comes next, and 0: where to read on in it."""
+    """Return the content of the next DER element and offset 0, as `_Cursor` arguments."""
     if cursor.integer(1) != tag:
         raise BadStoreError("a key in it is not in JKS format")
     length = cursor.integer(1)

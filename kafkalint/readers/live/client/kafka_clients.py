@@ -1,4 +1,4 @@
-"""What Python's TLS and kafka-python's logins are made with."""
+"""Factories for SSL contexts and kafka-python token providers."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from kafkalint.readers.live.client.connection_settings import Settings, Tls, Tok
 
 
 def context_for(settings: Settings) -> ssl.SSLContext | None:
-    """What a connection is encrypted with; None where it is not."""
+    """Return the SSL context for the settings, or None for plaintext."""
     return ssl_context(settings.tls) if settings.is_encrypted else None
 
 
 @lru_cache(maxsize=4)
 def ssl_context(tls: Tls) -> ssl.SSLContext:
-    """Python's TLS for a client, made once; raises ssl.SSLError for what OpenSSL does not take."""
+    """Return a cached client SSL context. Raises ssl.SSLError for invalid material."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = tls.verify and tls.check_hostname
     context.verify_mode = ssl.CERT_REQUIRED if tls.verify else ssl.CERT_NONE
@@ -35,7 +35,7 @@ def ssl_context(tls: Tls) -> ssl.SSLContext:
 
 
 def show_own(context: ssl.SSLContext, tls: Tls) -> None:
-    """Have the client's own certificate shown, where it has one.
+    """Load the client certificate, if any, into the context.
 
     OpenSSL takes a key from files alone: a temporary one that only this user can read.
     """
@@ -51,7 +51,7 @@ def show_own(context: ssl.SSLContext, tls: Tls) -> None:
 
 
 def token_provider(tokens: Tokens) -> Any:
-    """What asks for a token when kafka-python needs one."""
+    """Return a kafka-python OAuth token provider."""
     from kafka.net.sasl.oauth import AbstractTokenProvider
 
     from kafkalint.readers.live.client.bearer_tokens import token

@@ -28,7 +28,7 @@ CONVERT = "`keytool -importkeystore -srckeystore OLD -destkeystore NEW.p12 -dest
 
 
 class KeystoreProblem(Exception):
-    """What is wrong with a keystore, and what to do; never with a secret in it."""
+    """A keystore is unusable. The message contains no secret."""
 
     def __init__(self, message: str, remedy: str = "") -> None:
         super().__init__(message)
@@ -44,7 +44,7 @@ class ClientCertificate(NamedTuple):
 
 
 def trusted(path: str, password: str | None) -> str:
-    """The certificates in a truststore as PEM; raises KeystoreProblem."""
+    """Return the certificates in a truststore as PEM; raises KeystoreProblem."""
     data = _read(path)
     if _is_pem(data):
         return pem_certificates(data.decode("utf-8", "replace"))
@@ -54,33 +54,33 @@ def trusted(path: str, password: str | None) -> str:
         certificates = _of_der(encoded)
     else:
         bundle = _pkcs12(data, password)
-        certificates = [each.certificate for each in bundle.additional_certs]
+        certificates = [entry.certificate for entry in bundle.additional_certs]
         if bundle.cert:
             certificates.append(bundle.cert.certificate)
     if not certificates:
         raise KeystoreProblem("it has no certificate")
-    return "".join(_pem(each) for each in certificates)
+    return "".join(_pem(certificate) for certificate in certificates)
 
 
 def client_certificate(
     path: str, password: str | None, key_password: str | None
 ) -> ClientCertificate:
-    """A client's own certificate and key; raises KeystoreProblem."""
+    """Load the client certificate and key from a keystore. Raises KeystoreProblem."""
     data = _read(path)
     if _is_pem(data):
         text = data.decode("utf-8", "replace")
         return ClientCertificate(pem_certificates(text), pem_key(text, key_password))
     if data.startswith(jks.MAGIC):
-        return _own_of_jks(data, password, key_password)
+        return _jks_client_certificate(data, password, key_password)
     bundle = _pkcs12(data, password)
     if bundle.key is None or bundle.cert is None:
         raise KeystoreProblem("it has no private key", "Use the keystore, not the truststore.")
-    chain = [bundle.cert.certificate, *(each.certificate for each in bundle.additional_certs)]
+    chain = [bundle.cert.certificate, *(entry.certificate for entry in bundle.additional_certs)]
     return ClientCertificate("".join(map(_pem, chain)), _pem_of_key(bundle.key))
 
 
 def pem_certificates(text: str) -> str:
-    """The certificates of a PEM text, in order; raises KeystoreProblem."""
+    """Return the certificates of a PEM text, in order; raises KeystoreProblem."""
     try:
         return "".join(map(_pem, x509.load_pem_x509_certificates(text.encode())))
     except ValueError:
@@ -88,7 +88,7 @@ def pem_certificates(text: str) -> str:
 
 
 def pem_key(text: str, password: str | None) -> str:
-    """The private key of a PEM text, no longer encrypted; raises KeystoreProblem."""
+    """Return the private key of a PEM text, no longer encrypted; raises KeystoreProblem."""
     start = text.find("-----BEGIN")
     while start >= 0:
         line = text[start:].split("\n", 1)[0]
@@ -108,7 +108,9 @@ def pem_key(text: str, password: str | None) -> str:
         raise KeystoreProblem(f"the key in it cannot be read: {why}") from None
 
 
-def _own_of_jks(data: bytes, password: str | None, key_password: str | None) -> ClientCertificate:
+def _jks_client_certificate(
+    data: bytes, password: str | None, key_password: str | None
+) -> ClientCertificate:
     store = _jks(data, password)
     if not store.keys:
         raise KeystoreProblem("it has no private key", "Use the keystore, not the truststore.")
@@ -169,7 +171,7 @@ def _pkcs12(data: bytes, password: str | None) -> PKCS12KeyAndCertificates:
 
 def _of_der(encoded: Iterable[bytes]) -> list[x509.Certificate]:
     try:
-        return [x509.load_der_x509_certificate(each) for each in encoded]
+        return [x509.load_der_x509_certificate(der) for der in encoded]
     except ValueError:
         raise KeystoreProblem("a certificate in it is damaged") from None
 

@@ -1,4 +1,4 @@
-"""Files that the settings of a client name, read up to a length: a device has no end."""
+"""Size-limited file reads: a configured path may be an endless device."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ MAX_BYTES = 20_000_000
 
 
 def content(path: str | Path) -> bytes:
-    """Raises OSError, also for more than MAX_BYTES."""
+    """Read a file. Raises OSError on failure or if it exceeds MAX_BYTES."""
     with Path(path).open("rb") as file:
         data = file.read(MAX_BYTES + 1)
     if len(data) > MAX_BYTES:

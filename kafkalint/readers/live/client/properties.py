@@ -65,7 +65,7 @@ UNDERSTOOD = (
 
 _REST = regex(r"(?s)(?<=[\s:=]).+")
 """What follows the first word of a text: it may be a secret."""
-_ALMOST = 0.85  # how much of a name has to be right
+_MIN_SIMILARITY = 0.85  # how much of a name has to be right
 _REFERENCE = regex(r"\$\{(env|file|directory):([^}]*)\}")
 
 
@@ -79,7 +79,7 @@ class Entry(NamedTuple):
 
 
 class Properties:
-    """Keys and values; a later one, and the command line, win."""
+    """Client properties with their source locations."""
 
     def __init__(self, entries: Mapping[str, Entry], file: str = "") -> None:
         self._entries = dict(entries)
@@ -89,7 +89,7 @@ class Properties:
         return bool(self.get(key))
 
     def get(self, *keys: str) -> str:
-        """The value of the first of `keys` that is set; "" where none is."""
+        """Return the value of the first of `keys` that is set; "" where none is."""
         for key in keys:
             entry = self._entries.get(key)
             if entry and entry.value:
@@ -97,11 +97,11 @@ class Properties:
         return ""
 
     def is_set(self, key: str) -> bool:
-        """Whether it is there, though it may be empty."""
+        """Return whether the key is present, even if empty."""
         return key in self._entries
 
     def secrets(self) -> Iterator[str]:
-        """The values that must never be shown, those inside a login module too."""
+        """Yield the secret values, including those in JAAS options."""
         for key, entry in self._entries.items():
             if is_sensitive(key):
                 yield entry.value
@@ -110,7 +110,7 @@ class Properties:
                     yield from (value for name, value in options if is_sensitive(name))
 
     def problem(self, key: str, message: str, remedy: str = "") -> UsageError:
-        """An error about `key`, at its place."""
+        """Return an error located at `key`, without resolved secret values."""
         entry = self._entries.get(key)
         path, line = (entry.path, entry.line) if entry else (self.file, 0)
         if entry and entry.written != entry.value:
@@ -123,10 +123,10 @@ class Properties:
 
 
 def load(path: str | None, extra: Iterable[str]) -> Properties:
-    """What the file at `path` and the options say; raises UsageError, with file and line."""
-    entries = _of_file(path) if path else {}
+    """Load a properties file and `-X` overrides, resolving references. Raises UsageError."""
+    entries = _parse_file(path) if path else {}
     for option in extra:
-        key, entry = _of_option(option)
+        key, entry = _parse_option(option)
         entries[key] = entry
     resolved = {
         key: entry._replace(value=_resolve(key, entry), written=entry.value)
@@ -135,7 +135,7 @@ def load(path: str | None, extra: Iterable[str]) -> Properties:
     return Properties(resolved, path or "")
 
 
-def _of_file(path: str) -> dict[str, Entry]:
+def _parse_file(path: str) -> dict[str, Entry]:
     try:
         with Path(path).open("rb") as file:
             data = file.read(text.MAX_BYTES + 1)
@@ -150,15 +150,15 @@ def _of_file(path: str) -> dict[str, Entry]:
             column=problem.column,
             remedy=problem.remedy,
         ) from None
-    return {each.key: Entry(each.value.strip(), path, each.line) for each in entries}
+    return {entry.key: Entry(entry.value.strip(), path, entry.line) for entry in entries}
 
 
-def _of_option(option: str) -> tuple[str, Entry]:
+def _parse_option(option: str) -> tuple[str, Entry]:
     key, equals, value = option.partition("=")
     key = key.strip()
     if not equals or not key:
         raise UsageError(f"-X takes key=value, not '{_REST.sub('…', key)}'")
-    if key not in UNDERSTOOD and (close := get_close_matches(key, UNDERSTOOD, 1, _ALMOST)):
+    if key not in UNDERSTOOD and (close := get_close_matches(key, UNDERSTOOD, 1, _MIN_SIMILARITY)):
         raise UsageError(f"-X {key}: unknown client setting", remedy=f"Did you mean {close[0]}?")
     if is_sensitive(key) and value and not _REFERENCE.fullmatch(value.strip()):
         raise UsageError(
@@ -170,7 +170,7 @@ def _of_option(option: str) -> tuple[str, Entry]:
 
 
 def _resolve(key: str, entry: Entry) -> str:
-    """The value with what it refers to put in."""
+    """Expand the config provider references in a value."""
     if "${" not in entry.value:
         return entry.value
 
@@ -188,7 +188,7 @@ def _resolve(key: str, entry: Entry) -> str:
             refuse(f"${{{kind}:…}} takes a path, a colon and a name")
         if kind == "directory":
             return _content(Path(place) / name, refuse).strip()
-        variables = _of_file(place)
+        variables = _parse_file(place)
         if name not in variables:
             refuse(f"'{name}' is not in {place}")
         return variables[name].value

@@ -40,7 +40,7 @@ class StrictScram(SaslMechanismScram):  # type: ignore[misc]
 
 
 def _check_first(message: bytes, nonce: str) -> None:
-    """Raises ServerNotTrusted for a first message ("r=…,s=…,i=…") that a client must refuse."""
+    """Raise ServerNotTrusted if the server-first message has a bad nonce or iteration count."""
     fields = dict(part.partition("=")[::2] for part in message.decode("latin-1").split(","))
     if not fields.get("r", "").startswith(nonce):
         raise ServerNotTrusted("the server's nonce does not begin with the client's")

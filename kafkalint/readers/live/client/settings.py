@@ -28,7 +28,7 @@ _ADDRESS = regex(r"(?:[A-Z_]+://)?(\[[0-9a-f:.%]+\]|[^\s:,/@]+)(?::(\d{1,5}))?",
 
 
 def settings(bootstrap: Sequence[str], properties: Properties) -> Settings:
-    """The settings that `properties` means; raises UsageError with the place and what to do."""
+    """Build connection settings from client properties. Raises UsageError."""
     servers = tuple(bootstrap) or tuple(_split(properties.get("bootstrap.servers")))
     if not servers:
         raise UsageError("no cluster given", remedy="Set --bootstrap HOST:PORT.")
@@ -52,11 +52,11 @@ def _tls(properties: Properties) -> Tls:
 
 
 def _split(text: str) -> list[str]:
-    return [part for each in text.split(",") if (part := each.strip())]
+    return [part for item in text.split(",") if (part := item.strip())]
 
 
 def _address(server: str) -> str:
-    """ "kafka-1:9092" of what was given; raises UsageError."""
+    """Normalize a broker address to "host:port". Raises UsageError."""
     match = _ADDRESS.fullmatch(server)
     if not match or (match[2] and not 0 < int(match[2]) < 65536):
         raise UsageError(f"'{server}' is not a broker address", remedy="Write it as HOST:PORT.")
@@ -159,7 +159,7 @@ def _tokens(
 
 
 def _principal(properties: Properties) -> str:
-    """librdkafka's own way to name who an unsecured token is for: "principal=alice"."""
+    """Return the subject of an unsecured token from librdkafka's "principal=alice" option."""
     for part in properties.get("sasl.oauthbearer.config").split():
         name, _, value = part.partition("=")
         if name == "principal":
@@ -191,8 +191,8 @@ def _endpoint(
         )
     from kafkalint.readers.live.client import tls
 
-    own = {key: Entry(value, properties.file, 0, value) for key, value in options.items()}
-    authorities = tls.tls(Properties(own, properties.file)).authorities
+    entries = {key: Entry(value, properties.file, 0, value) for key, value in options.items()}
+    authorities = tls.tls(Properties(entries, properties.file)).authorities
     return Tokens("endpoint", url, client, secret, scope, extensions, authorities)
 
 

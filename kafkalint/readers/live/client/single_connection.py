@@ -1,6 +1,6 @@
-"""One connection to one address, and what Kafka's protocol says on it: no retries, no pool.
+"""A single Kafka connection without retries or pooling.
 
-Clients hide why a connection fails. This tells: every failure is an exception of its own.
+Unlike a full client, it raises a distinct exception for each cause of failure.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ from kafkalint.readers.live.client.connection_settings import LOGINS, Settings
 from kafkalint.readers.live.client.scram import StrictScram
 
 MAX_ANSWER = 100_000_000
-_PLACES: dict[tuple[str, int], list[Any]] = {}
+_DNS_CACHE: dict[tuple[str, int], list[Any]] = {}
 MAX_PLACES = 8  # IP addresses of a name that are contacted
 
 
 class UnresolvedError(OSError):
-    """The name stands for no address."""
+    """The host name could not be resolved."""
 
 
 class InvalidResponseError(Exception):
@@ -41,7 +41,7 @@ class ClosedError(Exception):
 
 
 class SaslRefusedError(Exception):
-    """Logging in was refused; `mechanisms` are those on offer where that is known."""
+    """Authentication was rejected; `mechanisms` are those that the broker offers, if known."""
 
     def __init__(self, code: int, message: str, mechanisms: tuple[str, ...] = ()) -> None:
         super().__init__(message)
@@ -51,14 +51,14 @@ class SaslRefusedError(Exception):
 
 
 class Address(NamedTuple):
-    """Where a listener is."""
+    """A host and port."""
 
     host: str
     port: int
 
     @staticmethod
     def of(text: str) -> Address:
-        """The parts of "kafka-1:9092" or "[::1]:9092"."""
+        """Parse "kafka-1:9092" or "[::1]:9092"."""
         host, _, port = text.rpartition(":")
         return Address(host.strip("[]"), int(port))
 
@@ -67,7 +67,7 @@ class Address(NamedTuple):
 
 
 def reach(address: Address, seconds: float) -> socket.socket:
-    """A connection to it; raises UnresolvedError, TimeoutError and what `connect` raises."""
+    """Open a TCP connection. Raises UnresolvedError, TimeoutError or another OSError."""
     deadline = time.monotonic() + seconds
     last: OSError = TimeoutError("no answer")
     for family, kind, protocol, _, place in resolve(address, seconds):
@@ -87,10 +87,9 @@ def reach(address: Address, seconds: float) -> socket.socket:
 
 
 def resolve(address: Address, seconds: float) -> list[Any]:
-    """What getaddrinfo gives, within a time: a resolver itself keeps none.
+    """Call getaddrinfo with a timeout. Raises UnresolvedError.
 
-    Raises UnresolvedError. An answer is kept, also that there is none, so that what was allowed is
-    what is contacted.
+    Results and failures are cached, so that the address contacted is the one that was checked.
     """
     if address in _UNRESOLVED:
         raise UnresolvedError(_UNRESOLVED[address])
@@ -110,11 +109,11 @@ _UNRESOLVED: dict[Address, str] = {}
 
 
 def _look_up(host: str, port: int) -> list[Any]:
-    """The first answer stays, also of two at once: what is connected to is what was checked."""
-    if (host, port) not in _PLACES:
+    """Resolve a host, keeping the first result even if lookups race, to prevent DNS rebinding."""
+    if (host, port) not in _DNS_CACHE:
         places = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[:MAX_PLACES]
-        _PLACES.setdefault((host, port), places)
-    return _PLACES[host, port]
+        _DNS_CACHE.setdefault((host, port), places)
+    return _DNS_CACHE[host, port]
 
 
 class BrokerConnection:
@@ -155,10 +154,11 @@ class BrokerConnection:
         self.close()
 
     def close(self) -> None:
+        """Close the socket."""
         self._socket.close()
 
     def allow(self, seconds: float) -> None:
-        """Let what comes next take so long."""
+        """Set the deadline to `seconds` from now."""
         self._deadline = time.monotonic() + seconds
 
     @property
@@ -167,17 +167,15 @@ class BrokerConnection:
         return self._socket if isinstance(self._socket, ssl.SSLSocket) else None
 
     def learn_versions(self) -> dict[int, tuple[int, int]]:
-        """Which requests are known there, by their keys: oldest and newest version."""
+        """Fetch and store the supported version range of each API key."""
         answer = self.fetch(ApiVersionsRequest[0]())
         if answer.error_code:
             raise InvalidResponseError(f"ApiVersions fails with error {answer.error_code}")
-        self.versions = {
-            each.api_key: (each.min_version, each.max_version) for each in answer.api_keys
-        }
+        self.versions = {api.api_key: (api.min_version, api.max_version) for api in answer.api_keys}
         return self.versions
 
     def describe(self) -> Any:
-        """The brokers of the cluster and its ID."""
+        """Fetch the cluster ID and brokers with a Metadata request."""
         return self.fetch(
             MetadataRequest(
                 topics=[],
@@ -188,7 +186,10 @@ class BrokerConnection:
         )
 
     def fetch(self, request: Any) -> Any:
-        """The answer; raises TimeoutError, ClosedError, GarbageError, ssl.SSLError, OSError."""
+        """Send a request and return the response.
+
+        Raises ClosedError, InvalidResponseError or OSError (including timeouts and TLS errors).
+        """
         if request.API_VERSION is None:
             newest = self.versions.get(request.API_KEY, (0, 0))[1]
             request.API_VERSION = min(newest, request.max_version)
@@ -209,12 +210,12 @@ class BrokerConnection:
                 return answers[0][1]
 
     def offered_mechanisms(self, wanted: str = "kafkalint") -> tuple[int, tuple[str, ...]]:
-        """Ask to log in with `wanted`: the error (0: it may begin) and what is on offer."""
+        """Send a SASL handshake; return the error code and the offered mechanisms."""
         answer = self.fetch(SaslHandshakeRequest(mechanism=wanted))
         return answer.error_code, tuple(answer.mechanisms or ())
 
     def log_in(self, settings: Settings) -> None:
-        """Authenticate; raises SaslRefusedError, ServerNotTrusted, and what `ask` raises."""
+        """Authenticate. Raises SaslRefusedError, ServerNotTrusted or the errors of `fetch`."""
         sasl = settings.sasl
         assert sasl is not None
         code, offered = self.offered_mechanisms(sasl.mechanism)
@@ -248,7 +249,7 @@ class BrokerConnection:
 
 
 def trusting_context() -> ssl.SSLContext:
-    """TLS that accepts any certificate, to look at it, and shows none."""
+    """Return an SSL context without verification or client certificate, for probing."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

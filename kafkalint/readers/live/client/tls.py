@@ -1,4 +1,4 @@
-"""Whom a client trusts and what it shows, from its properties."""
+"""Parsing of the TLS client properties."""
 
 from __future__ import annotations
 
@@ -22,10 +22,10 @@ _BLOCK = regex(r"(-----BEGIN [A-Z0-9 ]+-----)([A-Za-z0-9+/=\s]*)(-----END [A-Z0-
 
 
 def tls(properties: Properties) -> Tls:
-    """The TLS settings; raises UsageError with the place and what to do."""
+    """Load the truststore, keystore and verification settings. Raises UsageError."""
     if _ENGINE in properties:  # it decides whom to trust
         raise properties.problem(_ENGINE, "kafkalint runs no Java", "Set ssl.truststore.location.")
-    certificates, key = _own(properties)
+    certificates, key = _client_identity(properties)
     protocols = properties.get("ssl.enabled.protocols").replace(" ", "")
     identification = properties.get(_IDENTIFICATION).lower()
     unset = properties.is_set(_IDENTIFICATION) and not identification
@@ -58,7 +58,7 @@ def _authorities(properties: Properties) -> str | None:
 
 
 def _folder(properties: Properties, location: str) -> str:
-    """All certificates in a folder, as OpenSSL's `-CApath`."""
+    """Return all certificates in a folder, as OpenSSL's `-CApath`."""
     certificates = []
     for path in sorted(Path(location).iterdir()):
         try:
@@ -70,18 +70,18 @@ def _folder(properties: Properties, location: str) -> str:
     return "".join(certificates)
 
 
-def _own(properties: Properties) -> tuple[str | None, str | None]:
-    """The client's certificate and key; None where it has none."""
+def _client_identity(properties: Properties) -> tuple[str | None, str | None]:
+    """Return the client's certificate and key; None where it has none."""
     key_password = properties.get("ssl.key.password") or None
     if "ssl.keystore.location" in properties:
         _check_type(properties, "ssl.keystore.type")
         password = properties.get("ssl.keystore.password") or None
-        own = _from_file(
+        identity = _from_file(
             properties,
             "ssl.keystore.location",
             lambda path: keystores.client_certificate(path, password, key_password),
         )
-        return own.certificates, own.key
+        return identity.certificates, identity.key
     certificates = _certificates(properties)
     key = _key(properties, key_password)
     if bool(certificates) != bool(key):
@@ -152,7 +152,7 @@ def _try(properties: Properties, key: str, read: Callable[[str], T]) -> T:
 
 
 def _on_lines(pem: str) -> str:
-    """PEM as OpenSSL reads it; Kafka also takes it on a single line."""
+    """Rewrap PEM for OpenSSL; Kafka also accepts it on a single line."""
     return _BLOCK.sub(lambda block: f"{block[1]}\n{_wrapped(block[2])}\n{block[3]}\n", pem)
 
 

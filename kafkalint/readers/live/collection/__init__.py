@@ -1,8 +1,7 @@
-"""What is asked of a cluster, subject by subject.
+"""The admin requests that build a snapshot.
 
-Every function takes what asks (`Reader`) and the `Snapshot` of what is known already: the brokers
-that can be asked, and the controller. It gives a `Snapshot` of what it learned, in which failures
-of single brokers, topics or groups are refusals. Where all of it fails, it raises.
+Each function takes a `Reader` and a snapshot with the reachable brokers and the controller, and
+returns a partial snapshot. Failures of single items become refusals; a total failure raises.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ def of_each_broker(
     request: Callable[[Broker], Any],
     read: Callable[[Broker, Any], P],
 ) -> tuple[list[P], tuple[Refusal, ...]]:
-    """What `read` makes of the answers of all brokers, and a refusal for each that gave none."""
+    """Send a request to every broker; return the parsed responses and the failures."""
     answers = reader.fetch_all([(broker.id, request(broker)) for broker in brokers])
     results, refusals = [], []
     for broker, answer in zip(brokers, answers, strict=True):

@@ -22,7 +22,7 @@ LARGEST = 1000  # replicas of a log directory whose sizes are kept, beside those
 
 
 def fetch_configs(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """Each broker's own view of its settings, and what is set for all of them at run time."""
+    """Fetch each broker's settings and the dynamic cluster-wide defaults."""
     brokers, refusals = of_each_broker(
         reader,
         cluster.brokers or (),
@@ -41,11 +41,11 @@ def fetch_configs(reader: Reader, cluster: Snapshot) -> Snapshot:
 def _only(answer: Any) -> dict[str, Config]:
     (result,) = answer.results
     check(result.error_code, result.error_message)
-    return {each.name: described_setting(each) for each in result.configs}
+    return {entry.name: described_setting(entry) for entry in result.configs}
 
 
 def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """The log directories of every broker, and how large the replicas in them are."""
+    """Fetch each broker's log directories and replica sizes."""
     request = messages.DescribeLogDirsRequest(topics=None)
 
     def read(broker: Broker, answer: Any) -> Broker:
@@ -53,7 +53,7 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
             check(answer.error_code)
         elif not answer.results:  # how the versions before said that it is not allowed
             raise kafka_errors.ClusterAuthorizationFailedError
-        log_dirs = tuple(_log_dir(each, answer.API_VERSION >= 4) for each in answer.results)
+        log_dirs = tuple(_log_dir(result, answer.API_VERSION >= 4) for result in answer.results)
         return Broker(broker.id, log_dirs=log_dirs)
 
     brokers, refusals = of_each_broker(
@@ -62,17 +62,17 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
     return Snapshot(brokers=tuple(brokers), refusals=refusals)
 
 
-def _log_dir(answer: Any, tells_disk: bool) -> LogDir:
+def _log_dir(answer: Any, has_disk_sizes: bool) -> LogDir:
     error = kafka_errors.for_code(answer.error_code) if answer.error_code else None
     name = getattr(error, "message", "") or (error.__name__ if error else "")
-    disk = (answer.total_bytes, answer.usable_bytes) if tells_disk else (-1, -1)
+    disk = (answer.total_bytes, answer.usable_bytes) if has_disk_sizes else (-1, -1)
     total, usable = (size if size >= 0 else None for size in disk)
     if name:
         return LogDir(answer.log_dir, name, total, usable)
     sizes = {
-        f"{topic.name}-{each.partition_index}": each.partition_size
+        f"{topic.name}-{partition.partition_index}": partition.partition_size
         for topic in answer.topics
-        for each in topic.partitions
+        for partition in topic.partitions
     }
     largest = {*nlargest(LARGEST, sizes, key=sizes.__getitem__)}
     kept = {

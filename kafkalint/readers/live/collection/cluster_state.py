@@ -1,4 +1,4 @@
-"""The cluster as such: its brokers, its controller, its features, and what moves in it."""
+"""Requests for brokers, features, the quorum and reassignments."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ METADATA_TOPIC = "__cluster_metadata"
 
 
 def describe(reader: Reader) -> Snapshot:
-    """The brokers and who controls them; raises kafka.errors.KafkaError and ApiError."""
+    """Fetch the brokers and the controller ID. Raises KafkaError or ApiError."""
     if reader.speaks("DescribeCluster"):
         answer = reader.fetch(
             messages.DescribeClusterRequest(
@@ -34,8 +34,8 @@ def describe(reader: Reader) -> Snapshot:
             )
         )
         check(answer.error_code, answer.error_message)
-        tells_fenced = answer.API_VERSION >= 2
-        brokers = [_broker(each, each.broker_id, tells_fenced) for each in answer.brokers]
+        reports_fenced = answer.API_VERSION >= 2
+        brokers = [_broker(node, node.broker_id, reports_fenced) for node in answer.brokers]
         operations = answer.authorized_operations
     else:
         answer = reader.fetch(
@@ -46,7 +46,7 @@ def describe(reader: Reader) -> Snapshot:
                 include_topic_authorized_operations=False,
             )
         )
-        brokers = [_broker(each, each.node_id, False) for each in answer.brokers]
+        brokers = [_broker(node, node.node_id, False) for node in answer.brokers]
         operations = getattr(answer, "cluster_authorized_operations", None)
     return Snapshot(
         cluster_id=answer.cluster_id,
@@ -56,20 +56,20 @@ def describe(reader: Reader) -> Snapshot:
     )
 
 
-def _broker(answer: Any, number: int, tells_fenced: bool) -> Broker:
-    fenced = bool(answer.is_fenced) if tells_fenced else None
+def _broker(answer: Any, number: int, reports_fenced: bool) -> Broker:
+    fenced = bool(answer.is_fenced) if reports_fenced else None
     return Broker(number, answer.host, answer.port, answer.rack or None, fenced)
 
 
 def operation_names(answer: Any) -> tuple[str, ...] | None:
-    """Names of what came as a set of numbers; None where the cluster does not say."""
+    """Convert ACL operation codes to names; return None if none were reported."""
     if not isinstance(answer, (set, frozenset, list, tuple)) or not answer:
         return None
     return tuple(called(ACLOperation, number) for number in sorted(answer))
 
 
 def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """What each broker speaks, and the features that all of them have agreed on."""
+    """Fetch each broker's API versions and the cluster's feature levels."""
     request = ApiVersionsRequest(
         client_software_name="kafkalint", client_software_version="1", min_version=0
     )
@@ -78,12 +78,10 @@ def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
     def read(broker: Broker, answer: Any) -> Broker:
         if answer.API_VERSION >= 3:
             features.append(_features(answer))
-        spoken = {called(ApiKey, each.api_key): each for each in answer.api_keys}
+        spoken = {called(ApiKey, api.api_key): api for api in answer.api_keys}
         return Broker(
             broker.id,
-            api_versions={
-                name: (each.min_version, each.max_version) for name, each in spoken.items()
-            },
+            api_versions={name: (api.min_version, api.max_version) for name, api in spoken.items()},
         )
 
     brokers, refusals = of_each_broker(
@@ -95,9 +93,12 @@ def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 
 def _features(answer: Any) -> dict[str, Feature]:
-    finalized = {each.name: each.max_version_level for each in answer.finalized_features or ()}
+    finalized = {
+        feature.name: feature.max_version_level for feature in answer.finalized_features or ()
+    }
     supported = {
-        each.name: (each.min_version, each.max_version) for each in answer.supported_features or ()
+        feature.name: (feature.min_version, feature.max_version)
+        for feature in answer.supported_features or ()
     }
     return {
         name: Feature(finalized.get(name), supported.get(name))
@@ -106,7 +107,7 @@ def _features(answer: Any) -> dict[str, Feature]:
 
 
 def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """The metadata quorum; nothing where ZooKeeper keeps the metadata."""
+    """Fetch the KRaft quorum; the snapshot is empty in ZooKeeper mode."""
     if not reader.speaks("DescribeQuorum"):
         return Snapshot()
     topic = messages.DescribeQuorumRequest.TopicData
@@ -124,22 +125,24 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 def _quorum(answer: Any, partition: Any) -> Quorum:
     endpoints = {
-        node.node_id: tuple(Endpoint(each.name, each.host, each.port) for each in node.listeners)
+        node.node_id: tuple(
+            Endpoint(listener.name, listener.host, listener.port) for listener in node.listeners
+        )
         for node in (getattr(answer, "nodes", None) or ())
     }
-    ends = [each.log_end_offset for each in partition.current_voters]
+    ends = [voter.log_end_offset for voter in partition.current_voters]
     end = max([*ends, partition.high_watermark], default=-1)
 
-    def member(each: Any) -> QuorumMember:
-        offset = each.log_end_offset
+    def member(replica: Any) -> QuorumMember:
+        offset = replica.log_end_offset
         return QuorumMember(
-            each.replica_id,
-            str(getattr(each, "replica_directory_id", None) or ""),
+            replica.replica_id,
+            str(getattr(replica, "replica_directory_id", None) or ""),
             offset,
             end - offset if offset >= 0 else None,
-            _moment(getattr(each, "last_fetch_timestamp", None)),
-            _moment(getattr(each, "last_caught_up_timestamp", None)),
-            endpoints.get(each.replica_id, ()),
+            _moment(getattr(replica, "last_fetch_timestamp", None)),
+            _moment(getattr(replica, "last_caught_up_timestamp", None)),
+            endpoints.get(replica.replica_id, ()),
         )
 
     return Quorum(
@@ -156,7 +159,7 @@ def _moment(milliseconds: int | None) -> int | None:
 
 
 def fetch_reassignments(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """The partitions that are being moved; in KRaft, any broker asks the controller for them."""
+    """Fetch the ongoing reassignments; KRaft brokers forward the request to the controller."""
     request = messages.ListPartitionReassignmentsRequest(
         timeout_ms=int(reader.seconds_left * 1000), topics=None
     )

@@ -22,12 +22,12 @@ class ConsumerGroupDescribeResponse(ApiMessage, load_json=__package__):  # type:
 
 
 def request(names: Sequence[str]) -> Any:
-    """A request for the members of the groups called `names`."""
+    """Return a request for the members of the groups called `names`."""
     return ConsumerGroupDescribeRequest(group_ids=names, include_authorized_operations=False)
 
 
 def member(described: Any) -> Member:
-    """A member as ConsumerGroupDescribe describes it."""
+    """Convert a member of a ConsumerGroupDescribe response."""
     assigned = described.assignment.topic_partitions
     return Member(
         described.member_id,

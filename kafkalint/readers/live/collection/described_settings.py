@@ -16,7 +16,7 @@ TOPIC, BROKER = 2, 4
 
 
 def configs_request(kind: int, names: Sequence[str], include_synonyms: bool) -> Any:
-    """A request for all settings of the brokers or topics called `names`; "" is every broker."""
+    """Build a DescribeConfigs request; the broker name "" selects cluster-wide defaults."""
     resource = messages.DescribeConfigsRequest.DescribeConfigsResource
     return messages.DescribeConfigsRequest(
         resources=[
@@ -29,10 +29,10 @@ def configs_request(kind: int, names: Sequence[str], include_synonyms: bool) -> 
 
 
 def described_setting(answer: Any) -> Config:
-    """One key of a DescribeConfigs response."""
+    """Convert one entry of a DescribeConfigs response."""
     synonyms = [
-        Synonym(each.name, each.value, called(ConfigSourceType, each.source))
-        for each in answer.synonyms or ()
+        Synonym(synonym.name, synonym.value, called(ConfigSourceType, synonym.source))
+        for synonym in answer.synonyms or ()
     ]
     if [other.source for other in synonyms] == ["DEFAULT_CONFIG"]:
         synonyms = []
@@ -49,7 +49,7 @@ def config(
     read_only: bool = False,
     synonyms: Iterable[Synonym] = (),
 ) -> Config:
-    """Whatever a broker sends, the value of a secret is dropped."""
+    """Build a Config without secret values, even if the broker sent them."""
     hidden = sensitive or _is_dropped(key, value)
     kept = tuple(
         Synonym(
@@ -63,5 +63,5 @@ def config(
 
 
 def _is_dropped(key: str, value: str | None) -> bool:
-    """A report hides a password within a value, but a snapshot keeps values whole."""
+    """Return whether a value is or contains a secret: snapshots do not redact partially."""
     return is_secret(key, value) or HOLDS_PASSWORD.search(value or "") is not None

@@ -37,14 +37,14 @@ Batch = tuple[Sequence[Group], Any]
 
 
 def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """Every group that may be seen."""
+    """List the groups visible to the principal."""
 
     def read(broker: Broker, answer: Any) -> Snapshot:
         check(answer.error_code)
         groups = (
             Group(
                 group.group_id,
-                _words(str(getattr(group, "group_state", None) or "")),
+                _upper_snake_case(str(getattr(group, "group_state", None) or "")),
                 str(getattr(group, "group_type", None) or "").lower(),
                 group.protocol_type or "",
                 coordinator=broker.id,
@@ -58,37 +58,37 @@ def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
         return of_each_broker(reader, cluster.brokers or (), "ListGroups", lambda _: request, read)
 
     lists, refusals = ask()
-    if any(each.error == _LOADING for each in refusals) and reader.seconds_left > LOADING_SECONDS:
+    if any(r.error == _LOADING for r in refusals) and reader.seconds_left > LOADING_SECONDS:
         sleep(LOADING_SECONDS)
         lists, refusals = ask()
-    groups = tuple({group.id: group for each in lists for group in each.groups or ()}.values())
-    # None at those that answered does not mean that there are none.
+    groups = tuple({group.id: group for part in lists for group in part.groups or ()}.values())
+    # An empty list proves nothing if some brokers failed.
     return Snapshot(groups=groups if groups or not refusals else None, refusals=refusals)
 
 
-def _words(state: str) -> str:
-    """ "PREPARING_REBALANCE" of "PreparingRebalance"."""
+def _upper_snake_case(state: str) -> str:
+    """Convert "PreparingRebalance" to "PREPARING_REBALANCE"."""
     spaced = "".join(f"_{letter}" if letter.isupper() else letter for letter in state)
     return spaced.lstrip("_").upper()
 
 
 def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
-    """The members of consumers: Kafka has a request for each of their protocols."""
+    """Fetch the members of classic groups, then of consumer-protocol groups."""
     groups = listing.groups or ()
     classic = [group for group in groups if group.type in ("classic", "")]
-    yield _about(
+    yield _fetch_batches(
         reader,
         "DescribeGroups",
         _batches(classic, lambda names: messages.DescribeGroupsRequest(groups=names)),
         lambda name, answer: Group(
             name,
-            _words(answer.group_state or ""),
+            _upper_snake_case(answer.group_state or ""),
             protocol_type=answer.protocol_type or "",
             protocol=answer.protocol_data or "",
-            members=tuple(_member(each, answer.protocol_type) for each in answer.members),
+            members=tuple(_member(member, answer.protocol_type) for member in answer.members),
         ),
     )
-    yield _about(
+    yield _fetch_batches(
         reader,
         "ConsumerGroupDescribe",
         _batches(
@@ -96,7 +96,7 @@ def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
         ),
         lambda name, answer: Group(
             name,
-            _words(answer.group_state),
+            _upper_snake_case(answer.group_state),
             "consumer",
             protocol=answer.assignor_name,
             members=tuple(map(consumer_protocol.member, answer.members)),
@@ -105,7 +105,7 @@ def fetch_members(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
 
 
 def _batches(groups: Iterable[Group], request: Callable[[list[str]], Any]) -> Iterator[Batch]:
-    """The groups, at most so many at a time, each batch of one coordinator."""
+    """Yield batches of at most AT_ONCE groups of one coordinator, with their requests."""
     of: dict[int | None, list[Group]] = {}
     for group in groups:
         of.setdefault(group.coordinator, []).append(group)
@@ -115,10 +115,10 @@ def _batches(groups: Iterable[Group], request: Callable[[list[str]], Any]) -> It
             yield batch, request([group.id for group in batch])
 
 
-def _about(
+def _fetch_batches(
     reader: Reader, call: str, batches: Iterable[Batch], read: Callable[[str, Any], Group]
 ) -> Snapshot:
-    """What `read` makes of the answer about each group."""
+    """Send the batched requests and parse each group's response with `read`."""
     batches = [*batches]
     answers = reader.fetch_all([(batch[0].coordinator, request) for batch, request in batches])
     failed: list[tuple[str, BaseException]] = []
@@ -127,11 +127,11 @@ def _about(
         if isinstance(answer, BaseException):
             failed += [(f"group {group.id}", answer) for group in batch]
             continue
-        for each in getattr(answer, "groups", None) or [answer]:
-            name = getattr(each, "group_id", None) or batch[0].id
+        for result in getattr(answer, "groups", None) or [answer]:
+            name = getattr(result, "group_id", None) or batch[0].id
             try:
-                check(each.error_code, getattr(each, "error_message", None))
-                groups.append(read(name, each))
+                check(result.error_code, getattr(result, "error_message", None))
+                groups.append(read(name, result))
             except Exception as error:
                 failed.append((f"group {name}", error))
     refusals = combined_refusal(call, f"{len(failed)} groups", failed)
@@ -149,11 +149,11 @@ def _member(answer: Any, protocol_type: str) -> Member:
 
 
 def _assignment(data: bytes) -> dict[str, tuple[int, ...]]:
-    """What a consumer is to read; nothing where its own code wrote something else."""
+    """Decode a consumer's assignment; return {} for a custom format."""
     try:
         decoded = ConsumerProtocolAssignment.decode(data) if data else None
         partitions = decoded.assigned_partitions if decoded else ()
-        return {each.topic: tuple(each.partitions) for each in partitions}
+        return {entry.topic: tuple(entry.partitions) for entry in partitions}
     except Exception:
         return {}
 
@@ -161,11 +161,11 @@ def _assignment(data: bytes) -> dict[str, tuple[int, ...]]:
 def fetch_offsets(
     reader: Reader, cluster: Snapshot, listing: Snapshot, placed: Snapshot
 ) -> Snapshot:
-    """How far each group is, and where the partitions begin and end that it reads."""
+    """Fetch the committed offsets and lag of each group."""
     groups, topics = listing.groups or (), placed.topics
     committing = [g for g in groups if g.protocol_type in _COMMITTING and g.type != "share"]
     requests = [*_offset_requests(committing, reader.speaks("OffsetFetch", 8))]
-    committed = _about(reader, "OffsetFetch", requests, _committed)
+    committed = _fetch_batches(reader, "OffsetFetch", requests, _committed)
     if topics is None or not committed.groups:
         return committed
     wanted = {(o.topic, o.partition) for group in committed.groups for o in group.offsets or ()}
@@ -189,18 +189,18 @@ def fetch_offsets(
             last.timestamp if last and last.timestamp >= 0 else None,
         )
 
-    own = [Group(g.id, offsets=tuple(map(located, g.offsets or ()))) for g in committed.groups]
-    return Snapshot(groups=tuple(own), refusals=(*committed.refusals, *refusals))
+    with_lag = [Group(g.id, offsets=tuple(map(located, g.offsets or ()))) for g in committed.groups]
+    return Snapshot(groups=tuple(with_lag), refusals=(*committed.refusals, *refusals))
 
 
 def _offset_requests(groups: Sequence[Group], together: bool) -> Iterator[Batch]:
-    """One request for many groups since Kafka 3.0, before that one for each."""
+    """Yield OffsetFetch requests: batched since Kafka 3.0, otherwise one per group."""
     if together:
-        one = OffsetFetchRequest.OffsetFetchRequestGroup
+        request_group = OffsetFetchRequest.OffsetFetchRequestGroup
         yield from _batches(
             groups,
             lambda names: OffsetFetchRequest(
-                groups=[one(group_id=name, topics=None) for name in names],
+                groups=[request_group(group_id=name, topics=None) for name in names],
                 min_version=8,
                 max_version=8,
             ),
@@ -226,7 +226,7 @@ def _committed(name: str, answer: Any) -> Group:
 def _records_at(
     times: Sequence[int], reader: Reader, wanted: Collection[Key], topics: Sequence[Topic]
 ) -> tuple[dict[tuple[int, str, int], Any], tuple[Refusal, ...]]:
-    """The records of partitions at each time, from their leaders; those without one have none."""
+    """Fetch partition offsets at each timestamp, skipping partitions without a leader."""
     at: dict[int, dict[str, list[int]]] = {}
     for topic in topics:
         for partition in topic.partitions:
@@ -242,9 +242,9 @@ def _records_at(
                 refusals.append(refusal("ListOffsets", f"broker {leader}", answer))
             continue
         for topic_answer in answer.topics:
-            for each in topic_answer.partitions:
-                if not each.error_code:  # its leader moved meanwhile, or it may not be seen
-                    records[time, topic_answer.name, each.partition_index] = each
+            for result in topic_answer.partitions:
+                if not result.error_code:  # its leader moved meanwhile, or it may not be seen
+                    records[time, topic_answer.name, result.partition_index] = result
     return records, tuple(refusals)
 
 

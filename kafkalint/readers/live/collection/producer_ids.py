@@ -13,7 +13,7 @@ from kafkalint.readers.live.snapshot import Snapshot, Topic
 
 
 def fetch_counts(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snapshot:
-    """The number of distinct producer IDs in each topic, as its leaders report them (Kafka 2.8).
+    """Count the distinct producer IDs of each topic (since Kafka 2.8).
 
     DescribeProducers needs Read on the topic, which an audit does not require. Other topics are
     not asked about, since each refusal would be a line in the brokers' authorizer log.
@@ -32,11 +32,11 @@ def fetch_counts(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snapsh
         if isinstance(answer, BaseException):
             failed.append((f"broker {leader}", answer))
             continue
-        for topic in (each for each in answer.topics if each.name in led[leader]):
+        for topic in (result for result in answer.topics if result.name in led[leader]):
             for partition in topic.partitions:  # one whose leader has just moved lists none
-                ids[topic.name].update(each.producer_id for each in partition.active_producers)
+                ids[topic.name].update(state.producer_id for state in partition.active_producers)
     return Snapshot(
-        topics=tuple(Topic(name, producer_ids=len(each)) for name, each in ids.items()),
+        topics=tuple(Topic(name, producer_ids=len(producers)) for name, producers in ids.items()),
         refusals=tuple(combined_refusal("DescribeProducers", f"{len(failed)} brokers", failed)),
     )
 

@@ -29,7 +29,7 @@ ANY = 1
 
 
 def fetch_acls(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """Every ACL; where the brokers have no authorizer there are none, and that is recorded."""
+    """Fetch all ACLs and record whether the brokers have an authorizer."""
     request = messages.DescribeAclsRequest(
         resource_type_filter=ANY,
         resource_name_filter=None,
@@ -47,7 +47,7 @@ def fetch_acls(reader: Reader, cluster: Snapshot) -> Snapshot:
         failed = refusal("DescribeAcls", "cluster", ApiError(answer.error_code))
         return Snapshot(authorizer=True, refusals=(failed,))
     check(answer.error_code, answer.error_message)
-    acls = [_acl(resource, each) for resource in answer.resources for each in resource.acls]
+    acls = [_acl(resource, acl) for resource in answer.resources for acl in resource.acls]
     return Snapshot(acls=tuple(acls), authorizer=True)
 
 
@@ -64,8 +64,8 @@ def _acl(resource: Any, answer: Any) -> Acl:
 
 
 def fetch_scram_users(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """The users with SCRAM credentials, and their mechanisms; never the credentials."""
-    # Empty means all, as null does; but at null, Kafka 4.4 never answers who may not ask.
+    """Fetch the SCRAM users and their mechanisms, without credentials."""
+    # Empty and null both mean all users, but Kafka 4.4 never answers an unauthorized null.
     answer = reader.fetch(messages.DescribeUserScramCredentialsRequest(users=[]))
     check(answer.error_code, answer.error_message)
     users = [
@@ -73,9 +73,9 @@ def fetch_scram_users(reader: Reader, cluster: Snapshot) -> Snapshot:
             result.user,
             tuple(
                 ScramCredential(
-                    called(ScramMechanism, each.mechanism).replace("_", "-"), each.iterations
+                    called(ScramMechanism, info.mechanism).replace("_", "-"), info.iterations
                 )
-                for each in result.credential_infos
+                for info in result.credential_infos
             ),
         )
         for result in answer.results
@@ -85,13 +85,13 @@ def fetch_scram_users(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 
 def fetch_quotas(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """Every client quota."""
+    """Fetch all client quotas."""
     answer = reader.fetch(messages.DescribeClientQuotasRequest(components=[], strict=False))
     check(answer.error_code, answer.error_message)
     quotas = [
         Quota(
-            tuple(QuotaEntity(each.entity_type, each.entity_name) for each in entry.entity),
-            {each.key: each.value for each in entry.values},
+            tuple(QuotaEntity(part.entity_type, part.entity_name) for part in entry.entity),
+            {quota.key: quota.value for quota in entry.values},
         )
         for entry in answer.entries or ()
     ]

@@ -35,25 +35,25 @@ SECOND_LOOK_SECONDS = 2.0
 
 
 def fetch_placement(reader: Reader, cluster: Snapshot) -> Snapshot:
-    """Every topic that may be seen, with its partitions; None where no page of them can be read."""
+    """Fetch the visible topics and their partitions; `topics` is None if no page was read."""
     topics = []
     failed: tuple[Refusal, ...] = ()
     try:
         for topic in _placement(reader, ()):
             topics.append(topic)
     except Exception as error:
-        call = "DescribeTopicPartitions" if _tells_eligible(reader) else "Metadata"
+        call = "DescribeTopicPartitions" if _supports_elr(reader) else "Metadata"
         failed = (refusal(call, "topics", error),)
     return Snapshot(topics=tuple(topics) if topics or not failed else None, refusals=failed)
 
 
-def _tells_eligible(reader: Reader) -> bool:
+def _supports_elr(reader: Reader) -> bool:
     return reader.speaks("DescribeTopicPartitions")
 
 
 def _placement(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
-    """The topics called `names`, or all."""
-    if not _tells_eligible(reader):
+    """Yield the named topics, or all topics if `names` is empty."""
+    if not _supports_elr(reader):
         yield from _by_metadata(reader, names)
         return
     pending: Topic | None = None
@@ -61,7 +61,7 @@ def _placement(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
         for topic_answer in answer.topics:
             if topic_answer.error_code and not topic_answer.partitions:
                 continue  # deleted meanwhile, or not to be seen
-            topic = _topic(topic_answer, tells_eligible=True)
+            topic = _topic(topic_answer, has_elr=True)
             if pending and pending.name == topic.name:  # a page ended within it
                 topic = replace(topic, partitions=(*pending.partitions, *topic.partitions))
             elif pending:
@@ -105,25 +105,25 @@ def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
     )
     for topic in answer.topics:
         if not topic.error_code or topic.partitions:
-            yield _topic(topic, tells_eligible=False)
+            yield _topic(topic, has_elr=False)
 
 
-def _topic(answer: Any, tells_eligible: bool) -> Topic:
+def _topic(answer: Any, has_elr: bool) -> Topic:
     partitions = [
         Partition(
-            each.partition_index,
-            each.leader_id,
-            tuple(each.replica_nodes),
-            tuple(each.isr_nodes),
-            _numbers(each.eligible_leader_replicas) if tells_eligible else None,
-            _numbers(each.last_known_elr) if tells_eligible else None,
-            tuple(getattr(each, "offline_replicas", None) or ()),
+            partition.partition_index,
+            partition.leader_id,
+            tuple(partition.replica_nodes),
+            tuple(partition.isr_nodes),
+            _numbers(partition.eligible_leader_replicas) if has_elr else None,
+            _numbers(partition.last_known_elr) if has_elr else None,
+            tuple(getattr(partition, "offline_replicas", None) or ()),
         )
-        for each in answer.partitions
+        for partition in answer.partitions
     ]
     partitions.sort(key=lambda partition: partition.id)
     identity = str(getattr(answer, "topic_id", None) or "")
-    if tells_eligible:  # kafka-python decodes these bits only in the answer to Metadata
+    if has_elr:  # kafka-python decodes these bits only in the answer to Metadata
         readable = bool(answer.topic_authorized_operations >> ACLOperation.READ & 1)
     else:
         readable = ACLOperation.READ in (answer.authorized_operations or ())
@@ -137,19 +137,19 @@ def _numbers(numbers: Any) -> tuple[int, ...] | None:
 
 
 def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Iterator[Snapshot]:
-    """The settings of topics, many at a time, from all brokers at once; then what was refused."""
+    """Yield topic settings in concurrently fetched batches, then the failures."""
     names = [topic.name for topic in listing.topics or ()]
     requests = [
         (None, configs_request(TOPIC, names[at : at + TOPICS_AT_ONCE], include_synonyms=False))
         for at in range(0, len(names), TOPICS_AT_ONCE)
     ]
-    known: dict[tuple[Any, ...], dict[str, Config]] = {}  # of thousands, few are not like others
+    known: dict[tuple[Any, ...], dict[str, Config]] = {}  # most topics share their settings
     failed: list[tuple[str, BaseException]] = []
     for first in range(0, len(requests), REQUESTS_AT_ONCE):
         some, topics = requests[first : first + REQUESTS_AT_ONCE], []
         for (_, request), answer in zip(some, reader.fetch_all(some), strict=True):
             if isinstance(answer, BaseException):
-                failed += [(f"topic {each.resource_name}", answer) for each in request.resources]
+                failed += [(f"topic {item.resource_name}", answer) for item in request.resources]
                 continue
             for result in answer.results:
                 try:
@@ -159,11 +159,11 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
                         failed.append((f"topic {result.resource_name}", error))
                     continue  # or it was deleted meanwhile
                 key = tuple(
-                    (each.name, each.value, each.config_source, each.is_sensitive)
-                    for each in result.configs
+                    (entry.name, entry.value, entry.config_source, entry.is_sensitive)
+                    for entry in result.configs
                 )
                 if key not in known:
-                    known[key] = {each.name: described_setting(each) for each in result.configs}
+                    known[key] = {entry.name: described_setting(entry) for entry in result.configs}
                 topics.append(Topic(result.resource_name, configs=known[key]))
         yield Snapshot(topics=tuple(topics))
     refusals = combined_refusal("DescribeConfigs", f"{len(failed)} topics", failed)
@@ -171,7 +171,7 @@ def fetch_configs(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Itera
 
 
 def is_unhealthy(partition: Partition) -> bool:
-    """It has no leader, or not all of its replicas are in sync."""
+    """Return whether a partition is offline or under-replicated."""
     return partition.leader < 0 or len(partition.isr) < len(partition.replicas)
 
 
@@ -180,11 +180,11 @@ def recheck_health(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snap
     if not listing.topics:
         return Snapshot()
     since = time.monotonic()
-    unwell = {
+    unhealthy = {
         topic.name: {partition.id for partition in topic.partitions if is_unhealthy(partition)}
         for topic in listing.topics
     }
-    names = sorted(name for name, numbers in unwell.items() if numbers)
+    names = sorted(name for name, numbers in unhealthy.items() if numbers)
     if not names:
         return Snapshot(second_look=HealthRecheck(0.0))
     time.sleep(min(SECOND_LOOK_SECONDS, reader.seconds_left))
@@ -193,7 +193,7 @@ def recheck_health(reader: Reader, cluster: Snapshot, listing: Snapshot) -> Snap
             PartitionHealth(topic.name, partition.id, partition.leader, partition.isr)
             for topic in _placement(reader, names)
             for partition in topic.partitions
-            if partition.id in unwell[topic.name]
+            if partition.id in unhealthy[topic.name]
         )
     except Exception as error:
         return Snapshot(refusals=(refusal("DescribeTopicPartitions", "second look", error),))

@@ -1,12 +1,6 @@
-"""A snapshot of a running cluster as the model that files are read into.
+"""Conversion of a snapshot to the cluster model.
 
-    snapshot ─▶ settings   what DescribeConfigs says, as written values and defaults
-             ─▶ nodes      brokers, those that are down, and controllers
-             ─▶ topics     topics with where their replicas are, groups, ACLs
-             ─▶ cloud      who runs it, where a cloud does, and what that one guarantees
-             ─▶ wire       quorum, endpoints, ports: what a cluster tells by running
-
-A value's origin has no file: its logical place is "broker 1 · log.retention.ms".
+Origins have a logical location instead of a file, such as "broker 1 · log.retention.ms".
 """
 
 from __future__ import annotations
@@ -24,7 +18,7 @@ from kafkalint.readers.live.snapshot import Snapshot
 
 
 def readable_cluster(snapshot: Snapshot, notices: list[Notice]) -> Cluster:
-    """`cluster`, without the fields of `snapshot` that kafkalint crashes at: as if not read."""
+    """Build the cluster, skipping and reporting snapshot fields whose conversion crashes."""
 
     def of(names: Sequence[str]) -> Cluster:
         return cluster(Snapshot(**{name: getattr(snapshot, name) for name in names}))
@@ -37,7 +31,7 @@ def readable_cluster(snapshot: Snapshot, notices: list[Notice]) -> Cluster:
 
 
 def cluster(snapshot: Snapshot) -> Cluster:
-    """The cluster that `snapshot` is of. What it does not know is unknown, and says why."""
+    """Build the cluster of a snapshot. Missing data becomes unknown values with a reason."""
     name = snapshot.cluster_id or ",".join(snapshot.bootstrap) or "the cluster"
     anchor = place(f"cluster {name}")
     shown = snapshot.acls is not None or snapshot.authorizer is False

@@ -1,4 +1,4 @@
-"""Clouds that run a cluster, told by the names of its brokers, and what they guarantee.
+"""Detection of managed services from broker host names.
 
 Names: MSK's bootstrap brokers are below kafka.REGION.amazonaws.com, those of MSK Serverless
 below kafka-serverless.REGION.amazonaws.com, Confluent Cloud's below confluent.cloud, Aiven's
@@ -24,15 +24,15 @@ _CLOUDS = (
     ("confluent-cloud", regex(r"\.confluent\.cloud$")),
     ("aiven", regex(r"\.aivencloud\.com$")),
 )
-_RETICENT = {
+_HIDDEN_SETTINGS = {
     "confluent-cloud": "Confluent Cloud shows only some broker settings",
     "msk-serverless": "MSK Serverless does not show broker settings",
 }
-"""Clouds whose brokers leave out of DescribeConfigs what they keep to themselves."""
+"""Services that omit settings from DescribeConfigs."""
 
 
 def service(snapshot: Snapshot) -> str:
-    """The cloud that runs it ("msk", "confluent-cloud"…); "" where the names suggest none."""
+    """Return the managed service that the host names indicate, such as "msk", or ""."""
     hosts = [broker.host.lower().rstrip(".") for broker in snapshot.brokers or ()]
     hosts = hosts or [address.rpartition(":")[0].lower() for address in snapshot.bootstrap]
     for name, pattern in _CLOUDS:
@@ -42,7 +42,7 @@ def service(snapshot: Snapshot) -> str:
 
 
 def managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
-    """What is known of how it is run: its brokers say nothing of how it was ordered."""
+    """Return the record of a managed service, with its provisioning options unknown."""
     if not name:
         return None
     hint = (
@@ -51,8 +51,8 @@ def managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
         else "the brokers do not show it"
     )
     open_: Value[Any] = unknown(hint, here)
-    decides = name in _RETICENT  # by itself, how many brokers there are and where
-    ordered: dict[str, Any] = dict.fromkeys(_ORDERED, open_)
+    decides = name in _HIDDEN_SETTINGS  # by itself, how many brokers there are and where
+    ordered: dict[str, Any] = dict.fromkeys(_PROVISIONING_FIELDS, open_)
     return Managed(
         name,
         unknown_credentials_reason=hint,
@@ -62,17 +62,17 @@ def managed(name: str, nodes: Iterable[Node], here: Origin) -> Managed | None:
     )
 
 
-_ORDERED = (
+_PROVISIONING_FIELDS = (
     *("tier", "availability", "encryption_key", "public", "configuration", "monitoring_level"),
     *("open_monitoring", "logs_delivered", "storage_size", "storage_autoscaling"),
     *("tiered_storage", "deletion_protection"),
 )
-"""What was ordered from a cloud, of which the brokers say nothing."""
+"""Provisioning options that brokers do not report."""
 
 
 def with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
     """Return the node with the documented settings of a cloud whose brokers do not report them."""
-    why, platform = _RETICENT.get(name), platforms.platform(name)
+    why, platform = _HIDDEN_SETTINGS.get(name), platforms.platform(name)
     if why is None or platform is None:
         return node
     documented = platforms.settings(platform, absent(), absent(), node.anchor)

@@ -1,4 +1,4 @@
-"""Brokers that are there, those that partitions or registrations still name, and controllers."""
+"""Conversion of running brokers, offline brokers and controllers to nodes."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ ON_LOOPBACK = "it is reached on loopback, possibly through a tunnel"
 
 
 def nodes(snapshot: Snapshot) -> tuple[Node, ...]:
-    """Every node that any response mentions, brokers first, by id."""
+    """Return every node that any response mentions, brokers first, by id."""
     brokers = {broker.id: _broker(broker, snapshot) for broker in snapshot.brokers or ()}
-    for number in sorted(_named(snapshot) - brokers.keys()):
+    for number in sorted(_replica_broker_ids(snapshot) - brokers.keys()):
         brokers[number] = _lost_broker(number, snapshot)
     for member in snapshot.quorum.voters if snapshot.quorum else ():
         if member.id not in brokers:
@@ -32,8 +32,7 @@ def nodes(snapshot: Snapshot) -> tuple[Node, ...]:
     return tuple(brokers.values())
 
 
-def _named(snapshot: Snapshot) -> set[int]:
-    """The brokers that hold replicas."""
+def _replica_broker_ids(snapshot: Snapshot) -> set[int]:
     return {
         number
         for topic in snapshot.topics or ()
@@ -51,7 +50,7 @@ def _broker(broker: Broker, snapshot: Snapshot) -> Node:
     if snapshot.quorum is None:
         settings["broker.id"] = settings["node.id"]
     if broker.configs is None:
-        return _reticent(broker, snapshot, settings, up)
+        return _broker_without_configs(broker, snapshot, settings, up)
     configs = _without_twin(broker.configs)
     version = release(name, configs, _newest_level(snapshot))
     speaker = f"Kafka {version.data}" if version.is_known else "Kafka"
@@ -74,13 +73,13 @@ def _broker(broker: Broker, snapshot: Snapshot) -> Node:
 
 
 def _newest_level(snapshot: Snapshot) -> int:
-    """The newest metadata.version that the brokers support; 0 where none reports it."""
+    """Return the newest metadata.version that the brokers support; 0 where none reports it."""
     feature = (snapshot.features or {}).get("metadata.version")
     return feature.supported[1] if feature and feature.supported else 0
 
 
 def _without_twin(configs: dict[str, Config]) -> dict[str, Config]:
-    """node.id and broker.id as one of them: Kafka fills in the other one itself."""
+    """Drop the redundant one of node.id and broker.id, which Kafka fills in itself."""
     first, second = (configs.get(key) for key in _TWINS)
     if first is None or second is None or first.value != second.value:
         return configs
@@ -89,10 +88,10 @@ def _without_twin(configs: dict[str, Config]) -> dict[str, Config]:
     return {key: config for key, config in configs.items() if key != surplus}
 
 
-def _reticent(
+def _broker_without_configs(
     broker: Broker, snapshot: Snapshot, settings: dict[str, Value[str]], up: Value[bool]
 ) -> Node:
-    """A broker that does not show its settings: what metadata and the connection reveal."""
+    """Build a node from metadata alone, for a broker whose settings are unavailable."""
     name = f"broker {broker.id}"
     unconnected = running_state.unconnected(snapshot).get(broker.id, "")
     why = unconnected or running_state.refusal(snapshot, "DescribeConfigs", name)
@@ -102,8 +101,8 @@ def _reticent(
     node = Node(
         name, place(name), partial=why, host=_host(broker, snapshot), is_up=up, defaults=settings
     )
-    own = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
-    node.settings.update(own)
+    identity = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
+    node.settings.update(identity)
     heard = () if unconnected else (reached(node, broker, snapshot, why),)
     node = replace(
         node, explicit_listeners=(*heard, _listener("(unknown)", node, why)) if up.data else ()
@@ -112,7 +111,7 @@ def _reticent(
 
 
 def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
-    """What a node is: a broker, and a voter where the quorum has it."""
+    """Infer process.roles from the quorum's voters."""
     quorum = snapshot.quorum
     listed = running_state.listed_voters(snapshot)
     voters = [member.id for member in quorum.voters] if quorum else [*listed]
@@ -123,7 +122,7 @@ def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
 
 
 def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
-    """A listener of which no more than `known_fields` is known; `why` says why."""
+    """Build a listener whose other fields are unknown for the reason `why`."""
     fields = ("protocol", "host", "port", "advertised_host", "advertised_port")
     roles = ("is_controller", "is_inter_broker", "is_client")
     values: dict[str, Value[Any]] = dict.fromkeys((*fields, *roles), unknown(why, node.anchor))
@@ -132,7 +131,7 @@ def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
 
 
 def reached(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listener:
-    """The listener that kafkalint connected to; `why` says why the rest of it is not known."""
+    """Return the listener that the audit used; `why` explains its unknown fields."""
     spoken = snapshot.security_protocol
     return _listener(
         f"{broker.host}:{broker.port}",  # what the broker calls it is not known
@@ -152,24 +151,24 @@ def _rack(broker: Broker) -> Value[str]:
 
 
 def _host(broker: Broker, snapshot: Snapshot) -> Value[str]:
-    """The machine, by the address under which brokers know each other.
+    """Return the broker's host, preferring its inter-broker address.
 
     The advertised address may be a load balancer's, so it identifies a machine only where
     no two brokers share it.
     """
     origin = place(f"broker {broker.id}", "advertised.listeners")
-    own = _between_brokers(broker)
+    internal = _inter_broker_host(broker)
     shared = Counter(other.host for other in snapshot.brokers or ())
-    host = own or broker.host
+    host = internal or broker.host
     if is_loopback(host):
         return unknown(ON_LOOPBACK, origin)
-    if not own and shared[host] > 1:
+    if not internal and shared[host] > 1:
         return unknown("several brokers have this address, as behind a load balancer", origin)
     return known(host, origin) if host else unknown("its address is unknown", origin)
 
 
-def _between_brokers(broker: Broker) -> str:
-    """The host that the broker tells other brokers; "" where its settings do not say."""
+def _inter_broker_host(broker: Broker) -> str:
+    """Return the advertised host of the inter-broker listener, or ""."""
     wanted = listener_settings.setting(broker, "inter.broker.listener.name")
     wanted = wanted or listener_settings.setting(broker, "security.inter.broker.protocol")
     for name, host, _ in listener_settings.advertised(broker):
@@ -208,7 +207,7 @@ def _size(number: int | None, path: str, node: Node) -> Value[int]:
 
 
 def _lost_broker(number: int, snapshot: Snapshot) -> Node:
-    """A broker that only partitions name: it is down (or its ID was retired)."""
+    """Build the node of a broker that appears only in replica lists: down or decommissioned."""
     name = f"broker {number}"
     anchor = place(name)
     up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
@@ -224,7 +223,7 @@ def _lost_broker(number: int, snapshot: Snapshot) -> Node:
 
 
 def _came_back(number: int, snapshot: Snapshot) -> bool:
-    """At the second look it was in sync with others again, as after a restart."""
+    """Return whether the broker had rejoined an ISR at the health recheck."""
     look = snapshot.second_look
     if look is None:
         return False
@@ -233,7 +232,7 @@ def _came_back(number: int, snapshot: Snapshot) -> bool:
 
 
 def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
-    """A voter that is no broker: clients cannot ask it, but brokers say how they reach it."""
+    """Build the node of a dedicated controller, which clients cannot query."""
     name = f"controller {member.id}"
     anchor = place(name)
     node = Node(
@@ -261,7 +260,7 @@ def _controller_host(member: QuorumMember, snapshot: Snapshot, name: str) -> Val
 def _controller_listeners(
     node: Node, member: QuorumMember, snapshot: Snapshot
 ) -> Iterator[Listener]:
-    """The listener over which brokers speak to it, with the protocol that they use."""
+    """Yield the controller's listener, as inferred from broker settings."""
     for broker in snapshot.brokers or ():
         names = listener_settings.of_controllers(broker)
         if not names:

@@ -1,4 +1,4 @@
-"""Which release a broker runs: no request tells it, but the settings that it knows do.
+"""Inference of a broker's Kafka version from its settings, since no API reports it.
 
 DescribeConfigs lists every setting of the broker's ConfigDef, and each release has brought some
 or dropped some. Settings that only plug-ins or vendors know are left aside.
@@ -15,7 +15,7 @@ from kafkalint.knowledge.definitions import settings
 from kafkalint.readers.live.model.settings import place
 from kafkalint.readers.live.snapshot import Config
 
-_MOST_ASTRAY = 15  # settings, of some 300: those of an authorizer, of a vendor's own build
+_MAX_MISMATCHES = 15  # settings, of some 300: those of an authorizer, of a vendor's own build
 _LEAST_LEAD = 3  # over the release that fits second best
 _OLDEST_CANDIDATE = "2.0"
 
@@ -35,19 +35,19 @@ _LEVELS = {
 
 
 def release(owner: str, configs: Mapping[str, Config], level: int = 0) -> Value[str]:
-    """The minor version ("4.4") whose settings these are; unknown where several fit as well.
+    """Infer the minor Kafka version from the setting names; unknown if ambiguous.
 
     `level` is the newest metadata.version that the cluster supports, 0 where that is not known:
     it decides between releases that differ by hardly any setting.
     """
     origin = place(owner)
-    keys = {key for key, config in configs.items() if key in _life()}
-    ranked = sorted((len(keys ^ own), version) for version, own in _by_version().items())
+    keys = {key for key, config in configs.items() if key in _lifetimes()}
+    ranked = sorted((len(keys ^ defined), version) for version, defined in _by_version().items())
     best, version = ranked[0]
-    close = [each for astray, each in ranked if astray < best + _LEAST_LEAD]
+    close = [name for mismatches, name in ranked if mismatches < best + _LEAST_LEAD]
     if len(close) > 1:
-        version = next((each for each in close if level and _LEVELS.get(each) == level), "")
-    if best > _MOST_ASTRAY or not version:
+        version = next((name for name in close if level and _LEVELS.get(name) == level), "")
+    if best > _MAX_MISMATCHES or not version:
         return unknown(
             "brokers do not report their version, and their settings match several", origin
         )
@@ -55,8 +55,8 @@ def release(owner: str, configs: Mapping[str, Config], level: int = 0) -> Value[
 
 
 @cache
-def _life() -> dict[str, tuple[str, str]]:
-    """Every public setting of brokers, and the versions that brought and dropped it."""
+def _lifetimes() -> dict[str, tuple[str, str]]:
+    """Return the versions that added and removed each public broker setting."""
     lifetimes = {}
     for key in settings.keys():  # noqa: SIM118
         since = settings.since(key) or "0.10"
@@ -69,7 +69,7 @@ def _life() -> dict[str, tuple[str, str]]:
 
 @cache
 def _by_version() -> dict[str, frozenset[str]]:
-    life = _life().items()
+    life = _lifetimes().items()
     return {
         version: frozenset(key for key, (born, gone) in life if _lives(version, born, gone))
         for version in versions.known_from(_OLDEST_CANDIDATE)

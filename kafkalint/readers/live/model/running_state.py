@@ -1,4 +1,4 @@
-"""What a cluster tells by running: its quorum, features, users, and what its ports answer."""
+"""Conversion of runtime state: the quorum, features, users and probe results."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ NOWHERE = Origin("", None)
 _BROKER = regex(r"broker (-?\d{1,10})")
 
 SNAPSHOTS = (".json", ".yaml")
-"""What a snapshot is kept in, which stands for the client's settings where there are none."""
+"""Suffixes that identify `config_file` as a snapshot rather than client properties."""
 
 
 def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> str:
-    """Why `call` gave nothing for `scope`, in words; "" where nothing says that."""
+    """Describe why `call` failed for `scope`; "" if no failure is recorded."""
     for refused in snapshot.refusals:
         if refused.call == call and (
             refused.scope in (scope, "cluster") or _counts(refused, scope)
@@ -38,13 +38,13 @@ def refusal(snapshot: Snapshot, call: str, scope: str = "cluster") -> str:
 
 
 def _counts(refused: Refusal, scope: str) -> bool:
-    """Its scope is "3 brokers" where "broker 1" is asked about."""
+    """Return whether a grouped scope ("3 brokers") has the kind of `scope` ("broker 1")."""
     kind = scope.partition(" ")[0]
     return refused.scope.endswith(f"{kind}s")
 
 
 def unconnected(snapshot: Snapshot) -> dict[int, str]:
-    """The unreachable brokers, and why."""
+    """Return the unreachable brokers, and why."""
     return {
         int(broker[1]): refused.error
         for refused in snapshot.refusals
@@ -53,7 +53,7 @@ def unconnected(snapshot: Snapshot) -> dict[int, str]:
 
 
 def has_controller(snapshot: Snapshot, here: Origin = NOWHERE) -> Value[bool]:
-    """Whether one answers: brokers have to ask it for the quorum and for reassignments."""
+    """Return whether a controller responded to the quorum or reassignment request."""
     if snapshot.quorum is not None or snapshot.reassignments is not None:
         return known(True, here)
     silent = {refused.call for refused in snapshot.refusals if refused.kind == "timeout"}
@@ -63,7 +63,7 @@ def has_controller(snapshot: Snapshot, here: Origin = NOWHERE) -> Value[bool]:
 
 
 def abandoned(snapshot: Snapshot) -> frozenset[int]:
-    """Brokers that refuse connections while no controller is there to take them off the list."""
+    """Return the brokers that refuse connections while no controller can fence them."""
     if has_controller(snapshot).or_else(True):
         return frozenset()
     refusing = {refused.scope for refused in snapshot.refusals if refused.kind == "unavailable"}
@@ -71,7 +71,7 @@ def abandoned(snapshot: Snapshot) -> frozenset[int]:
 
 
 def running(snapshot: Snapshot, here: Origin) -> Running:
-    """What a cluster tells by running, said of the place `here`."""
+    """Build the runtime state of a cluster, with `here` as the origin of its values."""
     return Running(
         taken_at=timestamp(snapshot.taken_at),
         authorizer=_authorizer(snapshot, here),
@@ -108,9 +108,9 @@ def running(snapshot: Snapshot, here: Origin) -> Running:
 
 
 def quotas(snapshot: Snapshot) -> Iterator[tuple[str, Value[float]]]:
-    """The quotas of clients in bytes a second."""
+    """Yield the label and limit of each client byte-rate quota, in bytes per second."""
     for quota in snapshot.quotas or ():
-        whose = ", ".join(f"{each.type} {each.name or '<default>'}" for each in quota.entity)
+        whose = ", ".join(f"{part.type} {part.name or '<default>'}" for part in quota.entity)
         for key, limit in quota.values.items():
             if key.endswith("_byte_rate"):
                 yield f"{key} of {whose}", known(limit, place(f"quota {whose} · {key}"))
@@ -139,7 +139,7 @@ def _members(snapshot: Snapshot) -> tuple[Member, ...]:
 
 
 def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Member:
-    """`now` is the leader's clock in milliseconds, 0 where it tells no times."""
+    """Convert a quorum member; `now` is the leader's clock in milliseconds, or 0."""
     leads = snapshot.quorum is not None and seen.id == snapshot.quorum.leader
     anchor = place(f"{'voter' if votes else 'observer'} {seen.id}")
     listens_at = address(seen, snapshot)
@@ -162,7 +162,7 @@ def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Me
 
 
 def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[bool]:
-    """Whether a voter takes part; unknown where the version of Kafka does not report it."""
+    """Return whether a voter fetched recently; unknown if Kafka does not report it."""
     leads = snapshot.quorum is not None and member.id == snapshot.quorum.leader
     silent = _seconds_since(member.last_fetch_ms, _leaders_clock(snapshot), leads, anchor)
     if silent.is_absent:
@@ -171,7 +171,7 @@ def is_up(member: QuorumMember, snapshot: Snapshot, anchor: Origin) -> Value[boo
 
 
 def _leaders_clock(snapshot: Snapshot) -> int:
-    """Milliseconds since 1970; 0 where it tells no times."""
+    """Return the latest fetch time in epoch milliseconds, or 0 if none is reported."""
     quorum = snapshot.quorum
     seen = (*quorum.voters, *quorum.observers) if quorum else ()
     return max((member.last_fetch_ms or 0 for member in seen), default=0)
@@ -188,14 +188,14 @@ def _seconds_since(then: int | None, now: int, leads: bool, anchor: Origin) -> V
 
 
 def address(member: QuorumMember, snapshot: Snapshot) -> tuple[str, int] | None:
-    """Where a voter listens: by the quorum itself, else by the brokers' list of voters."""
+    """Return a voter's address from the quorum, or else from controller.quorum.voters."""
     for endpoint in member.endpoints:
         return endpoint.host, endpoint.port
     return listed_voters(snapshot).get(member.id)
 
 
 def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
-    """The voters that a broker's settings list, and where they listen."""
+    """Return the voters that a broker's settings list, and where they listen."""
     for broker in snapshot.brokers or ():
         listed = listener_settings.setting(broker, "controller.quorum.voters")
         entries = map(VOTER.match, listed.split(","))
@@ -249,7 +249,7 @@ def _certificate(seen: SeenCertificate) -> Certificate:
 
 
 def timestamp(text: str) -> float | None:
-    """Seconds since 1970 of a time in ISO 8601; None for what is none."""
+    """Parse an ISO 8601 time to epoch seconds; return None if it is invalid."""
     try:
         return datetime.fromisoformat(text).timestamp()
     except ValueError:

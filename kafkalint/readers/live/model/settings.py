@@ -15,7 +15,7 @@ from kafkalint.readers.live.snapshot import Config
 
 
 def place(*parts: str) -> Origin:
-    """ "broker 1 · log.retention.ms" of a cluster."""
+    """Return a logical origin such as "broker 1 · log.retention.ms"."""
     return Origin("", None, " · ".join(parts))
 
 
@@ -28,17 +28,17 @@ ALL = "all brokers"
 
 
 def written(owner: str, configs: Mapping[str, Config]) -> dict[str, Value[str]]:
-    """The explicit settings of a broker: static or dynamic."""
+    """Return the explicit settings of a broker: static or dynamic."""
     return values(owner, {key: c for key, c in configs.items() if c.source != DEFAULT})
 
 
 def of_topic(configs: Mapping[str, Config]) -> dict[str, Config]:
-    """A topic's own overrides; the rest comes from the brokers."""
+    """Return a topic's own overrides; the rest comes from the brokers."""
     return {key: config for key, config in configs.items() if config.source == OF_TOPIC}
 
 
 def values(owner: str, configs: Mapping[str, Config]) -> dict[str, Value[str]]:
-    """`configs` as values that were written, without those that stand for nothing."""
+    """Convert configs to explicit values, omitting nulls that are not hidden secrets."""
     return {
         key: _value(owner, key, config)
         for key, config in configs.items()
@@ -61,7 +61,7 @@ class Defaults(Mapping[str, Value[str]]):
     """The values of keys that are not set, built on demand: most are never read."""
 
     def __init__(self, owner: str, speaker: str, configs: Mapping[str, Config]) -> None:
-        """`speaker` is "Kafka 4.4"."""
+        """Wrap `configs`; `speaker` is the source of the defaults, such as "Kafka 4.4"."""
         self._owner = owner
         self._speaker = speaker
         self._configs = configs
@@ -85,7 +85,7 @@ class Defaults(Mapping[str, Value[str]]):
 
 
 def overridden_settings(owner: str, configs: Mapping[str, Config]) -> tuple[OverriddenSetting, ...]:
-    """The keys of a broker's file that were changed to something else while it ran."""
+    """Return the static broker settings that a different dynamic value overrides."""
     result = []
     for key, config in configs.items():
         if config.source not in DYNAMIC or config.sensitive:
@@ -98,5 +98,5 @@ def overridden_settings(owner: str, configs: Mapping[str, Config]) -> tuple[Over
 
 
 def changed(configs: Mapping[str, Config]) -> frozenset[str]:
-    """The keys that were set while the broker ran, for it or for all."""
+    """Return the dynamically configured keys, per broker or cluster-wide."""
     return frozenset(key for key, config in configs.items() if config.source in DYNAMIC)

@@ -1,4 +1,4 @@
-"""Topics with where their replicas are and how they are, consumer groups, and ACLs."""
+"""Conversion of topics, consumer groups and ACLs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Key = tuple[str, int]
 
 
 def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
-    """Every topic, with its partitions as they were at the last look."""
+    """Build the topics, using the latest sample of their partition health."""
     moves = {(move.topic, move.partition): move for move in snapshot.reassignments or ()}
     second = snapshot.second_look
     again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
@@ -41,7 +41,7 @@ def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
 
 
 def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partition, ...]:
-    """Partitions as they are without brokers that no controller takes off their lists."""
+    """Return the partitions with the brokers in `gone` marked offline."""
     return tuple(
         part._replace(
             leader=-1 if part.leader in gone else part.leader,
@@ -54,7 +54,7 @@ def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partit
 
 
 def unknown_nodes_reason(snapshot: Snapshot) -> str:
-    """Why there may be more topics; "" where these are all."""
+    """Return why the topic list may be incomplete, or ""."""
     refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
     if (reason := next(filter(None, refusals), "")) or snapshot.topics is not None:
         return reason
@@ -105,7 +105,7 @@ def _partition(
     later: PartitionHealth | None,
     looked_twice: bool,
 ) -> Partition:
-    """As it was at the second look; settled where its health was the same at the first."""
+    """Build a partition, marking it settled if both health samples agree."""
     adding = move.adding if move else ()
     awaited = {*seen.replicas}.difference(adding)
     unwell = (seen.leader == -1, not awaited.issubset(seen.isr))
@@ -126,7 +126,7 @@ def _partition(
 
 
 def groups(snapshot: Snapshot) -> tuple[ConsumerGroup, ...]:
-    """The groups that read: Connect's workers and such have no offsets and are none."""
+    """Build the consumer groups, excluding other groups such as Connect workers."""
     return tuple(_group(group) for group in snapshot.groups or () if _reads(group))
 
 
@@ -156,14 +156,14 @@ def _group(group: Group) -> ConsumerGroup:
 
 
 def _is_near_start(offset: Offset) -> bool:
-    """Whether the next records to be deleted are ones that the group has not read."""
+    """Return whether the group is in the oldest quarter of a partition that deletes records."""
     if offset.end is None or not offset.start or offset.committed >= offset.end:
         return False
     return (offset.committed - offset.start) * 4 < offset.end - offset.start
 
 
 def _newest(snapshot: Snapshot) -> dict[str, float]:
-    """The latest timestamps in the topics that groups read."""
+    """Return the latest timestamps in the topics that groups read."""
     newest: dict[str, float] = {}
     for group in snapshot.groups or ():
         for offset in group.offsets or ():
@@ -174,7 +174,7 @@ def _newest(snapshot: Snapshot) -> dict[str, float]:
 
 
 def _sums(anchor: Origin, numbers: Iterable[tuple[str, int | None]]) -> dict[str, Value[int]]:
-    """Records by topic; unknown where the end of one partition is."""
+    """Sum record counts by topic; a missing count makes the sum unknown."""
     sums: dict[str, Value[int]] = {}
     for topic, number in sorted(numbers, key=lambda pair: pair[0]):
         before = sums.get(topic, known(0, anchor))
@@ -186,6 +186,7 @@ def _sums(anchor: Origin, numbers: Iterable[tuple[str, int | None]]) -> dict[str
 
 
 def acls(snapshot: Snapshot) -> tuple[Acl, ...]:
+    """Convert the snapshot's ACLs to the model."""
     return tuple(_acl(seen) for seen in snapshot.acls or ())
 
 

@@ -20,7 +20,7 @@ NAMED = 3  # addresses in a notice
 
 
 def probe(brokers: Sequence[Broker], settings: Settings, seconds: float) -> Snapshot:
-    """What the listeners and operators' ports of `brokers` answer; each step within `seconds`."""
+    """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step."""
     from kafkalint.readers.live.probing import operator_ports, probed_listener, targets
 
     listeners = targets.listeners(brokers, settings.protocol)
@@ -40,14 +40,14 @@ def probe(brokers: Sequence[Broker], settings: Settings, seconds: float) -> Snap
             if target.address in allowed
         ]
         others = [
-            pool.submit(operator_ports.zookeeper, each, seconds)
-            for each in zookeepers
-            if each in allowed
+            pool.submit(operator_ports.zookeeper, address, seconds)
+            for address in zookeepers
+            if address in allowed
         ]
         others += [
-            pool.submit(operator_ports.jmx, broker, each, seconds)
-            for broker, each in jmx
-            if each in allowed
+            pool.submit(operator_ports.jmx, broker, address, seconds)
+            for broker, address in jmx
+            if address in allowed
         ]
         tried: list[Probe] = [future.result() for future in probes]
         answered: list[OpenPort] = [future.result() for future in others]

@@ -1,4 +1,4 @@
-"""Which TLS a listener takes, and whom its certificate speaks for."""
+"""Probes of a listener's TLS versions, cipher suites and certificates."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Accepted(NamedTuple):
 
 
 class Trust(NamedTuple):
-    """What a client makes of the certificate that verifies; None where that cannot be told."""
+    """The result of certificate verification; None means unknown."""
 
     trusted: bool | None
     error: str = ""
@@ -60,7 +60,7 @@ def accepted(address: Address, seconds: float) -> Accepted:
 
 
 def _agreed(address: Address, context: ssl.SSLContext | None, seconds: float) -> str:
-    """The suite that the listener agreed to, "" where it refused."""
+    """Return the negotiated cipher suite, or "" if the handshake fails."""
     try:
         return _shake_hands(address, context, seconds) if context else ""
     except OSError:
@@ -68,7 +68,7 @@ def _agreed(address: Address, context: ssl.SSLContext | None, seconds: float) ->
 
 
 def _shake_hands(address: Address, context: ssl.SSLContext, seconds: float) -> str:
-    """The suite that was agreed on, even if the listener then demanded a client certificate.
+    """Return the negotiated cipher suite, even if a client certificate is then required.
 
     Raises OSError, of which ssl.SSLCertVerificationError is one.
     """
@@ -89,7 +89,7 @@ def _shake_hands(address: Address, context: ssl.SSLContext, seconds: float) -> s
 
 @lru_cache(maxsize=16)
 def _context_of(version: str) -> ssl.SSLContext | None:
-    """One that speaks only `version` ("": only weak suites); None where OpenSSL here cannot."""
+    """Return a context limited to `version` ("": weak suites); None if OpenSSL lacks it."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
@@ -106,7 +106,7 @@ def _context_of(version: str) -> ssl.SSLContext | None:
 
 
 def trust(address: Address, settings: Settings, seconds: float) -> Trust:
-    """Whether a client with the truststore of `settings` accepts the certificate there."""
+    """Verify the listener's certificate against the configured truststore."""
     try:
         _shake_hands(address, kafka_clients.ssl_context(Tls(settings.tls.authorities)), seconds)
     except ssl.SSLCertVerificationError as problem:
@@ -119,7 +119,7 @@ def trust(address: Address, settings: Settings, seconds: float) -> Trust:
 
 
 def chain(address: Address, seconds: float) -> tuple[Certificate, ...] | None:
-    """The certificates that the listener shows, its own first; None where they cannot be read."""
+    """Fetch the listener's certificate chain, leaf first; return None on failure."""
     from cryptography import x509
 
     try:
@@ -131,7 +131,7 @@ def chain(address: Address, seconds: float) -> tuple[Certificate, ...] | None:
 
 
 def _shown(connection: ssl.SSLSocket) -> list[bytes]:
-    """All of them where this Python tells (publicly since 3.13), else the first one."""
+    """Return the peer's DER certificates; only the leaf before Python 3.13."""
     whole: Callable[[], Any] | None = getattr(connection, "get_unverified_chain", None)
     if whole is not None:
         return list(whole())

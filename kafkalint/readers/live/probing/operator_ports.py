@@ -19,7 +19,7 @@ _ACKNOWLEDGED = b"\x4e"
 
 
 def zookeeper(address: Address, seconds: float) -> OpenPort:
-    """Whether a server opens a session without authentication."""
+    """Test whether ZooKeeper opens a session without authentication."""
     response = _exchange(address, struct.pack(">i", len(_CONNECT)) + _CONNECT, 8, seconds)
     return OpenPort(
         address.host,
@@ -31,7 +31,7 @@ def zookeeper(address: Address, seconds: float) -> OpenPort:
 
 
 def _is_session(answer: bytes) -> bool:
-    """A ConnectResponse: its length, then the version of the protocol, which is 0."""
+    """Return whether the bytes begin a ConnectResponse: a length and protocol version 0."""
     if len(answer) < 8:
         return False
     length, version = struct.unpack(">ii", answer[:8])
@@ -39,14 +39,14 @@ def _is_session(answer: bytes) -> bool:
 
 
 def jmx(broker: int, address: Address, seconds: float) -> OpenPort:
-    """Whether Java's registry answers."""
+    """Test whether an RMI registry responds at the address."""
     response = _exchange(address, _GREETING, 1, seconds)
     answers = None if response is None else response == _ACKNOWLEDGED
     return OpenPort(address.host, address.port, "jmx", broker, answers)
 
 
 def _exchange(address: Address, request: bytes, length: int, seconds: float) -> bytes | None:
-    """The beginning of the answer, empty where none comes; None where nothing listens."""
+    """Send a request and return up to `length` bytes; None if the connection fails."""
     try:
         connection = reach(address, seconds)
     except OSError:

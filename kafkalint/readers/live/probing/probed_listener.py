@@ -1,4 +1,4 @@
-"""One listener, asked who it is and whom it serves."""
+"""Probes of a listener's encryption and authentication."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _SILENCE = (TimeoutError, ClosedError, InvalidResponseError, ssl.SSLError, OSErr
 
 
 def probe(target: Target, settings: Settings, seconds: float) -> Probe:
-    """What the listener answers; raises nothing."""
+    """Probe a listener, recording connection errors in the result."""
     result = Probe(target.broker, target.address.host, target.address.port, target.listener)
     try:
         reach(target.address, seconds).close()
@@ -47,7 +47,7 @@ def probe(target: Target, settings: Settings, seconds: float) -> Probe:
 
 
 def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | None:
-    """Whether TLS is spoken there, tried first if expected; None for neither that nor Kafka."""
+    """Return whether the listener uses TLS; None if it speaks neither TLS nor Kafka."""
     for encrypted in (is_expected, not is_expected):
         context = trusting_context() if encrypted else None
         try:
@@ -77,7 +77,7 @@ def _with_encryption(result: Probe, address: Address, settings: Settings, second
 
 
 def _with_login(result: Probe, target: Target, encrypted: bool, seconds: float) -> Probe:
-    """Whom it serves that shows nothing: no certificate, no name, no password."""
+    """Add the protocol, SASL mechanisms and anonymous access to a probe result."""
     mechanisms = offered_mechanisms(target.address, encrypted, seconds)
     if mechanisms is not None:
         protocol = "SASL_SSL" if encrypted else "SASL_PLAINTEXT"
@@ -97,7 +97,7 @@ def _with_login(result: Probe, target: Target, encrypted: bool, seconds: float) 
 
 
 def offered_mechanisms(address: Address, encrypted: bool, seconds: float) -> tuple[str, ...] | None:
-    """Those on offer, where the listener wants a login; None where it does not."""
+    """Return the listener's SASL mechanisms, or None if it offers none."""
     try:
         with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
             wire.learn_versions()
@@ -116,7 +116,7 @@ class _Service(NamedTuple):
 
 
 def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
-    """The outcome of a real request from an anonymous client."""
+    """Return the outcome of a real request from an anonymous client."""
     try:
         with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
             known = wire.learn_versions()
@@ -134,7 +134,7 @@ def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
 def _operations(
     wire: BrokerConnection, known: dict[int, tuple[int, int]]
 ) -> tuple[str, ...] | None:
-    """The cluster operations allowed anonymously; None if not reported (before Kafka 2.8)."""
+    """Return the cluster operations allowed anonymously; None before Kafka 2.8."""
     request = DescribeClusterRequest(include_cluster_authorized_operations=True)
     if request.API_KEY not in known:
         return None

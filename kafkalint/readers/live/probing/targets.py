@@ -1,7 +1,4 @@
-"""What is to be tried: the advertised listeners, and ports that operators use.
-
-A listener of controllers is no client's, and is advertised by none.
-"""
+"""Addresses to probe: advertised listeners (except controller listeners), ZooKeeper and JMX."""
 
 from __future__ import annotations
 
@@ -28,7 +25,7 @@ class Target(NamedTuple):
 
 
 def listeners(brokers: Iterable[Broker], spoken: str) -> tuple[Target, ...]:
-    """Every advertised listener; of brokers that show no settings the one that was `spoken` to."""
+    """Return the advertised listeners; `spoken` is the protocol if settings are unavailable."""
     return tuple(target for broker in brokers for target in _of(broker, spoken))
 
 
@@ -45,7 +42,7 @@ def _of(broker: Broker, spoken: str) -> Iterator[Target]:
 
 
 def zookeepers(brokers: Iterable[Broker]) -> tuple[Address, ...]:
-    """The servers that the brokers keep their metadata in; none in KRaft."""
+    """Return the addresses in the brokers' zookeeper.connect."""
     addresses: dict[Address, None] = {}
     for broker in brokers:
         text = listener_settings.setting(broker, "zookeeper.connect").partition("/")[0]
@@ -59,6 +56,6 @@ def zookeepers(brokers: Iterable[Broker]) -> tuple[Address, ...]:
 
 
 def jmx(targets: Iterable[Target]) -> tuple[tuple[int, Address], ...]:
-    """The hosts of the brokers, at the port where JMX usually is."""
+    """Return a broker ID and the conventional JMX address for each host."""
     hosts = {target.address.host: target.broker for target in targets}
     return tuple((broker, Address(host, JMX_PORT)) for host, broker in hosts.items())
