@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from kafkalint.model import Listener
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.node import Listener
 
 _NAME = "inter.broker.listener.name"
 _PROTOCOL = "security.inter.broker.protocol"

@@ -169,7 +169,7 @@ def recommended(cluster: Cluster) -> tuple[str, ...]:
     return tuple(sorted(names, key=_is_critical, reverse=True))
 
 
-_AGENT = "jmx_prometheus"
+_JMX_EXPORTER_JAR = "jmx_prometheus"
 """Part of the JMX exporter's jar name; other JMX agents use different metric names."""
 
 
@@ -218,7 +218,7 @@ def _exporters(cluster: Cluster) -> Iterator[tuple[str, str]]:
     if cluster.platform == "strimzi":
         yield from (("strimzi", ""), ("kubelet", ""))
     for node in brokers(cluster):
-        if any(_AGENT in (option.or_else("") or "") for option in node.jvm_options):
+        if any(_JMX_EXPORTER_JAR in (option.or_else("") or "") for option in node.jvm_options):
             yield "jmx", ""
     for service in cluster.related_services:
         if exporter := exporter_of(service):

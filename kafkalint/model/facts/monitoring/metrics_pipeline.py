@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, any_of, known, unknown
-from kafkalint.knowledge import signals
+from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.signals import is_about_kafka
 from kafkalint.model import Cluster, Node, RelatedService, ScrapeTarget
 from kafkalint.model.facts import fact, once, subject
@@ -51,7 +51,11 @@ def exporter_of(service: RelatedService) -> str:
     """Return the service's exporter name in `schemas/data/alerts.yaml`, or "" if it is none."""
     image = service.container.image if service.container else None
     name = image.reference.or_else("") if image else ""
-    return signals.exporter_called(f"{service.name} {name}") if service.role == "exporter" else ""
+    return (
+        kafka_signals.exporter_called(f"{service.name} {name}")
+        if service.role == "exporter"
+        else ""
+    )
 
 
 @fact
@@ -63,7 +67,7 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
     if exporters:
         return known(True, *(exporter.anchor for exporter in exporters))
     for target in cluster.scrape_targets:
-        exporter = signals.exporter_called(target.name)
+        exporter = kafka_signals.exporter_called(target.name)
         if exporter not in ("", _NODE_EXPORTER) and cluster.member(target.host) is None:
             return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
     return any_of([exposes_metrics(node) for node in brokers(cluster)])

@@ -1,1 +1,0 @@
-"""Authorizers, super users and ACLs."""

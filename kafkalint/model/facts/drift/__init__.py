@@ -1,1 +1,0 @@
-"""Differences between a running cluster and the files that describe it."""

@@ -1,1 +1,0 @@
-"""Replication factors and in-sync replicas."""

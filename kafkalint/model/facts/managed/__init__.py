@@ -1,1 +1,0 @@
-"""Clusters that a cloud platform manages, whichever it is."""

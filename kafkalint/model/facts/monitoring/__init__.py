@@ -1,1 +1,0 @@
-"""Metrics, alerts and alarms."""

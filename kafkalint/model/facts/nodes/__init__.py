@@ -1,1 +1,0 @@
-"""Brokers, controllers and ZooKeeper servers, and the versions that they run."""

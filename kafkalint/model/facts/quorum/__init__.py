@@ -1,1 +1,0 @@
-"""Voters and node ids."""

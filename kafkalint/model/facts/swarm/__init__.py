@@ -1,1 +1,0 @@
-"""Services of Docker Swarm."""
