@@ -7,7 +7,7 @@ from kafkalint.engine.findings import Environment
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts.listeners.advertised_addresses import DOCKER_MACHINE
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.model.facts.nodes.roles import brokers, copies
+from kafkalint.model.facts.nodes import brokers, copies
 from kafkalint.workspace.environment_files import PRODUCTION, telling_word
 
 

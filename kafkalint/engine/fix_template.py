@@ -17,8 +17,7 @@ from kafkalint.engine.expression.expression import allow_work
 from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.rule_file import Field
 from kafkalint.model import Cluster, Node
-from kafkalint.model.facts.nodes.platform_names import PLATFORMS
-from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.nodes import PLATFORMS, broker_count
 from kafkalint.syntax import checked_yaml
 
 _ROLLING = ("strimzi", "cfk", "koperator")

@@ -8,10 +8,8 @@ from collections.abc import Sequence
 from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Node
-from kafkalint.model.facts.nodes.helm_charts import chart_name, chart_of
-from kafkalint.model.facts.nodes.platform_names import PLATFORMS
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.settings.effective_settings import has_own_file, variable_of
+from kafkalint.model.facts.nodes import PLATFORMS, brokers, chart_name, chart_of
+from kafkalint.model.facts.settings.resolution import has_own_file, variable_of
 
 _FAMILIES = {"swarm": "compose", "msk-express": "msk", "msk-serverless": "msk"}
 _TOOLS = {

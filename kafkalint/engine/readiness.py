@@ -17,24 +17,23 @@ from kafkalint.core.values import Undecided, Value, all_of, any_of, derive, nega
 from kafkalint.engine.checklist import Assessment, Checklist, EvidenceValue, Status
 from kafkalint.knowledge.platforms import UndocumentedDefault
 from kafkalint.model import Cluster, Listener, Topic
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
-from kafkalint.model.facts.authorization import authorizer
-from kafkalint.model.facts.authorization.acl_entries import grants_everything_to_all
+from kafkalint.model.facts import authorization, nodes
+from kafkalint.model.facts.authentication.clients import requires_authentication
+from kafkalint.model.facts.authorization import grants_everything_to_all
 from kafkalint.model.facts.availability import failure_outcomes, racks
-from kafkalint.model.facts.durability.replication import two_zones_suffice
-from kafkalint.model.facts.encryption.listener_tls import unencrypted_controller_listeners, uses_tls
+from kafkalint.model.facts.durability import two_zones_suffice
+from kafkalint.model.facts.encryption import unencrypted_controller_listeners, uses_tls
 from kafkalint.model.facts.listeners.published_ports import is_bound_to_loopback
-from kafkalint.model.facts.listeners.resolved_listeners import all_listeners, listeners
-from kafkalint.model.facts.managed.platform_duties import platform_of
-from kafkalint.model.facts.monitoring.metrics_pipeline import has_metrics_pipeline
-from kafkalint.model.facts.msk.clusters import authenticates_only_by_iam
-from kafkalint.model.facts.nodes import roles
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
+from kafkalint.model.facts.managed import platform_of
+from kafkalint.model.facts.monitoring import has_metrics_pipeline
+from kafkalint.model.facts.msk import authenticates_only_by_iam
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.storage import data_directories
-from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor, used_topics
+from kafkalint.model.facts.topics.resolution import min_isr, replication_factor, used_topics
 
-_KUBERNETES = ("kubernetes", *roles.OPERATORS)
+_KUBERNETES = ("kubernetes", *nodes.OPERATORS)
 _NEED_NO_BROKERS = ("quorum", "replication", "min-isr")
 _STORAGE_EVIDENCE = {
     "container": "storage-container",
@@ -90,9 +89,9 @@ def _general_hint(cluster: Cluster) -> str:
 
 def _quorum(cluster: Cluster) -> Assessment:
     votes, has_brokers = quorum(cluster), bool(brokers(cluster))
-    counts = {"brokers": roles.shown_broker_count(cluster)} if has_brokers else {}
-    if has_brokers and not counts["brokers"].is_known and roles.described_brokers(cluster) > 2:
-        counts["brokers"] = Value(roles.described_brokers(cluster))
+    counts = {"brokers": nodes.shown_broker_count(cluster)} if has_brokers else {}
+    if has_brokers and not counts["brokers"].is_known and nodes.described_brokers(cluster) > 2:
+        counts["brokers"] = Value(nodes.described_brokers(cluster))
     if votes is not None:
         counts["voters"] = votes.size
     seen = {name: count.data for name, count in counts.items() if count.is_known}
@@ -109,7 +108,7 @@ def _quorum(cluster: Cluster) -> Assessment:
 
 
 def _zones(cluster: Cluster) -> Assessment:
-    if roles.has_one_broker(cluster):
+    if nodes.has_one_broker(cluster):
         return _not_met("one-broker")
     if racks.is_on_one_machine(cluster):
         return _not_met("one-machine")
@@ -147,7 +146,7 @@ def _scheduled_zones(cluster: Cluster) -> Assessment | None:
     ]
     if not movable:
         return None
-    roles.process_count(movable).need()
+    nodes.process_count(movable).need()
     if not racks.are_spread(movable):
         return _unknown("spread-not-required", "spread")
     if not all(map(racks.reads_rack_from_zone, members)):
@@ -255,14 +254,14 @@ def _acls(cluster: Cluster) -> Assessment:
         return _met("iam-only")
     members = brokers(cluster)
     # A running cluster shows its authorizer even if it hides the settings of its brokers.
-    enabled = [authorizer.is_authorizing(cluster)]
-    enabled += [own for node in members if (own := authorizer.has_authorizer(node)).is_known]
+    enabled = [authorization.is_authorizing(cluster)]
+    enabled += [own for node in members if (own := authorization.has_authorizer(node)).is_known]
     violations = {
         "no-authorizer": negate(all_of(enabled)),
         "allows-everyone": all_of(
-            [any_of(map(authorizer.allows_everyone, members)), negate(iam_only)]
+            [any_of(map(authorization.allows_everyone, members)), negate(iam_only)]
         ),
-        "anonymous-super-user": any_of(map(authorizer.serves_anonymous_super_user, members)),
+        "anonymous-super-user": any_of(map(authorization.serves_anonymous_super_user, members)),
         "everything-granted": Value(any(map(grants_everything_to_all, cluster.acls))),
     }
     for evidence, violated in violations.items():

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 
 from kafkalint.engine.findings import Finding
-from kafkalint.model.facts.encryption.listener_tls import weak_tls
+from kafkalint.model.facts.encryption import weak_tls
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.msk.clusters import risky_msk_defaults
+from kafkalint.model.facts.msk import risky_msk_defaults
 
 
 def excuses(earlier: Finding, finding: Finding, has_grown: bool) -> bool:

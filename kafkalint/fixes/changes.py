@@ -11,11 +11,11 @@ from kafkalint.engine.fix_template import Entry
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Entity, Listener, Node, RelatedService, Topic
-from kafkalint.model.facts.durability.replication import CONTROLLER_KEYS
-from kafkalint.model.facts.monitoring.alert_coverage import proposed_expression
-from kafkalint.model.facts.nodes.roles import brokers, controllers, is_broker
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
-from kafkalint.model.facts.topics import topic_list
+from kafkalint.model.facts.durability import CONTROLLER_KEYS
+from kafkalint.model.facts.monitoring import proposed_expression
+from kafkalint.model.facts.nodes import brokers, controllers, is_broker
+from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.model.facts.topics import resolution
 from kafkalint.syntax.numbers import whole_number
 
 Process = Node | RelatedService
@@ -142,11 +142,11 @@ def _explicit_topic_value(topic: Topic, key: str) -> Value[str] | None:
 def _inherited(topic: Topic, entry: Entry) -> Entry:
     """Convert a topic entry to the broker setting that the topic inherits, in its unit."""
     if entry.key == REPLICAS:
-        return entry._replace(key=topic_list.replication_key(topic))
+        return entry._replace(key=resolution.replication_key(topic))
     if entry.key == PARTITIONS:
         return entry._replace(key="num.partitions")
     if entry.key == "min.insync.replicas":
-        return entry._replace(key=topic_list.min_isr_key(topic))
+        return entry._replace(key=resolution.min_isr_key(topic))
     synonyms = kafka_settings.synonyms(entry.key)
     members = brokers(topic.cluster)
     written = (key for key in synonyms if any(is_set(node, key) for node in members))

@@ -11,7 +11,7 @@ from kafkalint.knowledge.config_commands import alter_arguments
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Running
 from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
-from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.settings.resolution import is_set
 from kafkalint.model.facts.storage.retention import LEGAL_NAME
 
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}

@@ -10,7 +10,7 @@ from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
 from kafkalint.fixes.service_edits import field_of
 from kafkalint.model import Cluster, DeclaredResource, Entity, Node
-from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.model.facts.nodes import is_broker
 from kafkalint.model.facts.settings.broker_differences import SHARED
 
 Path = tuple[str, ...]

@@ -10,9 +10,9 @@ from datetime import UTC, datetime
 from kafkalint.core.visible import visible, visible_name
 from kafkalint.engine.findings import Environment, Finding, Severity
 from kafkalint.model import Cluster
-from kafkalint.model.facts.nodes import roles
-from kafkalint.model.facts.nodes.platform_names import PLATFORMS
-from kafkalint.model.facts.quorum import voters
+from kafkalint.model.facts import nodes as roles
+from kafkalint.model.facts import quorum
+from kafkalint.model.facts.nodes import PLATFORMS
 from kafkalint.reporters._language import plural, say
 
 
@@ -77,7 +77,7 @@ def members(cluster: Cluster) -> list[str]:
         groups = {"combined node": brokers}
     counts = {role: roles.process_count(nodes).or_else(0) for role, nodes in groups.items()}
     if zookeepers := roles.zookeepers(cluster):  # one file can describe all servers
-        votes = voters.quorum(cluster)
+        votes = quorum.quorum(cluster)
         listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
         counts["ZooKeeper server"] = max(listed, roles.described(zookeepers))
     return [plural(count, role) for role, count in counts.items() if count]

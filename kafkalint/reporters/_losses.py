@@ -9,7 +9,7 @@ from kafkalint.engine.checklist import Status
 from kafkalint.model import Cluster
 from kafkalint.model.facts.availability.failure_outcomes import Outcome, outcomes
 from kafkalint.model.facts.availability.running_losses import Loss, losses
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.reporters._language import listed, say
 
 _LABEL = {

@@ -14,7 +14,7 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.findings import Environment, Finding, Report, Severity, Solution, Undecided
 from kafkalint.model import Cluster
-from kafkalint.model.facts.nodes import roles
+from kafkalint.model.facts import nodes
 from kafkalint.reporters import PLAIN, Style, _readiness
 
 VERSION = 1
@@ -106,14 +106,14 @@ def _derived_fields(cluster: Cluster, report: Report) -> dict[str, Any]:
 
 
 def _version(cluster: Cluster) -> dict[str, Any]:
-    return {"kafka_version": roles.kafka_version(cluster).or_else(None)}
+    return {"kafka_version": nodes.kafka_version(cluster).or_else(None)}
 
 
 def _survival(cluster: Cluster) -> dict[str, Any]:
     """Return the snapshot time and failure tolerance of a running cluster."""
     if cluster.running is None:
         return {}
-    from kafkalint.model.facts.availability import remedies, running_losses
+    from kafkalint.model.facts.availability import recommendations, running_losses
 
     taken = cluster.running.taken_at
     return {
@@ -141,7 +141,7 @@ def _survival(cluster: Cluster) -> dict[str, Any]:
                     "survives": list(remedy.survives),
                     "topics": list(remedy.topics),
                 }
-                for remedy in remedies.remedies(cluster)
+                for remedy in recommendations.remedies(cluster)
             ],
         },
     }

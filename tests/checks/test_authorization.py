@@ -10,13 +10,13 @@ from kafkalint.checks.authorization.authorizer_class import authorizer_class
 from kafkalint.checks.authorization.super_users import broker_access, super_user_list
 from kafkalint.model import Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.authentication.listener_authentication import (
+from kafkalint.model.facts.authentication.clients import (
     accepts_anonymous_clients,
     authenticates_clients,
     ignores_client_auth,
     requires_authentication,
 )
-from kafkalint.model.facts.authorization.authorizer import (
+from kafkalint.model.facts.authorization import (
     ACL,
     SIMPLE,
     STANDARD,
@@ -26,7 +26,7 @@ from kafkalint.model.facts.authorization.authorizer import (
     is_authorizing,
     super_users,
 )
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 
 load()
 

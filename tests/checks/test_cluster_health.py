@@ -17,7 +17,7 @@ from kafkalint.model.facts.health import (
     partition_state,
     running_cluster,
 )
-from kafkalint.model.facts.listeners import probed_listeners
+from kafkalint.model.facts.listeners import probes
 from kafkalint.model.facts.storage.amounts import shown_bytes
 
 HERE = Origin("", None, "x")
@@ -294,4 +294,4 @@ class TestWork:
     ],
 )
 def test_a_weak_cipher_is_known_by_either_name(name: str, is_so: bool) -> None:
-    assert probed_listeners.is_weak_cipher(name) is is_so
+    assert probes.is_weak_cipher(name) is is_so

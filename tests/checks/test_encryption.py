@@ -10,13 +10,8 @@ from kafkalint.checks.encryption.stores import tls_stores
 from kafkalint.core.values import Value, absent, known
 from kafkalint.model import Container, Image, Listener, Mount, Node, Variable
 from kafkalint.model.facts import load
-from kafkalint.model.facts.encryption.listener_tls import (
-    checks_host_names,
-    client_auth,
-    uses_tls,
-    weak_tls,
-)
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.encryption import checks_host_names, client_auth, uses_tls, weak_tls
+from kafkalint.model.facts.listeners.resolution import listeners
 
 load()
 

@@ -11,13 +11,13 @@ from kafkalint.checks.settings.values import invalid_value
 from kafkalint.core.values import Origin, Provenance, Span, Value, unknown
 from kafkalint.engine.expression.builtin_functions import show
 from kafkalint.model import Node, Setting
-from kafkalint.model.facts.nodes.possible_versions import possible_versions
+from kafkalint.model.facts.nodes import possible_versions
 from kafkalint.model.facts.settings.ignored_keys import (
     is_unknown_key,
     may_be_read_elsewhere,
     nearest_key,
 )
-from kafkalint.model.facts.settings.invalid_settings import (
+from kafkalint.model.facts.settings.validity import (
     invalid_settings,
     is_harmless_leftover,
     is_of_minor_importance,

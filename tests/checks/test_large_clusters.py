@@ -7,7 +7,7 @@ from model_builders import cluster, kafka
 from kafkalint.checks.authorization import authorizer_class as authorization
 from kafkalint.checks.quorum import ids
 from kafkalint.model.facts import load
-from kafkalint.model.facts.listeners import resolved_listeners
+from kafkalint.model.facts.listeners import resolution
 
 load()
 
@@ -44,18 +44,18 @@ def test_authorizers_are_looked_for_once(monkeypatch):
 
 def test_listeners_are_not_compared_with_all_others(monkeypatch):
     asked = []
-    is_controller_listener = resolved_listeners._is_controller_listener
+    is_controller_listener = resolution._is_controller_listener
 
     def recorded(node, name):
         asked.append(name)
         return is_controller_listener(node, name)
 
-    monkeypatch.setattr(resolved_listeners, "_is_controller_listener", recorded)
+    monkeypatch.setattr(resolution, "_is_controller_listener", recorded)
     names = [f"L{number}" for number in range(200)]
     node = kafka(
         process__roles="broker",
         listeners=",".join(f"{name}://:{9000 + at}" for at, name in enumerate(names)),
     )
     cluster(node)
-    assert len(resolved_listeners.listeners(node)) == len(names)
+    assert len(resolution.listeners(node)) == len(names)
     assert len(asked) <= 3 * len(names)

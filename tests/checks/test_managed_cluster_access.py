@@ -8,7 +8,7 @@ from kafkalint.checks import CheckResult
 from kafkalint.checks.msk.access import scram_secret, wildcards
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model.facts import load
-from kafkalint.model.facts.managed.cloud_access import exposes_brokers, port_range
+from kafkalint.model.facts.managed import exposes_brokers, port_range
 from kafkalint.model.managed import Credential, Grant, Ingress
 
 load()

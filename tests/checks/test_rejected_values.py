@@ -10,7 +10,7 @@ from kafkalint.checks.listeners.startup import listener_config
 from kafkalint.checks.quorum.ids import unique_node_id
 from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.model import Node
-from kafkalint.model.facts.quorum.node_ids import unused_id
+from kafkalint.model.facts.quorum import unused_id
 
 VOTERS = "1@c1:9093"
 

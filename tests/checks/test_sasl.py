@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent, known
 from kafkalint.model import Container, Image, Listener, Node
 from kafkalint.model.facts import load
 from kafkalint.model.facts.authentication.sasl import lists_users_in_jaas
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 
 load()
 

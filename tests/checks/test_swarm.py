@@ -11,7 +11,7 @@ from kafkalint.checks.swarm.services import identical_replicas, unpinned_volume
 from kafkalint.core.values import known, unknown
 from kafkalint.model import Mount, Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.swarm.services import (
+from kafkalint.model.facts.swarm import (
     has_many_copies,
     has_placement_label,
     rejected_options,

@@ -7,7 +7,7 @@ from model_builders import cluster, kafka, topic
 
 from kafkalint.checks import CheckResult
 from kafkalint.checks.topics.definitions import invalid_definition
-from kafkalint.model.facts.topics.topic_list import topics
+from kafkalint.model.facts.topics.resolution import topics
 
 
 def said(version: str = "4.1", **settings: str) -> CheckResult:

@@ -16,7 +16,7 @@ from kafkalint.cli import run
 from kafkalint.model import Cluster
 from kafkalint.model.facts import SUBJECTS
 from kafkalint.model.facts.availability import failure_outcomes
-from kafkalint.model.facts.topics import topic_list
+from kafkalint.model.facts.topics import resolution
 from kafkalint.readers.assembly import identity
 from kafkalint.readers.cloud import terraform
 from kafkalint.readers.containers import compose
@@ -114,7 +114,7 @@ def test_a_fact_that_crashes_leaves_the_other_rules(
     def broken(_: object) -> None:
         raise error
 
-    monkeypatch.setattr(topic_list, "effective", broken)
+    monkeypatch.setattr(resolution, "effective", broken)
     outcome = Outcome(capsys)
 
     assert outcome.status == 1

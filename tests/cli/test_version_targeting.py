@@ -14,8 +14,8 @@ from kafkalint.engine.findings import Report
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Node, facts
-from kafkalint.model.facts.nodes import roles
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts import nodes
+from kafkalint.model.facts.settings.resolution import effective
 
 OWN = """\
 process.roles=broker,controller
@@ -195,7 +195,7 @@ class TestSources:
         report = judged(folder)
         assert [finding.subject for finding in report.findings] == ["broker kafka-1"]
         assert [said.subject for said in report.passed] == ["broker kafka-2"]
-        assert roles.kafka_version(report.clusters[0]).is_unknown
+        assert nodes.kafka_version(report.clusters[0]).is_unknown
 
 
 class TestAgreement:

@@ -38,7 +38,7 @@ from kafka.protocol.admin import AlterClientQuotasRequest, IncrementalAlterConfi
 from msgspec.structs import replace
 
 from kafkalint.engine.findings import Report, Severity
-from kafkalint.model.facts.nodes.roles import kafka_version
+from kafkalint.model.facts.nodes import kafka_version
 
 SECONDS = 60
 PATIENCE = 120

@@ -38,9 +38,9 @@ from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic, facts
 from kafkalint.model.facts.availability import failure_formulas, failure_outcomes, running_losses
 from kafkalint.model.facts.availability.racks import zone_sizes
-from kafkalint.model.facts.availability.remedies import remedies
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.availability.recommendations import remedies
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.topics.resolution import (
     DEFAULT_TOPIC,
     effective_min_isr,
     min_isr,

@@ -21,7 +21,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster as Model
 from kafkalint.model import Topic, facts
-from kafkalint.model.facts.topics import topic_list
+from kafkalint.model.facts.topics import resolution
 
 SECONDS = 60
 REFUSALS = {KafkaError.INVALID_CONFIG, KafkaError.INVALID_REQUEST}
@@ -62,7 +62,7 @@ def claim(model: Model, settings: dict[str, str]) -> str:
     own = {key: Value(text, (model.anchor,)) for key, text in settings.items()}
     topic = Topic("orders", model.anchor, partitions=known(1), replicas=known(1), settings=own)
     made = replace(model, declared_topics=(topic,))
-    result = invalid_definition(topic_list.topics(made)[0])
+    result = invalid_definition(resolution.topics(made)[0])
     return ", ".join(result.codes) or ("unknown" if result.unknown else "")
 
 

@@ -9,7 +9,7 @@ from harness.releases import Release
 from startups import PLAIN, Case
 
 from kafkalint.knowledge.definitions import settings, validation
-from kafkalint.model.facts.settings.conflicting_settings import _CHECKS
+from kafkalint.model.facts.settings.conflicts import _CHECKS
 
 COMBINATIONS = 200
 START = PLAIN["combined"]

@@ -7,7 +7,7 @@ from kafkalint.core.values import all_of, any_of, negate, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Listener
 from kafkalint.model.facts.authentication.sasl import HANDLER, mechanisms
-from kafkalint.model.facts.settings.effective_settings import effective_for
+from kafkalint.model.facts.settings.resolution import effective_for
 
 _UNSECURED = "OAuthBearerUnsecured"
 _VALIDATOR = "OAuthBearerValidatorCallbackHandler"

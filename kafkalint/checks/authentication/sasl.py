@@ -20,8 +20,8 @@ from kafkalint.model.facts.authentication.sasl import (
     login,
     mechanisms,
 )
-from kafkalint.model.facts.nodes.roles import runs
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.nodes import runs
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
 
 _PASSWORDS = frozenset({"PlainLoginModule", "ScramLoginModule"})

@@ -16,10 +16,10 @@ from kafkalint.model.facts.authentication.sasl import (
     mechanisms,
     rejected_user,
 )
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import brokers, is_kraft
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.settings.effective_settings import effective, effective_for
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, is_kraft
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.settings.resolution import effective, effective_for
 
 _FORMATTING = ("cp-kafka", "cp-server", "apache-kafka", "apache-kafka-native")
 """Images that format the storage of a KRaft node at its first start."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.model import Acl
-from kafkalint.model.facts.authorization.acl_entries import (
+from kafkalint.model.facts.authorization import (
     CLUSTER_RESOURCE,
     Principal,
     only_describes_topics,

@@ -6,8 +6,8 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import once
-from kafkalint.model.facts.authorization.authorizer import ACL, SIMPLE, STANDARD, authorizer
-from kafkalint.model.facts.nodes.roles import is_kraft
+from kafkalint.model.facts.authorization import ACL, SIMPLE, STANDARD, authorizer
+from kafkalint.model.facts.nodes import is_kraft
 
 
 @check

@@ -8,7 +8,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Value, all_origins
 from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import once
-from kafkalint.model.facts.authorization.authorizer import (
+from kafkalint.model.facts.authorization import (
     ANONYMOUS,
     MOST_SUPER_USERS,
     authorizer,
@@ -17,9 +17,9 @@ from kafkalint.model.facts.authorization.authorizer import (
     separated,
     super_users,
 )
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import is_kraft, runs
-from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import is_kraft, runs
+from kafkalint.model.facts.settings.resolution import is_set
 
 
 @check

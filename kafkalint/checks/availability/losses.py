@@ -16,8 +16,8 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     writes_survive_zone_loss,
 )
 from kafkalint.model.facts.health.partition_state import is_placed, partitions_sharing_racks
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.topics.topic_list import used_topics
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.topics.resolution import used_topics
 
 
 @check

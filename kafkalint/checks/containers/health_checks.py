@@ -11,10 +11,10 @@ from kafkalint.knowledge.images import family as images
 from kafkalint.model import Container, Listener, Node
 from kafkalint.model.facts.containers.image_variables import opened_port
 from kafkalint.model.facts.listeners.container_ports import listens_on
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import is_broker, is_controller
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.zookeeper.servers import zookeeper_setting
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import is_broker, is_controller
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.zookeeper import zookeeper_setting
 from kafkalint.syntax.placeholders import placeholder
 
 _TOOL = regex(

@@ -9,7 +9,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.model import Node
 from kafkalint.model.facts.containers.mounted_files import NamedMount, target_path
-from kafkalint.model.facts.settings.effective_settings import image_family
+from kafkalint.model.facts.settings.resolution import image_family
 
 _SETTINGS = regex(r"/(?:(?:server|kafka|broker|controller|zookeeper)\.properties|zoo\.cfg)\Z")
 _LOGGING = regex(r"/log4j(?:2\.yaml|\.properties)\Z")

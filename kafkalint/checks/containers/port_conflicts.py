@@ -10,8 +10,8 @@ from kafkalint.core.values import Origin
 from kafkalint.model import Cluster, Container, Node, RelatedService
 from kafkalint.model.facts.containers.service_ports import listening_ports, usual_port
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.zookeeper.administration import admin_port
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.zookeeper import admin_port
 from kafkalint.syntax.numbers import whole_number
 
 _ANY = frozenset({"", "0.0.0.0", "::"})

@@ -10,8 +10,8 @@ from kafkalint.model import RelatedService
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.connect_workers import unprefixed_client_settings
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.topics.topic_list import agreed
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.topics.resolution import agreed
 from kafkalint.syntax.numbers import whole_number
 
 _CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")

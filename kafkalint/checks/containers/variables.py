@@ -18,7 +18,7 @@ from kafkalint.model.facts.containers.image_variables import (
     is_kafka_setting,
 )
 from kafkalint.model.facts.containers.misnamed_variables import COLON
-from kafkalint.model.facts.settings.effective_settings import image_family
+from kafkalint.model.facts.settings.resolution import image_family
 
 
 @check

@@ -6,12 +6,8 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_origins
 from kafkalint.model import Topic
 from kafkalint.model.facts.availability.failure_outcomes import is_writable
-from kafkalint.model.facts.durability.replication import (
-    AuxiliaryTopic,
-    has_low_own_min_isr,
-    takes_all_writes,
-)
-from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor
+from kafkalint.model.facts.durability import AuxiliaryTopic, has_low_own_min_isr, takes_all_writes
+from kafkalint.model.facts.topics.resolution import min_isr, replication_factor
 
 
 @check

@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.model import Endpoint
-from kafkalint.model.facts.listeners import probed_listeners
+from kafkalint.model.facts.listeners import probes
 
 _RSA = regex(r"(?i)(?:RSA|DSA)\D*(\d+)")
 _BROKEN = frozenset({"md5", "sha1", "md2"})
@@ -15,7 +15,7 @@ _RENEWAL_DAYS = 30
 @check
 def served_expiry(endpoint: Endpoint) -> Problems:
     """Yield a problem if the chain that a listener serves has expired or expires soon."""
-    days = probed_listeners.days_left(endpoint)
+    days = probes.days_left(endpoint)
     if days.need() < _RENEWAL_DAYS:
         yield Problem("expired" if days.data < 0 else "expires-soon", days.origins)
 

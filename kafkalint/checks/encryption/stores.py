@@ -9,9 +9,9 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins, unknown
 from kafkalint.model import Listener, Node
-from kafkalint.model.facts.encryption.listener_tls import client_auth, has_truststore
-from kafkalint.model.facts.nodes.roles import runs
-from kafkalint.model.facts.settings.effective_settings import effective_for
+from kafkalint.model.facts.encryption import client_auth, has_truststore
+from kafkalint.model.facts.nodes import runs
+from kafkalint.model.facts.settings.resolution import effective_for
 from kafkalint.model.facts.storage.container_paths import is_within
 
 _NO_KEYSTORE = regex(r"(?i)(?:\A|/)(?:(?!key)[^/])*trust(?:(?!key)[^/])*\Z")

@@ -7,7 +7,7 @@ from kafkalint.model import Node
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.health.broker_balance import count_partitions, top_topics
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 
 
 @check

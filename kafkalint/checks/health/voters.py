@@ -10,7 +10,7 @@ from kafkalint.model.facts.health.running_cluster import (
     is_lagging,
     voters_down,
 )
-from kafkalint.model.facts.nodes.roles import controllers
+from kafkalint.model.facts.nodes import controllers
 
 
 @check

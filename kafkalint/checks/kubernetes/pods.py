@@ -11,11 +11,11 @@ from kafkalint.core.values import Value, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model import Node, addresses
-from kafkalint.model.facts.kubernetes.pods import pod_count, siblings
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import is_controller, is_kraft
-from kafkalint.model.facts.quorum.node_ids import node_id
-from kafkalint.model.facts.settings.effective_settings import text_of
+from kafkalint.model.facts.kubernetes import pod_count, siblings
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import is_controller, is_kraft
+from kafkalint.model.facts.quorum import node_id
+from kafkalint.model.facts.settings.resolution import text_of
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 
 _MIN_RECOVERY_SECONDS = 180

@@ -27,18 +27,14 @@ from kafkalint.model.facts.listeners.advertised_addresses import (
 )
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.listeners.bound_addresses import is_published
-from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED
-from kafkalint.model.facts.listeners.host_listeners import (
-    host_name,
-    split_advertised,
-    split_listeners,
-)
+from kafkalint.model.facts.listeners.controllers import ADVERTISED
+from kafkalint.model.facts.listeners.host_access import host_name, split_advertised, split_listeners
 from kafkalint.model.facts.listeners.known_clients import redirected_client
 from kafkalint.model.facts.listeners.named_addresses import service_defect
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.repairs import written_text
-from kafkalint.model.facts.listeners.resolved_listeners import endpoints, listeners
-from kafkalint.model.facts.nodes.roles import brokers, copies, may_run_together, runs
+from kafkalint.model.facts.listeners.resolution import endpoints, listeners
+from kafkalint.model.facts.nodes import brokers, copies, may_run_together, runs
 
 _WILDCARDS = frozenset({"0.0.0.0", "::", "0:0:0:0:0:0:0:0"})
 _HOST_AND_PORT = regex(r"[^:]+:\d+")

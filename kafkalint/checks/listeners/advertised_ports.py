@@ -13,7 +13,7 @@ from kafkalint.model.facts.listeners.advertised_ports import (
     misdirected_port,
 )
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 
 _ADVERTISING = ("KAFKA_ADVERTISED_PORT", "KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS")
 

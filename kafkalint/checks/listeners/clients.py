@@ -39,9 +39,9 @@ from kafkalint.model.facts.listeners.named_addresses import (
     starts_broker,
 )
 from kafkalint.model.facts.listeners.published_ports import has_own_network, is_on_host_network
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS
-from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.model.facts.nodes import is_broker
 from kafkalint.syntax.numbers import whole_number
 
 _OF_CONFLUENT = frozenset(

@@ -9,14 +9,10 @@ from kafkalint.checks import Problem, Problems
 from kafkalint.core.values import Origin, absent, all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, rejected_wildcards
-from kafkalint.model.facts.listeners.resolved_listeners import (
-    endpoints,
-    hidden_part,
-    listeners_setting,
-)
-from kafkalint.model.facts.nodes.roles import is_kraft, roles
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.listeners.controllers import ADVERTISED, rejected_wildcards
+from kafkalint.model.facts.listeners.resolution import endpoints, hidden_part, listeners_setting
+from kafkalint.model.facts.nodes import is_kraft, roles
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
 
 _NAMES = "controller.listener.names"

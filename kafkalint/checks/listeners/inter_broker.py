@@ -14,11 +14,11 @@ from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.core.values import all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
-from kafkalint.model.facts.listeners.host_listeners import host_name
-from kafkalint.model.facts.listeners.mapped_listeners import has_protocol
+from kafkalint.model.facts.listeners.controllers import ADVERTISED, advertised_setting
+from kafkalint.model.facts.listeners.host_access import host_name
+from kafkalint.model.facts.listeners.protocol_entries import has_protocol
 from kafkalint.model.facts.listeners.repairs import written_text
-from kafkalint.model.facts.listeners.resolved_listeners import (
+from kafkalint.model.facts.listeners.resolution import (
     controller_listener_names,
     endpoints,
     hidden_part,
@@ -27,8 +27,8 @@ from kafkalint.model.facts.listeners.resolved_listeners import (
     listeners_setting,
 )
 from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS, protocol_map
-from kafkalint.model.facts.nodes.roles import broker_count, is_broker, is_kraft, runs
-from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.nodes import broker_count, is_broker, is_kraft, runs
+from kafkalint.model.facts.settings.resolution import is_set
 from kafkalint.syntax.placeholders import placeholder
 
 _NAME = "inter.broker.listener.name"

@@ -17,8 +17,8 @@ from kafkalint.model.facts.listeners.advertised_ports import (
     is_overridable,
 )
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.listeners.resolved_listeners import hidden_part, listeners
-from kafkalint.model.facts.nodes.roles import brokers, runs
+from kafkalint.model.facts.listeners.resolution import hidden_part, listeners
+from kafkalint.model.facts.nodes import brokers, runs
 
 _DOCKER_BRIDGE = "172.17.0.1"  # of every Docker host
 _LINK_LOCAL = regex(r"(?i)169\.254\.|\[?fe[89ab][0-9a-f]:")

@@ -10,7 +10,7 @@ from kafkalint.model.facts.listeners.advertised_ports import (
     is_advertised_on_loopback,
 )
 from kafkalint.model.facts.listeners.container_ports import is_open
-from kafkalint.model.facts.listeners.host_listeners import internal_listener
+from kafkalint.model.facts.listeners.host_access import internal_listener
 from kafkalint.model.facts.listeners.published_ports import (
     HostContainer,
     PublishedPort,

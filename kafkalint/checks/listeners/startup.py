@@ -18,10 +18,10 @@ from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.model.facts.listeners.bound_addresses import is_foreign
-from kafkalint.model.facts.listeners.controller_listeners import ADVERTISED, advertised_setting
-from kafkalint.model.facts.listeners.mapped_listeners import listener_lists, mapped_names
+from kafkalint.model.facts.listeners.controllers import ADVERTISED, advertised_setting
+from kafkalint.model.facts.listeners.protocol_entries import listener_lists, mapped_names
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import (
+from kafkalint.model.facts.listeners.resolution import (
     Endpoint,
     controller_listener_names,
     endpoints,
@@ -30,7 +30,7 @@ from kafkalint.model.facts.listeners.resolved_listeners import (
     listeners_setting,
 )
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
-from kafkalint.model.facts.nodes.roles import is_broker, is_kraft, runs
+from kafkalint.model.facts.nodes import is_broker, is_kraft, runs
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.placeholders import placeholder, split_list
 

@@ -8,7 +8,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_origins
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert
-from kafkalint.model.facts.monitoring.alert_coverage import signals
+from kafkalint.model.facts.monitoring import signals
 
 _OUTAGES = ("offline partitions", "partitions below min.insync.replicas", "the active controller")
 """Signals that indicate an outage in progress."""

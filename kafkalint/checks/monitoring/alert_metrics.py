@@ -11,10 +11,9 @@ from kafkalint.core.values import Undecided, all_origins, any_of, known, unknown
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.knowledge.platforms import Platform
 from kafkalint.model import Alert, Managed
-from kafkalint.model.facts.managed.platform_duties import platform_of
-from kafkalint.model.facts.monitoring.alert_coverage import signals
-from kafkalint.model.facts.monitoring.metrics_pipeline import exposes_metrics, scraped_exporters
-from kafkalint.model.facts.nodes.roles import brokers, is_kraft
+from kafkalint.model.facts.managed import platform_of
+from kafkalint.model.facts.monitoring import exposes_metrics, scraped_exporters, signals
+from kafkalint.model.facts.nodes import brokers, is_kraft
 
 _LEVELS = ("DEFAULT", "PER_BROKER", "PER_TOPIC_PER_BROKER", "PER_TOPIC_PER_PARTITION")
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_origins
 from kafkalint.model import Node
-from kafkalint.model.facts.managed import platform_duties
+from kafkalint.model.facts import managed
 
 
 @check
 def log_retention(node: Node) -> Problems:
     """Yield a problem if logs are discarded or grow without a limit."""
-    container, delivered = node.container, platform_duties.of(node.cluster).logs_delivered
+    container, delivered = node.container, managed.of(node.cluster).logs_delivered
     if not delivered.is_absent:
         if not delivered.need():
             yield Problem("delivery-disabled", delivered.origins, delivered=delivered)

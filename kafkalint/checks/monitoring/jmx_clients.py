@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import known
 from kafkalint.knowledge import versions
 from kafkalint.model.facts.listeners.published_ports import PublishedPort
-from kafkalint.model.facts.monitoring.metrics_pipeline import open_jmx_port
+from kafkalint.model.facts.monitoring import open_jmx_port
 
 _RMI_PORT = regex(r"jmxremote\.rmi\.port=(\d+)")
 _RMI_HOST = regex(r"(?:java\.rmi\.server\.hostname|KAFKA_JMX_HOSTNAME)=([\w.-]+)")

@@ -6,7 +6,7 @@ from kafkalint.checks.monitoring.alert_conditions import alert_condition
 from kafkalint.checks.monitoring.alert_metrics import alert_metric
 from kafkalint.core.values import Value, all_of, any_of, known, unknown
 from kafkalint.model import Alert, Cluster
-from kafkalint.model.facts.monitoring.alert_coverage import may_have_replicas, notifies, watches
+from kafkalint.model.facts.monitoring import may_have_replicas, notifies, watches
 
 
 def working_alerts(cluster: Cluster) -> dict[str, Value[bool]]:

@@ -6,12 +6,8 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import unknown
 from kafkalint.model import ScrapeTarget
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.monitoring.metrics_pipeline import (
-    AGENT_PORT,
-    exposes_metrics,
-    scraped_node,
-)
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.monitoring import AGENT_PORT, exposes_metrics, scraped_node
 
 _OWN_EXPORTER = regex(r"EXPORTER|PROMETHEUS|METRICS")
 """In the names of variables that make some images expose metrics."""

@@ -9,7 +9,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed.platform_duties import of
+from kafkalint.model.facts.managed import of
 from kafkalint.model.managed import Credential, Grant
 
 _ACTIONS = {

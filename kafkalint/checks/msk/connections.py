@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent, any_of
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed.platform_duties import of
+from kafkalint.model.facts.managed import of
 from kafkalint.model.managed import Connector
 
 _PRIVATE_PORTS = range(9092, 9099)

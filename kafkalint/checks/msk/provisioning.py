@@ -8,9 +8,9 @@ from kafkalint.core.values import Value, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed.platform_duties import of, platform_of
-from kafkalint.model.facts.msk.clusters import has_authentication
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.managed import of, platform_of
+from kafkalint.model.facts.msk import has_authentication
+from kafkalint.model.facts.nodes import brokers
 
 _MAX_VOLUME_GIB = 16_384
 _WITHOUT_PROVISIONED_THROUGHPUT = regex(r"\.(?:t3|m5\.(?:2?x)?large|m7g\.x?large)")

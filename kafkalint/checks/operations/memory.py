@@ -9,8 +9,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins
 from kafkalint.knowledge.orchestrators import orchestrator
 from kafkalint.model import Node
-from kafkalint.model.facts.operations.node_operation import DEFAULT_HEAP, heap_bytes, memory_limit
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.operations.runtime import DEFAULT_HEAP, heap_bytes, memory_limit
+from kafkalint.model.facts.settings.resolution import effective, is_set
 
 SMALLEST_HEAP = 10**9
 """-Xmx1000m is common for the 1 GB of Kafka's own start script."""

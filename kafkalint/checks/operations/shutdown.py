@@ -7,8 +7,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known
 from kafkalint.knowledge import versions
 from kafkalint.model import Node, RelatedService
-from kafkalint.model.facts.operations.stopping import kill_directive, stop_seconds
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.operations.shutdown import kill_directive, stop_seconds
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.model.facts.storage.amounts import shown_bytes
 from kafkalint.model.facts.storage.disk_capacity import disk_bytes
 

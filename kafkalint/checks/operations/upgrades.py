@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.settings.resolution import effective, is_set
 
 _KEY = "inter.broker.protocol.version"
 _FORGETS_OFFSETS = (2, 1)

@@ -11,9 +11,9 @@ from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import once
-from kafkalint.model.facts.nodes.roles import copies, is_kraft, is_preview, may_run_together
-from kafkalint.model.facts.quorum.node_ids import node_id
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.nodes import copies, is_kraft, is_preview, may_run_together
+from kafkalint.model.facts.quorum import node_id
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
 
 _UUID = regex(r"^[A-Za-z0-9_-]{22}$")

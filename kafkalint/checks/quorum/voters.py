@@ -22,18 +22,10 @@ from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.client_connections import container_names
 from kafkalint.model.facts.listeners.named_addresses import service_defect
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints
-from kafkalint.model.facts.nodes.roles import (
-    is_broker,
-    is_controller,
-    is_kraft,
-    is_preview,
-    roles,
-    runs,
-)
-from kafkalint.model.facts.quorum.node_ids import node_id
-from kafkalint.model.facts.quorum.voters import VOTER
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
+from kafkalint.model.facts.nodes import is_broker, is_controller, is_kraft, is_preview, roles, runs
+from kafkalint.model.facts.quorum import VOTER, node_id
+from kafkalint.model.facts.settings.resolution import effective, is_set
 from kafkalint.syntax.placeholders import placeholder
 
 _VOTERS, _SERVERS = QUORUM_KEYS

@@ -5,9 +5,9 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Provenance, Value, absent, all_origins
 from kafkalint.model import Node
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.settings.broker_differences import ConfigMismatch, origin_of
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
 
 _UNITS = {

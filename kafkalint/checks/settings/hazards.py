@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.knowledge.definitions import settings as kafka_settings
-from kafkalint.model.facts.settings.hazardous_settings import HazardousSetting
+from kafkalint.model.facts.settings.hazards import HazardousSetting
 
 
 @check

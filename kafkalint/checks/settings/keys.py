@@ -6,10 +6,8 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.knowledge.definitions import history, unknown_keys
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
-from kafkalint.model.facts.msk.clusters import is_rejected_by_msk
-from kafkalint.model.facts.nodes.possible_versions import agree, possible_versions
-from kafkalint.model.facts.nodes.roles import is_kraft
-from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.msk import is_rejected_by_msk
+from kafkalint.model.facts.nodes import agree, is_kraft, possible_versions
 from kafkalint.model.facts.settings.ignored_keys import (
     OPTION,
     broker_key,
@@ -18,7 +16,8 @@ from kafkalint.model.facts.settings.ignored_keys import (
     similar_key,
     successor_keys,
 )
-from kafkalint.model.facts.settings.invalid_settings import (
+from kafkalint.model.facts.settings.resolution import is_set
+from kafkalint.model.facts.settings.validity import (
     came_later,
     is_from,
     is_of_confluent,

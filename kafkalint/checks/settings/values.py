@@ -8,10 +8,10 @@ from kafkalint.core.values import Value, quotable, unknown
 from kafkalint.knowledge.definitions import corrections, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.possible_versions import agree, possible_versions
-from kafkalint.model.facts.settings.conflicting_settings import conflict
-from kafkalint.model.facts.settings.invalid_settings import address_typo, is_from, version_origins
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import agree, possible_versions
+from kafkalint.model.facts.settings.conflicts import conflict
+from kafkalint.model.facts.settings.validity import address_typo, is_from, version_origins
 from kafkalint.syntax.placeholders import placeholder
 
 _TOKEN = regex(r"[A-Z][A-Z0-9]+(?:_[A-Z0-9]+)*")

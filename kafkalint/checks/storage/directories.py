@@ -6,7 +6,7 @@ from fnmatch import fnmatchcase
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.model import Directory
-from kafkalint.model.facts.nodes.roles import copies
+from kafkalint.model.facts.nodes import copies
 from kafkalint.model.facts.storage.container_paths import is_within
 from kafkalint.model.facts.storage.data_directories import misplaced_mount, shown_path, storage_kind
 from kafkalint.model.facts.storage.shared_directories import shared_with

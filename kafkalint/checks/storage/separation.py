@@ -8,7 +8,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
-from kafkalint.model.facts.storage.separated_data import DataLocation, data_places
+from kafkalint.model.facts.storage.data_locations import DataLocation, data_places
 
 _CHECKS_CLUSTER_ID = "3.9"
 """The first Kafka whose kafka-storage.sh refuses a formatted directory of another cluster."""

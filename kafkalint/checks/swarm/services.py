@@ -9,9 +9,9 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Undecided
 from kafkalint.model import Mount, Node
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
-from kafkalint.model.facts.quorum.node_ids import node_id
+from kafkalint.model.facts.quorum import node_id
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
-from kafkalint.model.facts.swarm.services import is_pinned
+from kafkalint.model.facts.swarm import is_pinned
 from kafkalint.syntax.placeholders import placeholder
 
 _ON_THE_NETWORK = regex(

@@ -14,12 +14,11 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.knowledge.definitions import unknown_keys, validation
 from kafkalint.model import Topic
 from kafkalint.model.facts.health.partition_state import partitions_sharing_racks, racks
-from kafkalint.model.facts.nodes.possible_versions import possible_versions
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.settings.effective_settings import effective
-from kafkalint.model.facts.settings.hazardous_settings import topic_hazards
+from kafkalint.model.facts.nodes import brokers, possible_versions
+from kafkalint.model.facts.settings.hazards import topic_hazards
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.model.facts.storage.retention import LEGAL_NAME
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.topics.resolution import (
     most_partitions,
     partition_count,
     replication_factor,

@@ -13,8 +13,8 @@ from kafkalint.model.facts.storage.retention import (
     segment_ms,
     written,
 )
-from kafkalint.model.facts.topics.state_topics import CONNECT, state_program
-from kafkalint.model.facts.topics.topic_list import agreed, topic_setting
+from kafkalint.model.facts.topics.application_state import CONNECT, state_program
+from kafkalint.model.facts.topics.resolution import agreed, topic_setting
 
 _CHECK = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1

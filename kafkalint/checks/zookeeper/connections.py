@@ -7,8 +7,8 @@ from kafkalint.core.values import absent, unknown
 from kafkalint.model import Node
 from kafkalint.model.addresses import servers
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.nodes.roles import zookeepers
-from kafkalint.model.facts.zookeeper.servers import address_failure, chroots, connection_failures
+from kafkalint.model.facts.nodes import zookeepers
+from kafkalint.model.facts.zookeeper import address_failure, chroots, connection_failures
 from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
 

@@ -14,11 +14,10 @@ from kafkalint.model.addresses import servers
 from kafkalint.model.facts import once
 from kafkalint.model.facts.listeners.bound_addresses import is_balanced
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.nodes.roles import brokers, zookeepers
-from kafkalint.model.facts.quorum.node_ids import node_id
-from kafkalint.model.facts.quorum.voters import SERVER, may_list_servers
-from kafkalint.model.facts.settings.effective_settings import text_of
-from kafkalint.model.facts.zookeeper.servers import is_true, zookeeper_setting
+from kafkalint.model.facts.nodes import brokers, zookeepers
+from kafkalint.model.facts.quorum import SERVER, may_list_servers, node_id
+from kafkalint.model.facts.settings.resolution import text_of
+from kafkalint.model.facts.zookeeper import is_true, zookeeper_setting
 from kafkalint.syntax.placeholders import placeholder
 
 _WRITTEN_OUT = ("vm", "compose", "swarm", "kubernetes")

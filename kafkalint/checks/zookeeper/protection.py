@@ -5,13 +5,14 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_of
 from kafkalint.model import Cluster, Node
-from kafkalint.model.facts.nodes.roles import brokers, zookeepers
-from kafkalint.model.facts.settings.effective_settings import effective
-from kafkalint.model.facts.zookeeper.administration import (
+from kafkalint.model.facts.nodes import brokers, zookeepers
+from kafkalint.model.facts.settings.resolution import effective
+from kafkalint.model.facts.zookeeper import (
     allows_every_command,
+    authenticates,
     publishes_admin_server,
+    zookeeper_setting,
 )
-from kafkalint.model.facts.zookeeper.servers import authenticates, zookeeper_setting
 
 _UNSAFE_SETTINGS = (
     ("fsync-disabled", "forceSync", "no"),

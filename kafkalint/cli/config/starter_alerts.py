@@ -7,12 +7,8 @@ from collections.abc import Sequence
 from kafkalint.fixes.alert_edits import rule
 from kafkalint.knowledge import signals
 from kafkalint.model import Cluster
-from kafkalint.model.facts.monitoring.alert_coverage import (
-    proposed_expression,
-    recommended,
-    watched_signals,
-)
-from kafkalint.model.facts.nodes.roles import OPERATORS
+from kafkalint.model.facts.monitoring import proposed_expression, recommended, watched_signals
+from kafkalint.model.facts.nodes import OPERATORS
 
 FIRST = ("under-replicated partitions", "offline partitions", "consumer lag")
 """The signals that have rules of their own."""

@@ -152,7 +152,7 @@ def audit_against(
 
 def _comparison(running: Cluster) -> Notice:
     """Which files a running cluster was compared with, and how much differs."""
-    from kafkalint.model.facts.drift.differences import differences
+    from kafkalint.model.facts.drift import differences
     from kafkalint.readers.assembly.described import is_recognised
 
     files = running.described.files if running.described is not None else ()

@@ -18,10 +18,10 @@ from kafkalint.engine.findings import Environment, Finding, Report, Severity
 from kafkalint.engine.worse_findings import excuses
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import once
-from kafkalint.model.facts.encryption.listener_tls import uses_tls
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import brokers, described_brokers
-from kafkalint.model.facts.topics.topic_list import DEFAULT_TOPIC
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, described_brokers
+from kafkalint.model.facts.topics.resolution import DEFAULT_TOPIC
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
 

@@ -19,7 +19,7 @@ from kafkalint.engine.findings import Report, Severity, Undecided
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model import Cluster, Port, Variable
 from kafkalint.model.facts.listeners.published_ports import is_in_network_of_another
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.reporters.redaction import records_and_secrets
 from kafkalint.syntax.text import split_lines
 

@@ -13,7 +13,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Topic
-from kafkalint.model.facts.storage.separated_data import DataLocation, data_places
+from kafkalint.model.facts.storage.data_locations import DataLocation, data_places
 from kafkalint.workspace.boundary import Boundary
 
 _MOST = 5  # names

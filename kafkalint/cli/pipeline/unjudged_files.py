@@ -22,9 +22,9 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Report
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model import Cluster, Listener
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
-from kafkalint.model.facts.encryption.listener_tls import uses_tls
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.authentication.clients import requires_authentication
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.workspace import disk, git
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import DEVELOPMENT, telling_word

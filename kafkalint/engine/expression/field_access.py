@@ -62,24 +62,24 @@ def setting(entity: Any, key: str) -> Any:
 
 @cache
 def _effective() -> Callable[[Any, str], Any]:
-    from kafkalint.model.facts.settings import effective_settings
+    from kafkalint.model.facts.settings import resolution
 
-    return effective_settings.effective
+    return resolution.effective
 
 
 @cache
 def _topic_setting() -> Callable[[Any, str], Any]:
-    from kafkalint.model.facts.topics import topic_list
+    from kafkalint.model.facts.topics import resolution as topic_list
 
     return topic_list.topic_setting
 
 
 def is_set(entity: Any, key: str) -> Any:
     """Return whether a setting is explicit: True, False or an unknown Value."""
-    from kafkalint.model.facts.settings import effective_settings
+    from kafkalint.model.facts.settings import resolution
 
     if key in entity.settings:
-        return bool(effective_settings.is_set(entity, key))
+        return bool(resolution.is_set(entity, key))
     partial: str = getattr(entity, "partial", "")
     if partial:
         return unknown(f"{key} is not set here: {partial}", entity.anchor)

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from kafkalint.core.errors import UsageError
 from kafkalint.model import Cluster
-from kafkalint.model.facts.drift.differences import number
+from kafkalint.model.facts.drift import number
 
 
 def described(clusters: Sequence[Cluster], running: Cluster) -> Cluster:

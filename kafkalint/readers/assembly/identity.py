@@ -13,7 +13,7 @@ from typing import NamedTuple
 from kafkalint.core.values import absent
 from kafkalint.model import Cluster, Node
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
-from kafkalint.model.facts.quorum.voters import SERVER
+from kafkalint.model.facts.quorum import SERVER
 
 _THIS_MACHINE = frozenset({"localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""})
 

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import absent
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, ScrapeTarget
-from kafkalint.model.facts.monitoring.metrics_pipeline import exporter_of
+from kafkalint.model.facts.monitoring import exporter_of
 
 _LEVELS = 4
 """How many folders around alerts may be those of their clusters, their own included."""

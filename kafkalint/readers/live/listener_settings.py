@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints
+from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints
 from kafkalint.readers.live.snapshot import Broker
 
 

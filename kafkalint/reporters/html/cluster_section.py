@@ -9,12 +9,12 @@ from typing import Any
 from kafkalint.engine.checklist import Status
 from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.model import Cluster, Listener, Node
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
+from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.availability.racks import zone
 from kafkalint.model.facts.listeners.client_connections import reached_listeners
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import copies, roles
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import copies, roles
 from kafkalint.reporters import _clusters, _losses, _readiness
 from kafkalint.reporters._entries import entries
 from kafkalint.reporters._language import listed, say

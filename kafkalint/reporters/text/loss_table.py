@@ -11,7 +11,7 @@ from rich.text import Text
 from kafkalint.core.visible import visible
 from kafkalint.engine.checklist import Status
 from kafkalint.model import Cluster
-from kafkalint.model.facts.availability.remedies import remedies
+from kafkalint.model.facts.availability.recommendations import remedies
 from kafkalint.model.facts.availability.running_losses import Loss, losses, unavailable_now
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._readiness import MARKS

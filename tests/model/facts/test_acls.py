@@ -8,7 +8,7 @@ import pytest
 
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model import Acl, Cluster, Topic, facts
-from kafkalint.model.facts.authorization import acl_entries
+from kafkalint.model.facts import authorization
 
 HERE = Origin("acls.tf")
 OPEN = unknown("var.team is not known", HERE)
@@ -67,7 +67,7 @@ def cluster(*entries: Acl, unknown_nodes_reason: str = "", unnamed: str = "") ->
     ],
 )
 def test_a_host_is_compared_letter_by_letter(host: str | None, works: bool | None) -> None:
-    assert acl_entries.host_works(acl(host=host)).data is works
+    assert authorization.host_works(acl(host=host)).data is works
 
 
 @pytest.mark.parametrize(
@@ -91,7 +91,7 @@ def test_a_host_is_compared_letter_by_letter(host: str | None, works: bool | Non
     ],
 )
 def test_more_than_one_service_needs(changes: dict[str, Any], is_so: bool | None) -> None:
-    assert acl_entries.is_overbroad(acl(**changes)).data is is_so
+    assert authorization.is_overbroad(acl(**changes)).data is is_so
 
 
 class TestTopics:
@@ -101,7 +101,7 @@ class TestTopics:
         [topic] = cluster(
             *entries, unknown_nodes_reason=unknown_nodes_reason, unnamed=unnamed
         ).declared_topics
-        found: bool | None = acl_entries.is_named_by_acl(topic).data
+        found: bool | None = authorization.is_named_by_acl(topic).data
         return found
 
     def test_one_whose_name_is_not_known_may_be_any_that_is_named(self) -> None:
@@ -132,18 +132,18 @@ class TestTopics:
 class TestPrincipals:
     def reads_groups(self, *entries: Acl, unknown_nodes_reason: str = "") -> bool | None:
         found = cluster(*entries, unknown_nodes_reason=unknown_nodes_reason)
-        [principal] = [each for each in acl_entries.principals(found) if each.name == "User:app"]
-        result: bool | None = acl_entries.reads_groups(principal).data
+        [principal] = [each for each in authorization.principals(found) if each.name == "User:app"]
+        result: bool | None = authorization.reads_groups(principal).data
         return result
 
     def test_wildcard_is_not_a_principal(self) -> None:
-        assert list(acl_entries.principals(cluster(acl(principal="User:*")))) == []
+        assert list(authorization.principals(cluster(acl(principal="User:*")))) == []
 
     def test_unknown_principal_is_skipped(self) -> None:
-        assert list(acl_entries.principals(cluster(acl(principal=None)))) == []
+        assert list(authorization.principals(cluster(acl(principal=None)))) == []
 
     def test_a_denial_allows_nothing(self) -> None:
-        assert list(acl_entries.principals(cluster(acl(permission="deny")))) == []
+        assert list(authorization.principals(cluster(acl(permission="deny")))) == []
 
     def test_group_access_by_own_or_wildcard_acl(self) -> None:
         group = {"resource_type": "group", "resource_name": "billing"}

@@ -8,7 +8,7 @@ from kafkalint.core.values import Origin, Value, known
 from kafkalint.knowledge import platforms
 from kafkalint.knowledge import signals as kafka_signals
 from kafkalint.model import Alert, Cluster, Managed
-from kafkalint.model.facts.monitoring.alert_coverage import missing_alarms, notifies, signals
+from kafkalint.model.facts.monitoring import missing_alarms, notifies, signals
 from kafkalint.readers.alerts.alerting_rules import read_files
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax.text import Text

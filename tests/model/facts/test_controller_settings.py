@@ -6,7 +6,7 @@ import pytest
 from model_builders import cluster, kafka, topic
 
 from kafkalint.model import Topic
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.topics.resolution import (
     min_isr,
     partition_count,
     replication_factor,

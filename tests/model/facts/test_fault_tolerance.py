@@ -8,8 +8,8 @@ from model_builders import cluster, combined, kafka, topic, zookeeper
 from kafkalint.model import Cluster
 from kafkalint.model.facts import load
 from kafkalint.model.facts.availability import failure_outcomes
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.topics.resolution import (
     min_isr_key,
     replication_factor,
     replication_key,

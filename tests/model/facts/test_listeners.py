@@ -11,7 +11,7 @@ from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Container, Listener, Node, Port
 from kafkalint.model.facts import load
 from kafkalint.model.facts.listeners.published_ports import exposure, is_bound_to_loopback
-from kafkalint.model.facts.listeners.resolved_listeners import Endpoint, endpoints, listeners
+from kafkalint.model.facts.listeners.resolution import Endpoint, endpoints, listeners
 
 load()
 

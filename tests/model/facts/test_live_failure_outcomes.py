@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from kafkalint.model import Cluster, Partition, facts
 from kafkalint.model.facts.availability import failure_formulas
-from kafkalint.model.facts.availability.remedies import Remedy, remedies
+from kafkalint.model.facts.availability.recommendations import Remedy, remedies
 from kafkalint.model.facts.availability.running_losses import (
     FINE,
     OFFLINE,

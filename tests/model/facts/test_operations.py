@@ -10,7 +10,7 @@ from kafkalint.core.values import absent, known
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Image, Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.operations.node_operation import image_with_version, maintained_image
+from kafkalint.model.facts.operations.runtime import image_with_version, maintained_image
 
 load()
 

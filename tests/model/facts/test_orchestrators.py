@@ -9,9 +9,9 @@ from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster, Container, Node
 from kafkalint.model.facts import load
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.operations.node_operation import restarts
-from kafkalint.model.facts.operations.stopping import stop_seconds
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.operations.runtime import restarts
+from kafkalint.model.facts.operations.shutdown import stop_seconds
 
 load()
 

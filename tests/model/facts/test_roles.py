@@ -8,7 +8,7 @@ from model_builders import cluster, kafka, outcome
 from kafkalint.checks.quorum.voters import quorum_config
 from kafkalint.model import Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.nodes.roles import is_broker, is_controller, roles
+from kafkalint.model.facts.nodes import is_broker, is_controller, roles
 
 load()
 

@@ -9,7 +9,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import known, unknown
 from kafkalint.model import Directory, Mount, Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.quorum.node_ids import gets_id_from_zookeeper
+from kafkalint.model.facts.quorum import gets_id_from_zookeeper
 from kafkalint.model.facts.storage.data_directories import (
     directories,
     is_temporary,

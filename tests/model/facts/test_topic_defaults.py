@@ -7,7 +7,7 @@ from model_builders import cluster, kafka
 
 from kafkalint.model import Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.topics.topic_list import agreed
+from kafkalint.model.facts.topics.resolution import agreed
 
 load()
 

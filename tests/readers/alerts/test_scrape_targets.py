@@ -9,7 +9,7 @@ import pytest
 
 from kafkalint.cli.config.configuration import Configuration
 from kafkalint.cli.pipeline.audit import Options, audit_paths
-from kafkalint.model.facts.monitoring.metrics_pipeline import unscraped_controllers
+from kafkalint.model.facts.monitoring import unscraped_controllers
 
 AGENT = "-javaagent:/opt/jmx_prometheus_javaagent.jar=7071:/opt/kafka.yml"
 COMPOSE = f"""\

@@ -11,11 +11,11 @@ from kafkalint.core.values import Origin, Provenance, Span, Value, known, unknow
 from kafkalint.engine import catalogue, evaluation
 from kafkalint.model import Cluster, Node, facts
 from kafkalint.model.facts.availability.racks import rack, zone_count, zone_sizes
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import broker_count
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import broker_count
 from kafkalint.model.facts.settings.ignored_keys import written_settings
-from kafkalint.model.facts.topics.topic_list import topics
+from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.model.facts.topics.resolution import topics
 from kafkalint.readers.cloud.assembled_text import Written
 from kafkalint.readers.cloud.platforms import clusters
 

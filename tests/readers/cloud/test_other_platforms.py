@@ -11,8 +11,8 @@ from kafkalint.core.values import Value, unknown
 from kafkalint.engine import catalogue, evaluation
 from kafkalint.model import Cluster, facts
 from kafkalint.model.facts.availability.racks import zone_count
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.topics.topic_list import min_isr, replication_factor
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.topics.resolution import min_isr, replication_factor
 from kafkalint.readers.cloud.platforms import clusters
 from kafkalint.readers.cloud.resource import Stack
 

@@ -8,7 +8,7 @@ import pytest
 from folders import write
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
-from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.nodes import broker_count
 
 TASKS = """\
 - hosts: kafka

@@ -10,7 +10,7 @@ from folders import write
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
-from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.quorum import quorum
 
 IMAGE = "  image: {application: confluentinc/cp-server:7.9.0, init: confluentinc/init:2.11.0}\n"
 CONTROLLERS = (

@@ -11,11 +11,11 @@ from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, facts
 from kafkalint.model.facts.availability.failure_outcomes import survives_broker_loss
 from kafkalint.model.facts.availability.racks import host_count, rack, zone_count
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import broker_count, brokers, controllers, kafka_version
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.settings import effective_settings as settings
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import broker_count, brokers, controllers, kafka_version
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.settings import resolution as settings
+from kafkalint.model.facts.topics.resolution import (
     min_isr,
     replication_factor,
     topics,

@@ -14,7 +14,7 @@ from kafkalint.knowledge import jaas
 from kafkalint.knowledge.jaas import LoginModule
 from kafkalint.model import Listener, Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.settings.effective_settings import effective_for
+from kafkalint.model.facts.settings.resolution import effective_for
 from kafkalint.syntax.placeholders import placeholder
 
 KNOWN = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})

@@ -14,12 +14,11 @@ from kafkalint.core import shell_words
 from kafkalint.core.visible import visible
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster, Listener, Node
-from kafkalint.model.facts import fact, once
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
-from kafkalint.model.facts.authorization import authorizer
-from kafkalint.model.facts.encryption.listener_tls import unencrypted_controller_listeners
+from kafkalint.model.facts import authorization, fact, once
+from kafkalint.model.facts.authentication.clients import requires_authentication
+from kafkalint.model.facts.encryption import unencrypted_controller_listeners
 from kafkalint.model.facts.listeners.migration import MECHANISM, Move, moves, protocol_map
-from kafkalint.model.facts.listeners.resolved_listeners import (
+from kafkalint.model.facts.listeners.resolution import (
     Endpoint,
     controller_listener_names,
     endpoints,
@@ -27,8 +26,8 @@ from kafkalint.model.facts.listeners.resolved_listeners import (
     listeners_setting,
 )
 from kafkalint.model.facts.listeners.security_protocols import KEY as PROTOCOL_MAP
-from kafkalint.model.facts.nodes.roles import OPERATORS, is_kraft
-from kafkalint.model.facts.settings.effective_settings import (
+from kafkalint.model.facts.nodes import OPERATORS, is_kraft
+from kafkalint.model.facts.settings.resolution import (
     effective_for,
     has_own_file,
     image_family,
@@ -194,7 +193,9 @@ class NodePlan:
         principals = []
         for listener in listeners(self.node):
             if listener.is_inter_broker.data:
-                current = authorizer.broker_principal(self.node).or_else("User:<broker-principal>")
+                current = authorization.broker_principal(self.node).or_else(
+                    "User:<broker-principal>"
+                )
                 principals.append(f"User:{_NODE_USER}" if listener.name in moved else str(current))
             elif listener.is_controller.data:
                 store = str(effective_for(listener, "ssl.keystore.location").or_else(""))
@@ -402,7 +403,9 @@ class SecurityPlan:
         for node, plan in self.nodes.items():
             written = text_of(node, "super.users")
             is_hidden = written.is_unknown or written.sensitive
-            users += ["<current-super-users>"] if is_hidden else authorizer.super_users(node).data
+            users += (
+                ["<current-super-users>"] if is_hidden else authorization.super_users(node).data
+            )
             users += plan.principals()
         users.append(f"User:{_ADMIN_USER if self.adds_scram else '<administrator>'}")
         return ";".join(dict.fromkeys(users))
@@ -411,7 +414,7 @@ class SecurityPlan:
     def final_super_users(self) -> str:
         """The super users without User:ANONYMOUS."""
         return ";".join(
-            user for user in self.super_users.split(";") if user != authorizer.ANONYMOUS
+            user for user in self.super_users.split(";") if user != authorization.ANONYMOUS
         )
 
     def _broker_moves(self) -> Iterable[Move]:
@@ -455,7 +458,7 @@ def secured_settings(node: Node) -> str:
 def authorizer_settings(cluster: Cluster) -> str:
     """Return the settings that enforce ACLs once its listeners are secure, as lines."""
     nodes = (node for node in cluster.nodes if node.software == "kafka")
-    classes = (authorizer.suitable_authorizer(node).or_else("") for node in nodes)
+    classes = (authorization.suitable_authorizer(node).or_else("") for node in nodes)
     plan = security_plan(cluster)
     users = "User:<broker-principal>;User:<controller-principal>;User:<administrator>"
     return _lines(

@@ -24,7 +24,7 @@ from kafkalint.model.facts.availability.racks import (
     zone_of_host,
 )
 from kafkalint.model.facts.health.partition_state import racks, worst_rack
-from kafkalint.model.facts.nodes.roles import (
+from kafkalint.model.facts.nodes import (
     broker_count,
     brokers,
     controllers,
@@ -33,8 +33,8 @@ from kafkalint.model.facts.nodes.roles import (
     is_combined,
     zookeepers,
 )
-from kafkalint.model.facts.quorum.voters import quorum
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.topics.resolution import (
     effective_min_isr,
     min_isr,
     replication_factor,

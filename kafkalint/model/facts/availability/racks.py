@@ -19,8 +19,8 @@ from kafkalint.core.values import (
 )
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.managed.platform_duties import platform_of
-from kafkalint.model.facts.nodes.roles import (
+from kafkalint.model.facts.managed import platform_of
+from kafkalint.model.facts.nodes import (
     brokers,
     copies,
     described,
@@ -28,7 +28,7 @@ from kafkalint.model.facts.nodes.roles import (
     is_confined,
     shown_broker_count,
 )
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.settings.resolution import effective
 
 _AMPLE_BROKERS = 1000
 """More brokers than any topic has replicas."""

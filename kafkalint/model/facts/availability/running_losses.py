@@ -18,8 +18,8 @@ from kafkalint.model.facts.availability import failure_formulas
 from kafkalint.model.facts.availability.racks import rack
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.health.running_cluster import is_lagging
-from kafkalint.model.facts.nodes.roles import brokers, controllers
-from kafkalint.model.facts.topics.topic_list import min_isr, unclean_election
+from kafkalint.model.facts.nodes import brokers, controllers
+from kafkalint.model.facts.topics.resolution import min_isr, unclean_election
 
 WORST = 10
 

@@ -18,8 +18,8 @@ from kafkalint.model import Cluster, Entity, Node, Variable
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.containers.misnamed_variables import COLON, FOR_TOPICS, right_name
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.settings.effective_settings import effective, image_family
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.settings.resolution import effective, image_family
 from kafkalint.syntax.numbers import whole_number
 
 _PREFIX, _BITNAMI = "KAFKA_", "KAFKA_CFG_"

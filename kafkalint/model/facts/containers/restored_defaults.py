@@ -6,7 +6,7 @@ from kafkalint.model import Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.containers.image_variables import missing_essentials
 from kafkalint.model.facts.listeners.migration import protocol_map
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 
 _CONTROLLER = "CONTROLLER"
 _USUAL_PORT = 9093

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Container, RelatedService
-from kafkalint.model.facts.listeners.resolved_listeners import endpoints
+from kafkalint.model.facts.listeners.resolution import endpoints
 from kafkalint.syntax.numbers import whole_number
 
 INTERFACES = json_table("images", "index.json")["interfaces"]

@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent, derive, known
 from kafkalint.model import Cluster, Directory, Node, Partition
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import shown_bytes
 
 NAMED = 3  # topics in a message

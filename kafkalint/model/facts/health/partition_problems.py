@@ -15,7 +15,7 @@ from kafkalint.model.facts.health.partition_state import (
     offline_partitions,
     refusing_partitions,
 )
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 
 _FACTS = {
     "offline": offline_partitions,

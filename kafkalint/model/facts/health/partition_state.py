@@ -14,9 +14,9 @@ from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Cluster, Node, Partition, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.availability.racks import rack
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.settings.effective_settings import effective
-from kafkalint.model.facts.topics.topic_list import min_isr
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.settings.resolution import effective
+from kafkalint.model.facts.topics.resolution import min_isr
 
 
 @fact

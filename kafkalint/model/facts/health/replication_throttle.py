@@ -7,7 +7,7 @@ from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 
 RATES = ("leader.replication.throttled.rate", "follower.replication.throttled.rate")
 REPLICAS = ("leader.replication.throttled.replicas", "follower.replication.throttled.replicas")

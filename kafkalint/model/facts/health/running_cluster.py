@@ -8,9 +8,9 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import config_commands
 from kafkalint.model import Cluster, Member, Node
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.authorization.authorizer import ANONYMOUS
+from kafkalint.model.facts.authorization import ANONYMOUS
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes.roles import brokers, controllers
+from kafkalint.model.facts.nodes import brokers, controllers
 
 SILENT_SECONDS = 10  # five times controller.quorum.fetch.timeout.ms
 BEHIND_SECONDS = 30

@@ -15,8 +15,8 @@ from kafkalint.model.facts.listeners.advertised_ports import (
 )
 from kafkalint.model.facts.listeners.named_addresses import asks_zookeeper
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import brokers, is_kraft, may_run_together
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, is_kraft, may_run_together
 
 DOCKER_MACHINE = "192.168.99.100"  # in many examples since Docker Toolbox, given up in 2020
 

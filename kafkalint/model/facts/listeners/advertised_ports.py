@@ -6,7 +6,7 @@ from kafkalint.core.hosts import DOCKER_HOST, is_loopback
 from kafkalint.core.values import Provenance, Value
 from kafkalint.model import Container, Listener, Node, Port
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 
 
 @fact

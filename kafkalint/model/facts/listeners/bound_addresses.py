@@ -6,7 +6,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.model import Listener, Node
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import Endpoint
+from kafkalint.model.facts.listeners.resolution import Endpoint
 
 _ADDRESS = regex(r"\d{1,3}(?:\.\d{1,3}){3}\Z")
 _DOCKER_ADDRESS = regex(r"172\.(?:1[6-9]|2\d|3[01])\.")

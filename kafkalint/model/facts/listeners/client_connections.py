@@ -8,8 +8,8 @@ from kafkalint.model.addresses import Address, servers
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.listeners.named_addresses import named_addresses
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import is_broker
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import is_broker
 from kafkalint.syntax.numbers import whole_number
 
 

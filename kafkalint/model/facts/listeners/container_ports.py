@@ -15,7 +15,7 @@ from kafkalint.model.facts.listeners.published_ports import (
     is_bound_to_loopback,
     listener,
 )
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
+from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.syntax.placeholders import placeholder
 
 _PREDICTABLE = frozenset(

@@ -9,7 +9,7 @@ from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.listeners.published_ports import has_own_network
-from kafkalint.model.facts.nodes.roles import brokers, runs
+from kafkalint.model.facts.nodes import brokers, runs
 
 _CLOUD_HOST_NAME = regex(r"ec2-[\d-]+\.|[\w.-]+\.cloudapp\.")
 """Public names that clouds give to machines."""

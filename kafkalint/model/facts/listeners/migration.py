@@ -13,11 +13,11 @@ from itertools import count
 
 from kafkalint.model import Cluster, Container, Listener, Node
 from kafkalint.model.facts import once
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
-from kafkalint.model.facts.encryption.listener_tls import uses_tls
-from kafkalint.model.facts.listeners.resolved_listeners import listeners, ports_of_own_vote
+from kafkalint.model.facts.authentication.clients import requires_authentication
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import listeners, ports_of_own_vote
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS
-from kafkalint.model.facts.settings.effective_settings import text_of
+from kafkalint.model.facts.settings.resolution import text_of
 from kafkalint.syntax.numbers import whole_number
 
 MECHANISM = "SCRAM-SHA-512"

@@ -9,11 +9,11 @@ from kafkalint.core.values import Value, all_of, known, unknown
 from kafkalint.knowledge.orchestrators import orchestrator
 from kafkalint.model import Cluster, Container, Entity, Listener, Node, Port, RelatedService
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.authentication.listener_authentication import requires_authentication
+from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.containers.admin_consoles import admin_interface_of
-from kafkalint.model.facts.encryption.listener_tls import uses_tls
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import brokers, is_broker
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers, is_broker
 
 EVERYWHERE = frozenset({"", "0.0.0.0", "::"})
 

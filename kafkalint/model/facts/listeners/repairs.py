@@ -12,8 +12,8 @@ from kafkalint.model import Cluster, Container, Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.advertised_ports import is_overridable
 from kafkalint.model.facts.listeners.bound_addresses import is_foreign
-from kafkalint.model.facts.listeners.controller_listeners import rejected_wildcards
-from kafkalint.model.facts.listeners.mapped_listeners import mapped_names
+from kafkalint.model.facts.listeners.controllers import rejected_wildcards
+from kafkalint.model.facts.listeners.protocol_entries import mapped_names
 from kafkalint.model.facts.listeners.published_ports import (
     PublishedPort,
     admin_interface,
@@ -22,7 +22,7 @@ from kafkalint.model.facts.listeners.published_ports import (
     listener,
     published_ports,
 )
-from kafkalint.model.facts.listeners.resolved_listeners import (
+from kafkalint.model.facts.listeners.resolution import (
     controller_listener_names,
     endpoints,
     listeners,
@@ -30,8 +30,8 @@ from kafkalint.model.facts.listeners.resolved_listeners import (
     ports_of_own_vote,
 )
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
-from kafkalint.model.facts.nodes.roles import brokers, is_controller
-from kafkalint.model.facts.settings.effective_settings import is_set
+from kafkalint.model.facts.nodes import brokers, is_controller
+from kafkalint.model.facts.settings.resolution import is_set
 
 _DEFAULT_CONTROLLER_PORT = "9093"
 """The controller port in Kafka's sample configuration."""

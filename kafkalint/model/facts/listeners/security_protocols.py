@@ -12,8 +12,8 @@ from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.roles import is_kraft
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.nodes import is_kraft
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import partition, placeholder, split_list
 
 PROTOCOLS = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")

@@ -12,8 +12,8 @@ from kafkalint.knowledge.release_defects import (
 )
 from kafkalint.model import Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.operations.node_operation import is_built_by_vendor
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.operations.runtime import is_built_by_vendor
+from kafkalint.model.facts.settings.resolution import effective
 
 
 @fact

@@ -7,8 +7,8 @@ from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.roles import is_kraft
-from kafkalint.model.facts.operations.node_operation import CONFLUENT_WITH_ZOOKEEPER
+from kafkalint.model.facts.nodes import is_kraft
+from kafkalint.model.facts.operations.runtime import CONFLUENT_WITH_ZOOKEEPER
 
 _LAST_WITH_ZOOKEEPER = {
     "confluentinc/cp-kafka": f"confluentinc/cp-kafka:{CONFLUENT_WITH_ZOOKEEPER}",

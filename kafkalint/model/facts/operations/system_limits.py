@@ -12,7 +12,7 @@ from kafkalint.core.record import field
 from kafkalint.core.values import Provenance, Value, absent
 from kafkalint.model import Cluster, Entity
 from kafkalint.model.facts import subject
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.syntax.numbers import whole_number
 
 _NEEDED = {"LimitNOFILE": 100_000, "vm.max_map_count": 262_144, "TimeoutStopSec": 30}

@@ -16,9 +16,9 @@ from kafkalint.core.values import Origin, Value, absent, known
 from kafkalint.knowledge.definitions.settings import alternatives, relations
 from kafkalint.model import Cluster, Entity, Node
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.listeners.resolved_listeners import inter_broker_listener
-from kafkalint.model.facts.nodes.roles import brokers, may_run_together
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.listeners.resolution import inter_broker_listener
+from kafkalint.model.facts.nodes import brokers, may_run_together
+from kafkalint.model.facts.settings.resolution import effective, is_set
 
 SHARED: Sequence[str] = relations()["same_on_all_brokers"]
 INTER_BROKER = "inter.broker.listener.name"

@@ -13,9 +13,9 @@ from kafkalint.knowledge.definitions import history, unknown_keys, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Node, Setting
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.nodes.possible_versions import possible_versions
-from kafkalint.model.facts.settings.effective_settings import is_set
-from kafkalint.model.facts.settings.invalid_settings import (
+from kafkalint.model.facts.nodes import possible_versions
+from kafkalint.model.facts.settings.resolution import is_set
+from kafkalint.model.facts.settings.validity import (
     invalid_settings,
     is_harmless_leftover,
     is_of_confluent,

@@ -11,8 +11,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, known, negate, unknown
 from kafkalint.model import Cluster, Container, Directory, Mount, Node
 from kafkalint.model.facts import fact, once, subject
-from kafkalint.model.facts.nodes.roles import copies
-from kafkalint.model.facts.settings.effective_settings import effective
+from kafkalint.model.facts.nodes import copies
+from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.model.facts.storage.container_paths import is_within, normal
 from kafkalint.syntax.placeholders import placeholder
 

@@ -8,7 +8,7 @@ from kafkalint.core.values import Value, absent, all_origins, derive, known, unk
 from kafkalint.model import Directory, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.partition_state import broker_id
-from kafkalint.model.facts.nodes.roles import broker_count
+from kafkalint.model.facts.nodes import broker_count
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 from kafkalint.model.facts.storage.retention import (
     cleanup_policy,
@@ -16,7 +16,7 @@ from kafkalint.model.facts.storage.retention import (
     retention_bytes,
     retention_ms,
 )
-from kafkalint.model.facts.topics.topic_list import (
+from kafkalint.model.facts.topics.resolution import (
     agreed,
     partition_count,
     replication_factor,

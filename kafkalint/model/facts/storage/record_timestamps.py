@@ -6,8 +6,8 @@ from kafkalint.core.values import Value, absent, any_of
 from kafkalint.knowledge import versions
 from kafkalint.model import Node, Topic
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.possible_versions import agreed
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.nodes import agreed
+from kafkalint.model.facts.settings.resolution import effective, is_set
 
 AHEAD = "log.message.timestamp.after.max.ms"
 _KEYS = (AHEAD, "log.message.timestamp.difference.max.ms")

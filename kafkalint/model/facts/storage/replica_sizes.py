@@ -8,11 +8,11 @@ from kafkalint.core.values import Value, known
 from kafkalint.model import Cluster, Directory, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.broker_balance import free_percent
-from kafkalint.model.facts.nodes.roles import brokers
+from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.amounts import shown_bytes
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.retention import cleanup_policy
-from kafkalint.model.facts.topics.topic_list import topic_setting
+from kafkalint.model.facts.topics.resolution import topic_setting
 
 _SEGMENTS = 10
 """Segment limit for a replica with few keys; compaction leaves two or three segments."""

@@ -8,10 +8,10 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.settings.effective_settings import effective, is_set
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.settings.resolution import effective, is_set
 from kafkalint.model.facts.storage.amounts import shown_time
-from kafkalint.model.facts.topics.topic_list import agreed, topic_setting
+from kafkalint.model.facts.topics.resolution import agreed, topic_setting
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
 _DAY = 86_400_000

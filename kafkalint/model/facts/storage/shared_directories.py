@@ -7,7 +7,7 @@ import posixpath
 from kafkalint.core.values import Value, all_origins, known
 from kafkalint.model import Directory, Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes.roles import may_run_together
+from kafkalint.model.facts.nodes import may_run_together
 from kafkalint.model.facts.storage.container_paths import normal
 from kafkalint.model.facts.storage.data_directories import KEPT, directories, innermost, mount_of
 

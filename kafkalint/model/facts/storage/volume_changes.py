@@ -19,7 +19,7 @@ from kafkalint.model.facts.storage.data_directories import (
     storage_kind,
 )
 from kafkalint.model.facts.storage.shared_directories import shared_with
-from kafkalint.model.facts.swarm.services import is_pinned
+from kafkalint.model.facts.swarm import is_pinned
 
 
 @fact

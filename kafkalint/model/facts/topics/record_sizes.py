@@ -9,8 +9,8 @@ from kafkalint.core.values import Provenance, Value, absent, derive
 from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Entity
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.nodes.roles import brokers
-from kafkalint.model.facts.topics.topic_list import agreed, topic_setting
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.topics.resolution import agreed, topic_setting
 
 _REQUEST = "producer.max.request.size"
 _ACCEPTED = "message.max.bytes"

@@ -11,7 +11,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.core.visible import visible
 from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Running
 from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
-from kafkalint.model.facts.quorum.voters import VOTER
+from kafkalint.model.facts.quorum import VOTER
 from kafkalint.readers.live import listener_settings
 from kafkalint.readers.live.model.settings import place
 from kafkalint.readers.live.snapshot import Certificate as SeenCertificate

@@ -11,9 +11,9 @@ from folders import write
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import broker_count
-from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import broker_count
+from kafkalint.model.facts.quorum import quorum
 
 Check = Callable[..., Report]
 

@@ -10,9 +10,9 @@ from kafkalint.cli.pipeline import audit
 from kafkalint.engine.findings import Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.listeners.resolved_listeners import listeners
-from kafkalint.model.facts.nodes.roles import broker_count
-from kafkalint.model.facts.quorum.voters import quorum
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import broker_count
+from kafkalint.model.facts.quorum import quorum
 from kafkalint.readers.kubernetes import strimzi
 
 KAFKA = """\

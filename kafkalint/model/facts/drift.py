@@ -1,0 +1,408 @@
+"""One difference between a running cluster and its files, and the values that it shows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from kafkalint.core import shell_words
+from kafkalint.core.record import replace
+from kafkalint.core.values import HIDDEN, Origin, Value, absent, all_origins, known
+from kafkalint.core.visible import visible
+from kafkalint.knowledge.config_commands import alter_arguments
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Acl, Cluster, Entity, Node, Topic
+from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.health.running_cluster import uses_eligible_replicas
+from kafkalint.model.facts.nodes import broker_count, brokers, is_broker, is_operated
+from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.syntax.placeholders import placeholder
+
+CHANGED = "changed-while-running"
+UNAPPLIED = "never-applied"
+ONLY_WRITTEN = "only-in-the-files"
+ONLY_RUNNING = "only-in-the-cluster"
+_EXISTS = "there"
+
+
+_ACL_PARTS = (
+    *("principal", "permission", "operation"),
+    *("resource_type", "resource_name", "pattern", "host"),
+)
+
+
+_IDS = frozenset({"node.id", "broker.id"})
+_MIN_ISR = "min.insync.replicas"
+_ALL = "all brokers"
+_ALL_BROKERS_TARGET = "--entity-type brokers --entity-default"
+
+
+class Difference(Entity):
+    """A difference between files and cluster: what differs (`name`) and `how`.
+
+    `written` is the value in the files, `running` the one in the cluster; absent if not set there.
+    `kind` is "broker-setting", "stored-min-isr", "topic-setting", "partitions", "replicas",
+    "broker-count", "node", "topic" or "acl". `source` is "default" if the running value is the
+    brokers' default. `tool` applies the files (see `deployment_tool`), or is "container" or
+    "process" for a broker that has to be restarted. `key` is the setting, and `target` is
+    how kafka-configs.sh names what has it ("--entity-type topics --entity-name x"); "" for none.
+    """
+
+    how: str = CHANGED
+    written: Value[Any] = absent()
+    running: Value[Any] = absent()
+    kind: str = "broker-setting"
+    source: str = ""
+    tool: str = ""
+    key: str = ""
+    target: str = ""
+
+
+def difference(
+    name: str, how: str, written: Value[Any], running: Value[Any], **more: str
+) -> Difference:
+    """Create a difference, located in the file if possible."""
+    place = _origins(how, written, running)[0]
+    return Difference(name, place, how=how, written=written, running=running, **more)
+
+
+def only_written(name: str, entity: Entity, kind: str) -> Difference:
+    """Create a difference for a topic, ACL or node that exists only in the files."""
+    return difference(
+        name,
+        ONLY_WRITTEN,
+        known(_EXISTS, entity.anchor),
+        absent(),
+        kind=kind,
+        tool=deployment_tool(entity),
+    )
+
+
+def only_running(name: str, entity: Entity, kind: str) -> Difference:
+    """Create a difference for a topic, ACL or node that exists only in the cluster."""
+    return difference(name, ONLY_RUNNING, absent(), known(_EXISTS, entity.anchor), kind=kind)
+
+
+def deployment_tool(written: Entity) -> str:
+    """Return the tool that applies the entity to the cluster, or "" if none is known."""
+    path, cluster = written.anchor.path, getattr(written, "cluster", None)
+    if path.endswith((".tf", ".tf.json", ".hcl")):
+        return "terraform"
+    if cluster is not None and cluster.platform == "strimzi":
+        return "strimzi"
+    return "stack" if cluster is not None and cluster.managed is not None else ""
+
+
+def _origins(how: str, written: Value[Any], running: Value[Any]) -> tuple[Origin, ...]:
+    """Return the locations of a difference, the editable one in the file first."""
+    return running.origins if how == ONLY_RUNNING else all_origins([written, running])
+
+
+@fact
+def is_consistent(difference: Difference) -> Value[bool]:
+    """Return False, with the locations of both values."""
+    return known(False, *_origins(difference.how, difference.written, difference.running))
+
+
+@fact
+def running_value(difference: Difference) -> str:
+    """Return the value in the cluster, in parentheses; "" for a topic, broker or ACL."""
+    value = HIDDEN if difference.running.sensitive else difference.running.data
+    return "" if value == _EXISTS else f" ({value})"
+
+
+@fact
+def alteration(difference: Difference) -> Value[str]:
+    """Return the kafka-configs.sh command that applies the files' value; absent if none."""
+    written = difference.written
+    alter = ""
+    if difference.how == CHANGED:
+        alter = alter_arguments(difference.key, None)
+    elif written.is_known and not written.sensitive:
+        alter = alter_arguments(difference.key, visible(str(written.data)))
+    if not difference.target or not alter:
+        return absent(difference.anchor)
+    return known(f"kafka-configs.sh {difference.target} {alter}")
+
+
+@subject("difference")
+@fact
+def differences(cluster: Cluster) -> tuple[Difference, ...]:
+    """Return all differences; none if the cluster is not compared with files."""
+    described = cluster.described
+    if described is None:
+        return ()
+    result = [
+        *joined(_broker_differences(described, cluster)),
+        *_topic_differences(described, cluster),
+    ]
+    if described.acls and not cluster.unknown_acls_reason:
+        result += _acl_differences(described, cluster)
+    return tuple(result)
+
+
+def number(node: Node) -> int | None:
+    """Return the node.id or broker.id of a node, or None if it is unknown."""
+    values = (effective(node, key).or_else(-1) for key in ("node.id", "broker.id"))
+    return next((value for value in values if isinstance(value, int) and value >= 0), None)
+
+
+def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    there = {number(node): node for node in running.nodes}
+    members = [node for node in described.nodes if node.software == "kafka"]
+    is_whole = not described.unknown_nodes_reason
+    if len(members) == 1 and not is_whole and number(members[0]) not in there:
+        for node in brokers(running):  # one file for all brokers
+            yield from of_broker(members[0], node)
+        return
+    if is_operated(described) and all(number(node) is None for node in members):
+        yield from _pod_differences(described, running)
+        return
+    has_quorum = running.running is not None and running.running.has_quorum
+    for node in members:
+        other = there.pop(number(node), None)
+        if number(node) is None:
+            is_whole = False
+        elif other is None:
+            would_be_seen = has_quorum or is_broker(node).or_else(False)
+            if would_be_seen and not running.unknown_nodes_reason:
+                yield only_written(f"node {number(node)}", node, "node")
+        elif other.is_up.or_else(True):  # one that is down has a finding of its own
+            yield from of_broker(node, other)
+    for left in there.values() if is_whole else ():
+        if left in brokers(running) and left.is_up.or_else(True):
+            yield only_running(left.name, left, "node")
+
+
+def _pod_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    """Yield differences in the count and shared settings of operator-managed brokers."""
+    wanted, actual = broker_count(described), broker_count(running)
+    if wanted.is_known and actual.is_known and wanted.data != actual.data:
+        yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
+    for node in brokers(running):
+        if node.is_up.or_else(True):
+            yield from of_broker(brokers(described)[0], node)
+
+
+def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    """Yield the topics that only one side has, and what differs between those that both have."""
+    wanted = {topic.name: topic for topic in described.declared_topics if not topic.unnamed}
+    there = {topic.name: topic for topic in running.declared_topics}
+    for name, topic in wanted.items():
+        if name in there:
+            yield from of_topic(topic, there[name])
+        elif not running.unknown_topics_reason:
+            yield only_written(f"topic {name}", topic, "topic")
+    if not wanted or len(wanted) < len({topic.name for topic in described.declared_topics}):
+        return  # topics with unknown names may be these
+    for name, topic in there.items():
+        if name not in wanted and not name.startswith("_") and topic.kind == "declared":
+            yield only_running(f"topic {name}", topic, "topic")
+
+
+def _acl_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
+    wanted, there = (
+        {_acl_identity(acl): acl for acl in cluster.acls} for cluster in (described, running)
+    )
+    is_whole = not described.unknown_acls_reason
+    for terms, acl in wanted.items():
+        if None in terms:
+            is_whole = False
+        elif terms not in there:
+            yield only_written(f"ACL {acl.name}", acl, "acl")
+    for terms, acl in there.items() if is_whole else ():
+        if terms not in wanted:
+            yield only_running(f"ACL {acl.name}", acl, "acl")
+
+
+def _acl_identity(acl: Acl) -> tuple[str | None, ...]:
+    return tuple(getattr(acl, part).or_else(None) for part in _ACL_PARTS)
+
+
+class _EffectiveSetting(NamedTuple):
+    """The key that takes precedence among synonyms, with its value."""
+
+    key: str
+    value: Value[Any]
+    unit: int
+
+    @property
+    def amount(self) -> Any:
+        """The value in the unit of the first synonym, to compare it."""
+        return _comparable_value(self.key, self.value, "broker", self.unit)
+
+
+def _comparable_value(key: str, value: Value[Any], scope: str, unit: int = 1) -> Any:
+    """Parse a value for comparison, so that 0168 equals 168; fall back to its text."""
+    parsed = kafka_settings.parse(key, value, scope) if isinstance(value.data, str) else value
+    if not parsed.is_known:
+        return str(value.data).strip()
+    is_number = isinstance(parsed.data, int) and not isinstance(parsed.data, bool)
+    return max(parsed.data * unit, -1) if is_number and unit > 1 else parsed.data
+
+
+def of_broker(written: Node, running: Node) -> Iterator[Difference]:
+    """Yield the settings of one broker that differ, each once whatever its synonyms.
+
+    An operator adds settings of its own: then only those that its resources set are compared.
+    """
+    compared = set(_IDS)
+    keys = [*written.settings, *running.settings]
+    if is_operated(written.cluster):
+        keys = [key for key in written.settings if is_set(written, key)]
+    for key in keys:
+        if key not in compared:
+            synonyms = kafka_settings.alternatives(key)
+            compared.update(synonyms)
+            yield from _setting_differences(synonyms, written, running)
+
+
+def _setting_differences(
+    synonyms: Mapping[str, int], written: Node, running: Node
+) -> Iterator[Difference]:
+    wanted = _effective_setting(synonyms, written.settings)
+    actual = _effective_setting(synonyms, running.settings)
+    if wanted is None:
+        if actual is not None and actual.value.is_known and not written.partial:
+            yield from _unwritten(synonyms, actual, written, running)
+        return
+    if not wanted.value.is_known or placeholder(str(wanted.value.data)):
+        return
+    actual = actual or _effective_setting(synonyms, running.defaults or {})
+    if actual is None:
+        if not running.partial:
+            name, nothing = f"{wanted.key} of {running.name}", absent(running.anchor)
+            yield difference(name, UNAPPLIED, wanted.value, nothing, tool=_restart_tool(written))
+    elif actual.value.is_known and actual.amount != wanted.amount:
+        yield from _differing(wanted, actual, written, running)
+
+
+def _effective_setting(
+    synonyms: Mapping[str, int], settings: Mapping[str, Value[Any]]
+) -> _EffectiveSetting | None:
+    for key, unit in synonyms.items():
+        value = settings.get(key)
+        if value is not None and not value.is_absent:
+            return _EffectiveSetting(key, value, unit)
+    return None
+
+
+def _restart_tool(written: Node) -> str:
+    return deployment_tool(written) or ("process" if written.container is None else "container")
+
+
+def _differing(
+    wanted: _EffectiveSetting, actual: _EffectiveSetting, written: Node, running: Node
+) -> Iterator[Difference]:
+    key, text = actual.key, wanted.value
+    if wanted.key != key:
+        text = text.map(lambda value: f"{value} ({wanted.key})")
+    how, more = UNAPPLIED, {"tool": _restart_tool(written)}
+    if key == _MIN_ISR and uses_eligible_replicas(running.cluster):
+        if _is_stored_from(written, actual):
+            return
+        more = {"kind": "stored-min-isr", "key": key, "target": _ALL_BROKERS_TARGET}
+    elif key in running.changed:
+        how, more = CHANGED, _revert_arguments(actual, running)
+    yield difference(f"{key} of {running.name}", how, text, actual.value, **more)
+
+
+def _revert_arguments(actual: _EffectiveSetting, running: Node) -> dict[str, str]:
+    """Return the key and the kafka-configs.sh target needed to revert a dynamic setting."""
+    is_shared = any(origin.logical.startswith(f"{_ALL} ") for origin in actual.value.origins)
+    own = f"--entity-type brokers --entity-name {running.name.removeprefix('broker ')}"
+    return {"key": actual.key, "target": _ALL_BROKERS_TARGET if is_shared else own}
+
+
+def _is_stored_from(written: Node, actual: _EffectiveSetting) -> bool:
+    """Return whether the stored value comes from another node's file, such as a controller's."""
+    texts = [node.settings.get(actual.key, absent()) for node in written.cluster.nodes]
+    amounts = [_comparable_value(actual.key, text, "broker") for text in texts if text.is_known]
+    return actual.amount in amounts
+
+
+def _unwritten(
+    synonyms: Mapping[str, int], actual: _EffectiveSetting, written: Node, running: Node
+) -> Iterator[Difference]:
+    """Yield a difference for a non-default setting that is in no file."""
+    defaults = {key: kafka_settings.default(key, running.version, "broker") for key in synonyms}
+    usual = _effective_setting(synonyms, defaults)
+    is_kept = actual.key == _MIN_ISR and uses_eligible_replicas(running.cluster)
+    is_usual = usual is not None and (not usual.value.is_known or usual.amount == actual.amount)
+    if is_usual or (is_kept and _is_stored_from(written, actual)):
+        return
+    how, more = ONLY_RUNNING, {"kind": "stored-min-isr" if is_kept else "broker-setting"}
+    if not is_kept and actual.key in running.changed:
+        how, more = CHANGED, _revert_arguments(actual, running)
+    name, nothing = f"{actual.key} of {running.name}", absent(written.anchor)
+    yield difference(name, how, nothing, actual.value, **more)
+
+
+def joined(differences: Iterable[Difference]) -> Iterator[Difference]:
+    """Merge the per-broker differences that come from one cluster-wide setting."""
+    groups: dict[object, list[Difference]] = {}
+    for entry in differences:
+        same = (entry.key, entry.how, entry.written.data, entry.running.data)
+        groups.setdefault(same if entry.target == _ALL_BROKERS_TARGET else id(entry), []).append(
+            entry
+        )
+    for first, *others in groups.values():
+        written = first.written.at(all_origins([member.written for member in (first, *others)]))
+        name = f"{first.key} of {_ALL}" if others else first.name
+        yield replace(first, name=name, written=written)
+
+
+def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
+    """Yield the partitions, replicas and settings of a topic that differ."""
+    yield from _count_differences(written, running)
+    tool = deployment_tool(written)
+    nothing = absent(written.anchor)
+    for key in dict.fromkeys((*written.settings, *running.settings)):
+        text, own = written.settings.get(key, nothing), running.settings.get(key)
+        here = own or (running.defaults or {}).get(key)
+        if here is None or not here.is_known or text.is_unknown or placeholder(str(text.data)):
+            continue
+        if text.is_absent and (written.partial or _is_inherited(key, here, running)):
+            continue
+        if text.is_known and _comparable_value(key, text, "topic") == _comparable_value(
+            key, here, "topic"
+        ):
+            continue
+        more = {"kind": "topic-setting", "tool": tool, "source": "default" if own is None else ""}
+        if not tool:  # a deployment tool would revert a manual change
+            name = shell_words.quote(visible(written.name))
+            more |= {"key": key, "target": f"--entity-type topics --entity-name {name}"}
+        how = CHANGED if own is not None else UNAPPLIED
+        yield difference(f"{key} of topic {written.name}", how, text, here, **more)
+
+
+def _count_differences(written: Topic, running: Topic) -> Iterator[Difference]:
+    """Yield differences in partition and replica counts. Kafka never removes partitions."""
+    for what, key, declared, actual in (
+        ("partitions", "num.partitions", written.partitions, running.partitions),
+        ("replicas", "default.replication.factor", written.replicas, running.replicas),
+    ):
+        if not (declared.is_known and actual.is_known) or declared.data in (-1, actual.data):
+            continue
+        defaults = [effective(node, key).or_else(None) for node in brokers(running.cluster)]
+        how = UNAPPLIED if actual.data in defaults or actual.data < declared.data else CHANGED
+        source = "default" if actual.data in defaults else ""
+        tool = (
+            deployment_tool(written) if what == "partitions" and actual.data < declared.data else ""
+        )
+        name = f"{what} of topic {written.name}"
+        yield difference(name, how, declared, actual, kind=what, source=source, tool=tool)
+
+
+def _is_inherited(key: str, own: Value[str], topic: Topic) -> bool:
+    """Return whether the topic would have the value anyway, from its brokers."""
+    for node in brokers(topic.cluster)[:1]:
+        for synonym in kafka_settings.synonyms(key):
+            value = effective(node, synonym)
+            if value.is_known:
+                unit = kafka_settings.factor(key, synonym)
+                return bool(
+                    _comparable_value(synonym, value, "broker", unit)
+                    == _comparable_value(key, own, "topic")
+                )
+    return False

@@ -1,0 +1,228 @@
+"""Zone redundancy, topics of other applications, and settings that controllers lack."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
+from kafkalint.knowledge.definitions import settings as kafka_settings
+from kafkalint.model import Cluster, Part, RelatedService, Topic
+from kafkalint.model.addresses import mentioned
+from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.availability.failure_outcomes import (
+    is_writable,
+    stays_replicated_after_zone_loss,
+    survives_zone_loss,
+    unseen_topics,
+)
+from kafkalint.model.facts.listeners.client_connections import leads_to
+from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
+from kafkalint.model.facts.quorum import quorum
+from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.model.facts.topics.resolution import min_isr, used_topics
+
+CONTROLLER_KEYS = (
+    "default.replication.factor",
+    "num.partitions",
+    "min.insync.replicas",
+    "unclean.leader.election.enable",
+    "log.retention.ms",
+    "log.retention.hours",
+    "log.retention.bytes",
+    "authorizer.class.name",
+    "create.topic.policy.class.name",
+    "alter.config.policy.class.name",
+)
+"""Keys that a KRaft controller reads itself: ReplicationControlManager, ConfigurationControlManager
+(topic defaults), ControllerServer (authorizer and policies)."""
+
+AUXILIARY_KEYS = {
+    "config.storage.replication.factor": 3,
+    "offset.storage.replication.factor": 3,
+    "status.storage.replication.factor": 3,
+    "kafkastore.topic.replication.factor": 3,
+    "ksql.internal.topic.replicas": 3,
+    "ksql.streams.replication.factor": 3,
+    "confluent.license.topic.replication.factor": 3,
+    "confluent.metadata.topic.replication.factor": 3,
+    "confluent.balancer.topic.replication.factor": 3,
+    "confluent.cluster.link.metadata.topic.replication.factor": 3,
+    "confluent.metrics.reporter.topic.replicas": 3,
+    "confluent.security.event.logger.exporter.kafka.topic.replicas": 3,
+    "rlmm.config.remote.log.metadata.topic.replication.factor": 3,
+    "replication.factor": 1,
+    "offset-syncs.topic.replication.factor": 2,
+    "checkpoints.topic.replication.factor": 2,
+    "cruise.control.metrics.topic.replication.factor": 2,
+}
+"""Key to the recommended number of replicas: Connect's DistributedConfig, Schema Registry,
+ksqlDB, Confluent Server, tiered storage's metadata manager, Control Center, MirrorMaker 2,
+Cruise Control."""
+
+
+_REPORTER_REPLICAS_KEY = "confluent.metrics.reporter.topic.replicas"
+_FEATURES = (
+    *("confluent.license.", "confluent.balancer.", "confluent.cluster.link."),
+    _REPORTER_REPLICAS_KEY,
+)
+"""Parts of Confluent Server without which its brokers still serve clients."""
+_REFUSED_IF_EXCEEDING = (
+    *("config.storage.", "offset.storage.", "status.storage.", "ksql.internal."),
+    "replication.factor",
+    *_FEATURES,
+)
+"""Keys whose application fails with too few brokers; Schema Registry uses fewer replicas."""
+
+
+class AuxiliaryTopic(Part):
+    """A topic with the state of an application next to Kafka or of a broker plug-in."""
+
+    key: str = ""
+    owner: str = ""
+    needed: int = 3
+    replicas: Value[int] = absent()
+    brokers: Value[int] = absent()  # of its cluster
+
+
+@subject("auxiliary-topic")
+def auxiliary_topics(cluster: Cluster) -> Iterable[AuxiliaryTopic]:
+    """Yield one topic for each replication key that is set on brokers or related services."""
+    count = broker_count(cluster)
+    holders = [(node.name, _with_reporter(node.settings), count) for node in brokers(cluster)]
+    holders += [
+        (service.name, service.settings, _brokers_of(service, count))
+        for service in cluster.related_services
+    ]
+    for owner, settings, members in holders:
+        is_of_streams = "application.id" in settings
+        is_mirror = any("->" in key for key in settings)
+        for key, needed in AUXILIARY_KEYS.items():
+            needed = 3 if is_of_streams else max(needed, 2 * is_mirror)
+            needed = min(needed, cluster.required_min_isr + 1)
+            written = settings.get(key)
+            if written is not None and written.origins:
+                topic = AuxiliaryTopic(
+                    key,
+                    written.origins[0],
+                    key=key,
+                    owner=owner,
+                    needed=needed,
+                    replicas=_number(written),
+                    brokers=members,
+                )
+                yield topic.attach(cluster)
+
+
+def _with_reporter(settings: Mapping[str, Value[str]]) -> Mapping[str, Value[str]]:
+    """Add the default replica count of Confluent's metrics reporter, if it is enabled."""
+    reporters = settings.get("metric.reporters")
+    if reporters is None or "ConfluentMetricsReporter" not in str(reporters.data):
+        return settings
+    why = f"Confluent's reporter defaults to {_REPORTER_REPLICAS_KEY}=3"
+    return {
+        _REPORTER_REPLICAS_KEY: Value("3", reporters.origins, Provenance.KAFKA, why),
+        **settings,
+    }
+
+
+def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int]:
+    """Return the broker count; unknown if the service may bootstrap from another cluster."""
+    first = related_service.settings.get("bootstrap.servers")
+    addresses = mentioned(first.or_else("") or "") if first else []
+    nodes = related_service.cluster.nodes
+    if first is None or any(leads_to(address, node) for address in addresses for node in nodes):
+        return count
+    return unknown("the service's bootstrap address may belong to another cluster", *first.origins)
+
+
+@fact
+def has_enough_brokers(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
+    """Return whether there are enough brokers for the application to create the topic."""
+    count = auxiliary_topic.brokers
+    if not auxiliary_topic.key.startswith(_REFUSED_IF_EXCEEDING) or count.or_else(1) == 0:
+        return known(True, auxiliary_topic.anchor)
+    if not count.is_known:
+        return unknown(count.reason, *count.origins)
+    return auxiliary_topic.replicas.map(lambda number: number <= count.data)
+
+
+@fact
+def takes_all_writes(auxiliary_topic: AuxiliaryTopic) -> Value[bool]:
+    """Return whether the brokers' min.insync.replicas lets the application write to it at all."""
+    replicas = auxiliary_topic.replicas
+    if replicas.or_else(-1) == -1:
+        return known(True, *replicas.origins)
+    topic = Topic(auxiliary_topic.name, auxiliary_topic.anchor, replicas=replicas)
+    return is_writable(topic.attach(auxiliary_topic.cluster))
+
+
+@fact
+def is_of_broker_feature(auxiliary_topic: AuxiliaryTopic) -> bool:
+    """Return whether only a part of Confluent Server needs it, and clients do not notice."""
+    return auxiliary_topic.key.startswith(_FEATURES)
+
+
+def _number(value: Value[str]) -> Value[int]:
+    return kafka_settings.parse("num.partitions", value, "broker")  # any plain int key
+
+
+@fact
+def two_zones_suffice(cluster: Cluster) -> bool:
+    """Return whether losing either zone provably leaves a quorum and two replicas per topic."""
+    parts = [stays_replicated_after_zone_loss(topic) for topic in used_topics(cluster)]
+    parts += unseen_topics(cluster)
+    if cluster.managed is None:
+        votes = quorum(cluster)
+        parts.append(known(False) if votes is None else survives_zone_loss(votes))
+    return bool(all_of(parts).or_else(False))
+
+
+@fact
+def has_dedicated_controllers(cluster: Cluster) -> bool:
+    """Return whether both brokers and controllers without the broker role are described."""
+    return bool(brokers(cluster)) and any(
+        is_broker(node).or_else(True) is False for node in controllers(cluster)
+    )
+
+
+@fact
+def mismatched_on_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the keys that controllers use and that a broker sets to a different value."""
+    mismatches: dict[str, tuple[Value[Any], ...]] = {}
+    dedicated = [node for node in controllers(cluster) if is_broker(node).or_else(True) is False]
+    for controller in dedicated:
+        for broker in brokers(cluster):
+            for key in CONTROLLER_KEYS:
+                if not is_set(broker, key) or key in mismatches:
+                    continue
+                mine, theirs = effective(broker, key), effective(controller, key)
+                if mine.is_unknown or theirs.is_unknown:
+                    unclear = mine if mine.is_unknown else theirs
+                    return unknown(unclear.reason, *unclear.origins)
+                if mine.data != theirs.data:
+                    mismatches[key] = (mine, theirs)
+    origins = all_origins(value for pair in mismatches.values() for value in pair)
+    return known(tuple(mismatches), *(origins or (cluster.anchor,)))
+
+
+@fact
+def topic_defaults(cluster: Cluster) -> Value[dict[str, str]]:
+    """Return the topic defaults that all brokers share and that controllers also need."""
+    defaults = {}
+    for key in CONTROLLER_KEYS:
+        texts = {node.settings.get(key, absent()).or_else("") for node in brokers(cluster)}
+        if len(texts) == 1 and not key.endswith(".class.name"):
+            defaults[key] = texts.pop()
+    return known({key: text for key, text in defaults.items() if text}, cluster.anchor)
+
+
+@fact
+def has_low_own_min_isr(topic: Topic) -> Value[bool]:
+    """Return whether the min ISR of an internal topic is too low.
+
+    __consumer_offsets has the brokers'.
+    """
+    if topic.name == "__consumer_offsets":
+        return known(False)
+    return min_isr(topic).map(lambda least: least < topic.cluster.required_min_isr)

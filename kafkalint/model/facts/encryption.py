@@ -1,0 +1,196 @@
+"""TLS of listeners: whether it is used, what it accepts, and what is missing.
+
+Kafka: SslConfigs, DefaultSslEngineFactory, SslFactory (only clients verify host names),
+BrokerSecurityConfigs (ssl.client.auth), ChannelBuilders.create (SASL_SSL ignores that key).
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable
+from datetime import UTC, datetime
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Undecided, Value, all_of, all_origins, known, unknown
+from kafkalint.model import Cluster, Listener, NamedCertificate, Node, RelatedService
+from kafkalint.model.addresses import QUORUM_KEYS
+from kafkalint.model.facts import fact, once, subject
+from kafkalint.model.facts.listeners.resolution import (
+    controller_listener_names,
+    listeners,
+    listeners_setting,
+)
+from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS, protocol_of
+from kafkalint.model.facts.nodes import controllers
+from kafkalint.model.facts.settings.resolution import effective, effective_for
+
+OLD_PROTOCOLS = frozenset({"SSL", "SSLV2", "SSLV2HELLO", "SSLV3", "TLSV1", "TLSV1.1"})
+_HOST_CHECK = "ssl.endpoint.identification.algorithm"
+WEAK_CIPHER = regex(r"(?i)_(NULL|EXPORT|RC4|RC2|DES|DES40|3DES|anon|MD5)(_|\d|$)")
+
+
+@fact
+def uses_tls(listener: Listener) -> Value[bool]:
+    """Return whether the listener uses TLS (SSL or SASL_SSL); unknown for an invalid protocol."""
+    return _one_of(listener, "SSL", "SASL_SSL")
+
+
+@fact
+def uses_sasl(listener: Listener) -> Value[bool]:
+    """Return whether it uses SASL (SASL_PLAINTEXT or SASL_SSL); unknown for an invalid protocol."""
+    return _one_of(listener, "SASL_PLAINTEXT", "SASL_SSL")
+
+
+def _one_of(listener: Listener, *protocols: str) -> Value[bool]:
+    protocol = listener.protocol
+    if protocol.is_known and protocol.data not in PROTOCOLS:
+        return unknown(f"{protocol.data} is not a security protocol", *protocol.origins)
+    return protocol.map(lambda name: name in protocols)
+
+
+@fact
+def client_auth(listener: Listener) -> Value[str]:
+    """Return the effective ssl.client.auth: "none", "requested" or "required".
+
+    For SASL_SSL listeners, Kafka reads only the key with the listener's prefix.
+    """
+    key, protocol = "ssl.client.auth", listener.protocol
+    is_read = protocol.need() == "SSL" or f"{listener.prefix}{key}" in listener.node.settings
+    if not is_read or protocol.data not in ("SSL", "SASL_SSL"):
+        return known("none", *protocol.origins)
+    value = effective_for(listener, key)
+    text = str(value.data).lower()
+    if value.is_known and text not in ("none", "requested", "required"):
+        raise Undecided(f"Kafka does not start with ssl.client.auth={value.data}", *value.origins)
+    return value.map(lambda _: text)
+
+
+_WEAKNESSES: dict[str, Callable[[str], object]] = {
+    "ssl.enabled.protocols": lambda name: name.strip().upper() in OLD_PROTOCOLS,
+    "ssl.cipher.suites": lambda name: WEAK_CIPHER.search(name),
+}
+"""Predicates that detect weak entries, by TLS setting."""
+
+
+@fact
+def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
+    """Return the weak TLS versions and cipher suites that it accepts; none on managed platforms.
+
+    Whatever ssl.protocol says, ssl.enabled.protocols decides (DefaultSslEngineFactory).
+    """
+    if listener.node.cluster.managed is not None:
+        return known((), listener.anchor)
+    weak: dict[str, Value[object]] = {}
+    settings = [effective_for(listener, key) for key in _WEAKNESSES]
+    for value, is_weak in zip(settings, _WEAKNESSES.values(), strict=True):
+        weak |= {name: value for name in value.or_else(()) if is_weak(name)}
+    if weak:
+        causes = list(dict.fromkeys(weak.values()))
+        return Value(tuple(weak), all_origins(causes), causes[0].provenance, causes[0].reason)
+    for value in settings:
+        value.get()
+    return known((), *all_origins(settings))
+
+
+@fact
+def has_truststore(listener: Listener) -> bool:
+    """Return whether the listener has a truststore, or may have one."""
+    stores = ("ssl.truststore.location", "ssl.truststore.certificates")
+    values = [effective_for(listener, key) for key in stores]
+    return any(value.is_unknown or value.data for value in values)
+
+
+@fact
+def checks_host_names(node: Node) -> Value[bool]:
+    """Return whether the node's TLS connections to other nodes verify host names.
+
+    Kafka: SslFactory in client mode; servers do not use the setting. It applies to inter-broker
+    and controller listeners with TLS.
+    """
+    return all_of(
+        _checks_host_names(listener)
+        for listener in listeners(node)
+        if listener.is_inter_broker.or_else(True) or listener.is_controller.or_else(True)
+    )
+
+
+@once
+def _checks_host_names(listener: Listener) -> Value[bool]:
+    tls, value = uses_tls(listener), effective_for(listener, _HOST_CHECK)
+    if not tls.or_else(True):
+        return known(True, *tls.origins)
+    if value.get():
+        return value.map(lambda _: True)
+    tls.need()
+    reason = "Kafka before 2.0 does not verify host names by default" if value.is_absent else ""
+    return Value(False, value.origins, Provenance.KAFKA if reason else Provenance.DERIVED, reason)
+
+
+@fact
+def disabled_host_check(node: Node) -> str:
+    """Return the empty setting that turns off the verification of host names; "" if none."""
+    empty = (
+        key
+        for key, value in node.settings.items()
+        if key.endswith(_HOST_CHECK) and value.is_known and not value.data.strip()
+    )
+    return next(empty, "")
+
+
+@fact
+def strong_tls_versions(listener: Listener) -> str:
+    """Return the accepted TLS versions without outdated ones; "" if none is outdated."""
+    return _strong(listener, "ssl.enabled.protocols", "TLSv1.2")
+
+
+@fact
+def strong_cipher_suites(listener: Listener) -> str:
+    """Return the accepted cipher suites without weak ones; "" if none is weak."""
+    return _strong(listener, "ssl.cipher.suites")
+
+
+def _strong(listener: Listener, key: str, otherwise: str = "") -> str:
+    accepted = effective_for(listener, key).or_else(()) or ()
+    kept = [name for name in accepted if not _WEAKNESSES[key](name)]
+    return "" if len(kept) == len(accepted) else ",".join(kept) or otherwise
+
+
+_DAY = 86_400
+
+
+@subject("certificate")
+def certificates(cluster: Cluster) -> Iterable[NamedCertificate]:
+    """Return the certificates of nodes and related services that are available in the files."""
+    owners: tuple[Node | RelatedService, ...] = (*cluster.nodes, *cluster.related_services)
+    return (
+        NamedCertificate(name, end.origins[0], node=owner, end=end)
+        for owner in owners
+        for name, end in owner.certificates.items()
+    )
+
+
+@fact
+def days_left(certificate: NamedCertificate) -> Value[int]:
+    """Return the days until it expires; negative if it has expired."""
+    return certificate.end.map(lambda seconds: int((seconds - time.time()) // _DAY))
+
+
+@fact
+def last_day(certificate: NamedCertificate) -> str:
+    """Return the day on which it expires: "2025-12-17"."""
+    return datetime.fromtimestamp(certificate.end.or_else(0.0), UTC).date().isoformat()
+
+
+@fact
+def unencrypted_controller_listeners(node: Node) -> Value[tuple[str, ...]]:
+    """Return the unencrypted listeners that a broker uses for controllers outside the files."""
+    if controllers(node.cluster) or node.explicit_listeners is not None:
+        return known((), node.anchor)
+    quorum = [effective(node, key).or_else(()) or () for key in QUORUM_KEYS]
+    hosts = [entry.split("@")[-1].rpartition(":")[0] for entries in quorum for entry in entries]
+    names = controller_listener_names(node).need()[:1]  # brokers connect to the first one
+    if not names or (hosts and all(map(is_loopback, hosts))):
+        return known((), node.anchor)
+    protocol = protocol_of(node, names[0], listeners_setting(node), names)
+    return known(names if protocol.need().endswith("PLAINTEXT") else (), *protocol.origins)

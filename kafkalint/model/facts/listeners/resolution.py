@@ -1,0 +1,382 @@
+"""The listeners of a node, resolved as Kafka does: names, addresses, purposes.
+
+Kafka: SocketServerConfigs.listenerListToEndPoints, AbstractKafkaConfig and
+KafkaConfig.validateValues (which listener brokers and controllers use), and before 3.0
+KafkaConfig.listeners (host.name and port where there are no listeners).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
+from kafkalint.knowledge import versions
+from kafkalint.model import Cluster, Node
+from kafkalint.model.facts import fact, subject
+from kafkalint.model.facts.listeners.security_protocols import protocol_map, protocol_of
+from kafkalint.model.facts.nodes import is_broker, is_kraft
+from kafkalint.model.facts.settings.resolution import effective, is_set
+from kafkalint.model.node import Listener
+from kafkalint.syntax.numbers import whole_number
+from kafkalint.syntax.placeholders import placeholder, split_list
+
+_ENDPOINT = regex(
+    r"^\s*([^:/]*)://(\[[^\]]*\]|(?:\$\{[^}]*\}|[^:])*(?::\d+(?=:\d))?)(?::(.*))?$", re.S
+)
+_BETWEEN_BROKERS = ("inter.broker.listener.name", "security.inter.broker.protocol")
+UNKNOWN_HOST = "${host.name}"  # in listeners that follow from it
+_DEFAULT = "PLAINTEXT://:9092"
+_UNKNOWN_PART = "${listeners}"
+
+
+_NAME = "inter.broker.listener.name"
+_PROTOCOL = "security.inter.broker.protocol"
+
+
+class Endpoint(NamedTuple):
+    """`NAME://host:port`, as text; the port is "" where there is none."""
+
+    name: str
+    host: str
+    port: str
+
+
+@subject("listener")
+def all_listeners(cluster: Cluster) -> Iterable[Listener]:
+    """Return every listener of every node."""
+    return (listener for node in cluster.nodes for listener in listeners(node))
+
+
+@fact
+def listeners(node: Node) -> tuple[Listener, ...]:
+    """Return the node's listeners; one called "?" stands for those that are unknown."""
+    if node.software != "kafka":
+        return ()
+    if node.explicit_listeners is not None:
+        return node.explicit_listeners
+    bound = listeners_setting(node)
+    if not bound.is_known:
+        shown = tuple(_from_advertised(node))
+        return (not shown and _from_map(node, bound)) or (*shown, _unknown_listener(node, bound))
+    points = endpoints(bound.data)
+    if not points and (listed := _from_map(node, bound)):
+        return listed
+    names = [point.name for point in points]
+    by_name: dict[str, Listener] = {}
+    for point in points:
+        by_name.setdefault(point.name, _listener(node, point, bound, names))
+    unresolved = hidden_part(bound.data)
+    if unresolved:
+        reason = f"{unresolved} in listeners has no value in these files"
+        by_name["?"] = _unknown_listener(node, unknown(reason, *bound.origins))
+    return tuple(by_name.values())
+
+
+def _unknown_listener(node: Node, bound: Value[str]) -> Listener:
+    not_known: Value[Any] = unknown(bound.reason, *bound.origins)
+    return Listener(
+        "?",
+        node.anchor,
+        node=node,
+        protocol=not_known,
+        host=not_known,
+        port=not_known,
+        advertised_host=not_known,
+        advertised_port=not_known,
+        is_controller=not_known,
+        is_inter_broker=not_known,
+        is_client=not_known,
+    )
+
+
+def _from_advertised(node: Node) -> Iterator[Listener]:
+    """Yield the advertised listeners: Kafka starts only if `listeners` contains them all."""
+    shown = node.settings.get("advertised.listeners")
+    shown = shown or _legacy_listener(node, ("advertised.host.name",), ("advertised.port",))
+    if shown is None or not shown.is_known:
+        return
+    points = endpoints(shown.data)
+    names = [point.name for point in points]
+    for point in points:
+        yield _listener(node, point._replace(host=_UNKNOWN_PART, port=_UNKNOWN_PART), shown, names)
+
+
+def _from_map(node: Node, bound: Value[str]) -> tuple[Listener, ...]:
+    """Infer listeners from the protocol map, if all non-controller entries share a protocol.
+
+    Every listener has an entry there, so at least one of them exists.
+    """
+    mapping = protocol_map(node)
+    if not mapping.is_known or mapping.is_default:
+        return ()
+    controllers = controller_listener_names(node).or_else(()) or ()
+    names = [n for n in mapping.data if n not in controllers and "CONTROLLER" not in n]
+    protocols = {mapping.data[name] for name in names}
+    if len(protocols) != 1 or any(map(placeholder, (*names, *protocols))):
+        return ()
+    parts = (_UNKNOWN_PART, _UNKNOWN_PART)
+    return tuple(_listener(node, Endpoint(name, *parts), bound, names) for name in names)
+
+
+@fact
+def listeners_setting(node: Node) -> Value[str]:
+    """Return the text of `listeners`; PLAINTEXT://:9092 by default, in every version."""
+    written = _text_value(node, "listeners")
+    if written is not None:
+        return written
+    if node.partial:
+        return unknown(f"listeners is not set here: {node.partial}", node.anchor)
+    older = _legacy_listener(node, ("host.name",), ("port",))
+    if older is not None:
+        return older
+    reason = f"Kafka defaults to listeners={_DEFAULT}"
+    return Value(_DEFAULT, (node.anchor,), Provenance.KAFKA, reason)
+
+
+def _legacy_listener(
+    node: Node, hosts: tuple[str, ...], ports: tuple[str, ...]
+) -> Value[str] | None:
+    """Return a listener from host.name and port, which Kafka supported up to 2.8."""
+    if not any(_text_value(node, keys[0]) for keys in (hosts, ports)):
+        return None
+    if versions.at_least(node.version, "3.0").or_else(False):
+        return None
+    host, port = _first_text(node, hosts), _first_text(node, ports)
+    written = [part for part in (host, port) if part is not None]
+    text = f"PLAINTEXT://{_or_placeholder(host, '')}:{_or_placeholder(port, '9092')}"
+    return known(text, *all_origins(written))
+
+
+def _or_placeholder(part: Value[str] | None, default: str) -> str:
+    """Return the value, or a placeholder if it is unknown: the protocol is known all the same."""
+    if part is None:
+        return default
+    return part.data if part.is_known else UNKNOWN_HOST if not default else "${port}"
+
+
+def _first_text(node: Node, keys: tuple[str, ...]) -> Value[str] | None:
+    values = (_text_value(node, key) for key in keys)
+    return next((value for value in values if value is not None), None)
+
+
+def _listener(node: Node, point: Endpoint, bound: Value[str], names: Sequence[str]) -> Listener:
+    name = point.name
+    controller = _is_controller_listener(node, name)
+    inter_broker = _is_inter_broker(node, name, names)
+    host, port = _advertised(node, point, bound)
+    client = _is_client(node, name, controller, inter_broker, names)
+    if not client.or_else(False) and controller.or_else(True) is False:
+        client = _is_published_for_clients(node, point, host, inter_broker) or client
+    return Listener(
+        name,
+        bound.origins[0] if bound.origins else node.anchor,
+        node=node,
+        protocol=protocol_of(node, name, bound, names),
+        host=_part(point.host, bound),
+        port=_port(point.port, bound),
+        advertised_host=host,
+        advertised_port=port,
+        is_controller=controller,
+        is_inter_broker=inter_broker,
+        is_client=client,
+    )
+
+
+def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[str], Value[int]]:
+    """Return the advertised host and port; absent if the listener is not advertised."""
+    shown = _text_value(node, "advertised.listeners") or _legacy_listener(
+        node, ("advertised.host.name", "host.name"), ("advertised.port", "port")
+    )
+    if shown is None:
+        if node.partial:
+            reason = f"advertised.listeners is not set here: {node.partial}"
+            return unknown(reason, node.anchor), unknown(reason, node.anchor)
+        return _part(point.host, bound), _port(point.port, bound)
+    if shown.is_unknown:
+        return unknown(shown.reason, *shown.origins), unknown(shown.reason, *shown.origins)
+    for other in endpoints(shown.data):
+        if other.name == point.name:
+            return _part(other.host, shown), _port(other.port, shown)
+    unresolved = hidden_part(shown.data)
+    if unresolved:
+        reason = f"{unresolved} in advertised.listeners has no value in these files"
+        return unknown(reason, *shown.origins), unknown(reason, *shown.origins)
+    return absent(*shown.origins), absent(*shown.origins)
+
+
+def _is_controller_listener(node: Node, name: str) -> Value[bool]:
+    names = controller_listener_names(node)
+    if names.is_unknown and _is_advertised_to_clients(node, name):
+        return known(False, *node.settings["advertised.listeners"].origins)
+    if name == "?" or names.is_unknown:
+        return unknown(names.reason, *names.origins)
+    return known(name in names.data, *names.origins)
+
+
+def _is_advertised_to_clients(node: Node, name: str) -> bool:
+    """Return whether it is advertised under a name that is not a controller's."""
+    written = node.settings.get("advertised.listeners")
+    if written is None or not written.is_known or "CONTROLLER" in name:
+        return False
+    return any(point.name == name for point in endpoints(written.data))
+
+
+@fact
+def controller_listener_names(node: Node) -> Value[tuple[str, ...]]:
+    """Return controller.listener.names in upper case; empty in ZooKeeper mode."""
+    names = effective(node, "controller.listener.names")
+    if names.is_known:
+        return names.map(lambda listed: tuple(str(item).upper() for item in listed))
+    kraft = is_kraft(node)
+    if names.is_absent or (kraft.is_known and not kraft.data):
+        return known((), *(kraft.origins if kraft.is_known else (node.anchor,)))
+    return listeners_by_own_vote(node) or names
+
+
+def listeners_by_own_vote(node: Node) -> Value[tuple[str, ...]] | None:
+    """Return the listener on the port that controller.quorum.voters has for this node."""
+    ports, bound = ports_of_own_vote(node), _text_value(node, "listeners")
+    if not ports.data or bound is None or not bound.is_known:
+        return None
+    names = tuple(point.name for point in endpoints(bound.data) if point.port in ports.data)
+    return known(names, *all_origins((bound, ports))) if names else None
+
+
+def ports_of_own_vote(node: Node) -> Value[set[str]]:
+    """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
+    voters, own = node.settings.get("controller.quorum.voters"), effective(node, "node.id")
+    if voters is None or not voters.is_known:
+        return absent(node.anchor)
+    entries = [entry.strip().partition("@") for entry in split_list(voters.data)]
+    ports = {rest.rpartition(":")[2] for id, _, rest in entries if id == str(own.or_else(""))}
+    return known(ports, *voters.origins)
+
+
+def _is_inter_broker(node: Node, name: str, names: Sequence[str]) -> Value[bool]:
+    """Return whether it is the inter-broker listener, as a broker's only listener always is."""
+    broker = is_broker(node)
+    if broker.is_known and not broker.data:
+        return known(False, *broker.origins)
+    chosen = inter_broker_listener(node)
+    if chosen.is_known:
+        return chosen.map(lambda listed: listed == name)
+    controllers = controller_listener_names(node)
+    if controllers.is_known and [n for n in names if n not in controllers.data] == [name]:
+        return known(True, *controllers.origins)
+    if len(names) == 1 and broker.is_known:
+        return known(True, *broker.origins)
+    return unknown(chosen.reason, *chosen.origins)
+
+
+def _is_client(
+    node: Node,
+    name: str,
+    controller: Value[bool],
+    inter_broker: Value[bool],
+    names: Sequence[str],
+) -> Value[bool]:
+    """Return whether clients use it: it is neither a controller listener nor reserved for brokers.
+
+    If no inter-broker listener is set, it is PLAINTEXT, which clients use as well.
+    """
+    if not controller.is_known:
+        return controller
+    if controller.data or not is_broker(node).or_else(True):
+        return known(False, *controller.origins)
+    has_others = any(
+        other != name and not _is_controller_listener(node, other).or_else(False) for other in names
+    )
+    chosen = any(is_set(node, key) for key in _BETWEEN_BROKERS)
+    is_named = inter_broker.is_unknown and "CLIENT" in name
+    if not has_others or is_named or (not chosen and inter_broker.is_known):
+        return known(True, *controller.origins)
+    return inter_broker.map(lambda between: not between)
+
+
+def _is_published_for_clients(
+    node: Node, point: Endpoint, host: Value[str], inter_broker: Value[bool]
+) -> Value[bool] | None:
+    """Return whether Docker publishes it although brokers reach it by the container's name."""
+    container = node.container
+    if container is None or not is_broker(node).or_else(False):
+        return None
+    if inter_broker.or_else(False):  # brokers on other machines may need what is published
+        inside = {"", *(name.lower() for name in container.names)}
+        known_as = host.data.lower() if host.is_known and host.data is not None else "?"
+        if known_as not in inside and not is_loopback(known_as):
+            return None
+    for port in container.ports:
+        if port.protocol == "tcp" and str(port.target.or_else("")) == point.port:
+            return known(True, port.origin)
+    return None
+
+
+@fact
+def inter_broker_listener(node: Node) -> Value[str]:
+    """Return the name of the inter-broker listener."""
+    name = effective(node, "inter.broker.listener.name")
+    if name.is_known and name.data:
+        return name.map(lambda text: str(text).upper())
+    if name.is_unknown:
+        return unknown(name.reason, *name.origins)
+    return effective(node, "security.inter.broker.protocol").map(lambda text: str(text).upper())
+
+
+@lru_cache(maxsize=1024)
+def endpoints(text: str | None) -> tuple[Endpoint, ...]:
+    """Parse the text of `listeners`, skipping entries that are not `NAME://host:port`."""
+    parsed = []
+    for part in split_list(text or ""):
+        match = _ENDPOINT.match(part.strip())
+        if match:
+            name, host, port = match.groups()
+            parsed.append(Endpoint(name.strip().upper(), host.strip(), (port or "").strip()))
+    return tuple(parsed)
+
+
+@lru_cache(maxsize=1024)
+def hidden_part(text: str) -> str | None:
+    """Return a placeholder that may stand for more listeners: `${MORE}` in `A://:9092,${MORE}`."""
+    parts = (part.strip() for part in split_list(text))
+    return next((placeholder(part) for part in parts if not _ENDPOINT.match(part)), None)
+
+
+def _text_value(node: Node, key: str) -> Value[str] | None:
+    value = node.settings.get(key)
+    return value if value is not None and (value.is_unknown or value.data) else None
+
+
+def _part(text: str, whole: Value[str]) -> Value[str]:
+    unresolved = placeholder(text)
+    if unresolved:
+        return unknown(f"{unresolved} has no value in these files", *whole.origins)
+    return Value(text.strip("[]"), whole.origins, whole.provenance, whole.reason)
+
+
+def _port(text: str, whole: Value[str]) -> Value[int]:
+    unresolved = placeholder(text)
+    if unresolved:
+        return unknown(f"{unresolved} has no value in these files", *whole.origins)
+    number = whole_number(text)
+    if number is None:
+        reason = f"{text} is not a port"
+        return unknown(reason, *whole.origins) if text else absent(*whole.origins)
+    return Value(number, whole.origins, whole.provenance, whole.reason)
+
+
+@fact
+def is_chosen_for_brokers(listener: Listener) -> bool:
+    """Return whether the files choose the inter-broker listener, instead of leaving it to Kafka."""
+    return any(is_set(listener.node, key) for key in (_NAME, _PROTOCOL))
+
+
+@fact
+def has_unknown_purpose(listener: Listener) -> bool:
+    """Return whether the listener is unknown if clients, brokers or controllers use it."""
+    purposes = (listener.is_client, listener.is_inter_broker, listener.is_controller)
+    return listener.is_client.is_unknown and not any(purpose.or_else(False) for purpose in purposes)

@@ -1,0 +1,467 @@
+"""Whether the metrics of a cluster are collected, and whether JMX is open to others."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Value, absent, all_of, all_origins, any_of, known, unknown
+from kafkalint.knowledge import signals as kafka_signals
+from kafkalint.knowledge.signals import is_about_kafka
+from kafkalint.model import Alert, Cluster, Node, RelatedService, ScrapeTarget
+from kafkalint.model.facts import fact, once, subject
+from kafkalint.model.facts.encryption import uses_tls
+from kafkalint.model.facts.listeners.resolution import all_listeners, listeners
+from kafkalint.model.facts.managed import platform_of
+from kafkalint.model.facts.nodes import (
+    broker_count,
+    brokers,
+    controllers,
+    is_broker,
+    is_kraft,
+    is_operated,
+)
+from kafkalint.model.facts.operations.runtime import published
+from kafkalint.model.facts.settings.resolution import is_set
+from kafkalint.syntax.placeholders import placeholder
+
+_AGENT = regex(
+    r"-javaagent:\S*(?:jmx|prometheus|jolokia|otel|opentelemetry|newrelic|dd-java|datadog)", re.I
+)
+_NODE_EXPORTER = "node_exporter"
+_DEBUG_PORT = regex(r"jdwp\S*\baddress=(?:\*|0\.0\.0\.0|\[?::\]?):(\d{1,5})")
+_JMX_PORT = regex(r"-Dcom\.sun\.management\.jmxremote\.port=(\d{1,9})")
+
+
+@fact
+def exposes_metrics(node: Node) -> Value[bool]:
+    """Return whether an agent, a remote JMX port or a metrics reporter exposes its metrics."""
+    container = node.container
+    for option in node.jvm_options:
+        if _AGENT.search(option.get() or "") or _JMX_PORT.search(option.data):
+            return known(True, *option.origins)
+        if "${" in option.data:
+            return unknown("the Java options have no value in these files", *option.origins)
+    for key in ("metric.reporters", "kafka.metrics.reporters"):
+        if is_set(node, key):
+            return known(True, *node.settings[key].origins)
+    if node.cluster.running is not None:
+        return unknown("a running broker does not report its Java options", node.anchor)
+    if container is None and not is_operated(node.cluster):
+        return unknown("property files do not contain the Java options", node.anchor)
+    if container is not None and container.partial:
+        return unknown(container.partial, node.anchor)
+    return known(False, node.settings_anchor or node.anchor)
+
+
+def exporter_of(service: RelatedService) -> str:
+    """Return the service's exporter name in `schemas/data/alerts.yaml`, or "" if it is none."""
+    image = service.container.image if service.container else None
+    name = image.reference.or_else("") if image else ""
+    return (
+        kafka_signals.exporter_called(f"{service.name} {name}")
+        if service.role == "exporter"
+        else ""
+    )
+
+
+@fact
+def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
+    """Return whether an exporter, the brokers or a platform expose the metrics."""
+    if cluster.managed is not None:
+        return known(True, cluster.anchor)
+    exporters = [service for service in cluster.related_services if service.role == "exporter"]
+    if exporters:
+        return known(True, *(exporter.anchor for exporter in exporters))
+    for target in cluster.scrape_targets:
+        exporter = kafka_signals.exporter_called(target.name)
+        if exporter not in ("", _NODE_EXPORTER) and cluster.member(target.host) is None:
+            return unknown(f"{target.name} is scraped, but not in these files", target.anchor)
+    return any_of([exposes_metrics(node) for node in brokers(cluster)])
+
+
+@fact
+def exporter_bootstrap(cluster: Cluster) -> Value[str]:
+    """Return an advertised inter-broker address that an exporter can connect to."""
+    for listener in (listener for node in brokers(cluster) for listener in listeners(node)):
+        host, port = listener.advertised_host.or_else(""), listener.advertised_port.or_else(0)
+        if listener.is_inter_broker.or_else(False) and host and port and not is_loopback(host):
+            return known(f"{host}:{port}", listener.anchor)
+    return absent(cluster.anchor)
+
+
+@fact
+def open_jmx_port(node: Node) -> Value[int]:
+    """Return the remote JMX port without authentication; 0 if there is none."""
+    options = [option for option in node.jvm_options if "jmxremote" in (option.get() or "")]
+    if any(placeholder(option.data) for option in options):
+        return unknown("the JMX port has no value in these files", *all_origins(options))
+    text = " ".join(option.data for option in node.jvm_options)
+    match = _JMX_PORT.search(text)
+    if match is None or "jmxremote.authenticate=true" in text:
+        return known(0, node.anchor)
+    return known(int(match[1]), *all_origins(options))
+
+
+@fact
+def debug_port(node: Node) -> Value[int]:
+    """Return the port on which Java waits for debuggers from other hosts; 0 if there is none."""
+    for option in node.jvm_options:
+        if match := _DEBUG_PORT.search(option.or_else("") or ""):
+            return known(int(match[1]), *option.origins)
+    return known(0, node.anchor)
+
+
+@fact
+def publishes_debug_port(node: Node) -> Value[bool]:
+    """Return whether the port for debuggers is published beyond this machine."""
+    return _publishes(node, debug_port(node))
+
+
+@fact
+def publishes_open_jmx(node: Node) -> Value[bool]:
+    """Return whether the node's open JMX port is published beyond this machine."""
+    return _publishes(node, open_jmx_port(node))
+
+
+def _publishes(node: Node, port: Value[int]) -> Value[bool]:
+    container = node.container
+    if not port.need():
+        return known(False, *port.origins)
+    if container is not None and container.network_mode.or_else("") == "host":
+        return known(True, *container.network_mode.origins, *port.origins)
+    shown = published(container, port.data)
+    return known(shown.data, *shown.origins, *port.origins)
+
+
+AGENT_PORT = regex(r"-javaagent:[^\s=]*jmx_prometheus[^\s=]*=(?:[^\s:=]*:)?(\d{1,5}):")
+_PROMETHEUS = 9090
+_UNRELATED_HOST = regex(
+    r"prometheus|alertmanager|grafana|cadvisor|node.exporter|postgres|mysql|redis|mongo"
+)
+"""Matches the host names of services that report no Kafka metrics."""
+
+
+@subject("scrape-target")
+def scraped_brokers(cluster: Cluster) -> Iterable[ScrapeTarget]:
+    """Return every address of a Kafka node, and every monitor of Strimzi's pods."""
+    return [
+        target
+        for target in cluster.scrape_targets
+        if scraped_node(target) or _selects_strimzi(target)
+    ]
+
+
+def _selects_strimzi(target: ScrapeTarget) -> bool:
+    name, labels = target.cluster.name, target.labels
+    return (
+        target.cluster.platform == "strimzi"
+        and labels.get("strimzi.io/cluster", name) == name
+        and (
+            labels.get("strimzi.io/kind") == "Kafka"
+            or labels.get("strimzi.io/name") == f"{name}-kafka"
+        )
+    )
+
+
+def scraped_node(target: ScrapeTarget) -> Node | None:
+    """Return the Kafka node at the target's address, if there is one."""
+    member = None if target.is_shared else target.cluster.member(target.host)
+    return member if isinstance(member, Node) and member.software == "kafka" else None
+
+
+@fact
+def unscraped_exporters(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the exporters and brokers that expose metrics but are not scraped by Prometheus."""
+    services = [service.name for service in cluster.related_services if service.role == "exporter"]
+    exporters = [*services, *(node.name for node in brokers(cluster) if _has_agent(node))]
+    if not exporters:
+        return known((), cluster.anchor)
+    return _scraped_members(cluster).map(
+        lambda names: tuple(name for name in exporters if name not in names)
+    )
+
+
+@fact
+def unscraped_controllers(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the dedicated controllers without metrics, if the brokers have them."""
+    watched = any_of([exposes_metrics(node) for node in brokers(cluster)])
+    if not watched.or_else(False):
+        return known((), cluster.anchor)
+    reached = _scraped_members(cluster).or_else(None)
+    are_brokers_reached = reached and any(node.name in reached for node in brokers(cluster))
+    missing = []
+    for node in controllers(cluster):
+        if is_broker(node).or_else(True):
+            continue
+        if not exposes_metrics(node).need() or (are_brokers_reached and node.name not in reached):
+            missing.append(node)
+    return known(tuple(node.name for node in missing), *(node.anchor for node in missing))
+
+
+def _has_agent(node: Node) -> bool:
+    return any(AGENT_PORT.search(option.or_else("") or "") for option in node.jvm_options)
+
+
+@once
+def _scraped_members(cluster: Cluster) -> Value[frozenset[str]]:
+    """Return the nodes and services from which Prometheus collects metrics.
+
+    Unknown without a job for any of them: their Prometheus may be described elsewhere.
+    """
+    names = set()
+    for target in cluster.scrape_targets:
+        member = cluster.member(target.host)
+        if member is not None and not target.is_shared:
+            names.add(member.name)
+        elif target.address.is_unknown:
+            return unknown(target.address.reason, *target.address.origins)
+        elif _may_be_member(target):
+            return unknown(f"{target.name} may be one of them", target.anchor)
+    if not names:
+        return unknown("these files do not configure its Prometheus", cluster.anchor)
+    return known(frozenset(names), *(target.anchor for target in cluster.scrape_targets))
+
+
+def _may_be_member(target: ScrapeTarget) -> bool:
+    """Return whether it may reach a port that a container of the cluster publishes."""
+    if is_loopback(target.host):
+        return target.port != _PROMETHEUS
+    return target.host[:1].isdigit() or "docker" in target.host or is_about_kafka(target.host)
+
+
+@once
+def scraped_exporters(cluster: Cluster) -> Value[frozenset[str]]:
+    """Return the Kafka exporters that Prometheus scrapes, if all its targets are known."""
+    scraped = set()
+    for target in cluster.scrape_targets:
+        member = None if target.is_shared else cluster.member(target.host)
+        exporter = "jmx" if isinstance(member, Node) else exporter_of(member) if member else ""
+        if exporter:
+            scraped.add(exporter)
+        elif not (_UNRELATED_HOST.search(target.host) or target.port == _PROMETHEUS):
+            return unknown(f"{target.name} may report it", target.anchor)
+    if not scraped:
+        return unknown("these files do not configure its Prometheus", cluster.anchor)
+    return known(frozenset(scraped), *(target.anchor for target in cluster.scrape_targets))
+
+
+@fact
+def has_alerts(cluster: Cluster) -> Value[bool]:
+    """Return whether there are alerts for this cluster; they may be in files that are not here.
+
+    Without metrics there can be none, which is a finding of its own.
+    """
+    if cluster.alerts:
+        return known(True, *_alert_origins(cluster))
+    if cluster.running is not None or has_metrics_pipeline(cluster).or_else(True) is False:
+        return known(False, cluster.anchor)
+    return unknown(cluster.unknown_alerts_reason, cluster.anchor)
+
+
+@fact
+def signals(alert: Alert) -> Value[tuple[str, ...]]:
+    """Return the signals that it watches."""
+    labels = {name: value.or_else("") or "" for name, value in alert.dimensions.items()}
+    return alert.metric.map(lambda name: kafka_signals.watched(name, labels, alert.functions))
+
+
+@fact
+def is_enabled(alert: Alert) -> Value[bool]:
+    """Return whether the alert can send notifications; CloudWatch: actions_enabled."""
+    return known(True, alert.anchor) if alert.enabled.is_absent else alert.enabled
+
+
+@fact
+def notifies(alert: Alert) -> Value[bool]:
+    """Return whether the alert has an action or is part of an alarm that has one.
+
+    Other systems than CloudWatch route alerts, mostly in files that are not here.
+    """
+    if alert.part_of or (alert.system != "cloudwatch" and alert.actions.is_absent):
+        return known(True, alert.anchor)
+    if not is_enabled(alert).need():
+        return is_enabled(alert)
+    return known(False, alert.anchor) if alert.actions.is_absent else alert.actions.map(bool)
+
+
+@fact
+def watched_signals(cluster: Cluster) -> dict[str, Value[bool]]:
+    """Return whether an enabled alert watches each signal.
+
+    The result is unknown if one may, or if others exist.
+    """
+    return {signal: _watches(cluster, signal) for signal in kafka_signals.load()}
+
+
+@fact
+def watches_consumer_lag(cluster: Cluster) -> Value[bool]:
+    """Return whether an enabled alert watches consumer lag."""
+    return watched_signals(cluster)["consumer lag"]
+
+
+@fact
+def watches_offline_partitions(cluster: Cluster) -> Value[bool]:
+    """Return whether an enabled alert watches offline partitions."""
+    return watched_signals(cluster)["offline partitions"]
+
+
+@fact
+def watches_under_replicated(cluster: Cluster) -> Value[bool]:
+    """Return whether an enabled alert watches under-replicated partitions."""
+    return watched_signals(cluster)["under-replicated partitions"]
+
+
+@fact
+def watches_under_min_isr(cluster: Cluster) -> Value[bool]:
+    """Return whether an enabled alert watches partitions below min.insync.replicas."""
+    return watched_signals(cluster)["partitions below min.insync.replicas"]
+
+
+def watches(alert: Alert, signal: str) -> Value[bool]:
+    """Return whether the alert is enabled and watches the signal of its own cluster."""
+    parts = [signals(alert).map(lambda names: signal in names), is_enabled(alert)]
+    if alert.unknown_cluster_reason:
+        parts.append(unknown(alert.unknown_cluster_reason, alert.anchor))
+    return all_of(parts)
+
+
+def _watches(cluster: Cluster, signal: str) -> Value[bool]:
+    own = [watches(alert, signal) for alert in cluster.alerts]
+    if cluster.unknown_alerts_reason:
+        own.append(unknown(cluster.unknown_alerts_reason, cluster.anchor))
+    watched = any_of(own)
+    return watched if watched.or_else(True) else known(False, *_alert_origins(cluster))
+
+
+def _alert_origins(cluster: Cluster) -> tuple[Origin, ...]:
+    """Return the locations for a missing alert: a Kafka alerting rule, or else the cluster."""
+    for alert in cluster.alerts:
+        if alert.system != "cloudwatch" and kafka_signals.is_of_kafka(alert.metric.or_else("")):
+            return (alert.anchor,)
+    return (cluster.anchor, *(alert.anchor for alert in cluster.alerts))
+
+
+@fact
+def may_have_replicas(cluster: Cluster) -> bool:
+    """Return whether partitions can have replicas to lose: not with a single broker."""
+    count: int = broker_count(cluster).or_else(2)
+    return count != 1
+
+
+@fact
+def unwatched_signals(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the recommended signals without an alert, apart from those with rules of their own."""
+    coverage = {signal: watched_signals(cluster)[signal] for signal in recommended(cluster)}
+    missing = tuple(signal for signal, value in coverage.items() if not value.or_else(True))
+    if not missing:
+        all_of(coverage.values()).need()
+    return known(missing, *(_alert_origins(cluster) if missing else [cluster.anchor]))
+
+
+@fact
+def lacks_vital_alerts(cluster: Cluster) -> Value[bool]:
+    """Return whether an unwatched signal is critical or recommended by the platform."""
+    return unwatched_signals(cluster).map(
+        lambda names: cluster.managed is not None or any(map(_is_critical, names))
+    )
+
+
+def _is_critical(signal: str) -> bool:
+    return kafka_signals.load()[signal].severity == "critical"
+
+
+@fact
+def missing_alarms(cluster: Cluster) -> Value[tuple[str, ...]]:
+    """Return the platform's recommended metric expressions for the unwatched signals."""
+    alarms = platform_of(cluster).alarms
+    return unwatched_signals(cluster).map(
+        lambda names: tuple(alarms[name] for name in names if name in alarms)
+    )
+
+
+def recommended(cluster: Cluster) -> tuple[str, ...]:
+    """Return the signals that should have an alert, beside those that have rules of their own."""
+    if cluster.managed is not None:
+        return tuple(platform_of(cluster).alarms)
+    uses_kraft = {is_kraft(node).or_else(None) for node in brokers(cluster)}
+    features = {
+        "replicas": may_have_replicas(cluster),
+        "KRaft": uses_kraft == {True},
+        "ZooKeeper": uses_kraft == {False},
+        "TLS": any_of([uses_tls(listener) for listener in all_listeners(cluster)]).or_else(False),
+    }
+    names = (
+        signal.name
+        for signal in kafka_signals.load().values()
+        if signal.recommended_with is not None
+        and all(features[name] for name in signal.recommended_with)
+    )
+    return tuple(sorted(names, key=_is_critical, reverse=True))
+
+
+_JMX_EXPORTER_JAR = "jmx_prometheus"
+"""Part of the JMX exporter's jar name; other JMX agents use different metric names."""
+
+
+def proposed_expression(cluster: Cluster, signal: str) -> str:
+    """Return the expression of an alert on a signal; "" if no known exporter reports it."""
+    reported = exporters(cluster)
+    proposals = (
+        kafka_signals.load()[signal].expression(exporter, selector)
+        for exporter, selector in reported.items()
+    )
+    return next(filter(None, proposals), "").replace("{claims}", f".*{cluster.name}-.+")
+
+
+@fact
+def proposed_query(alert: Alert) -> str:
+    """Return a PromQL expression that detects its signal; "" if none is known."""
+    names = signals(alert).or_else(())
+    if alert.system == "cloudwatch" or not names:
+        return ""
+    return proposed_expression(alert.cluster, names[0])
+
+
+@fact
+def proposed_duration(alert: Alert) -> str:
+    """Return the `for` duration that suits its signal; "" if the signal is unknown."""
+    names = signals(alert).or_else(())
+    return kafka_signals.load()[names[0]].duration if names else ""
+
+
+@once
+def exporters(cluster: Cluster) -> dict[str, str]:
+    """Map the cluster's exporters to a sample metric selector from its alerts, or to "".
+
+    The JMX exporter, which reports most, comes first. The sample shows the naming scheme.
+    """
+    known: dict[str, str] = {}
+    for exporter, selector in _exporters(cluster):
+        if not known.get(exporter) or "{" in selector:
+            known[exporter] = selector
+    return dict(sorted(known.items(), key=lambda item: item[0] != "jmx"))
+
+
+def _exporters(cluster: Cluster) -> Iterator[tuple[str, str]]:
+    if cluster.managed and cluster.managed.open_monitoring.or_else(False):
+        yield from (("jmx", "kafka_server_ReplicaManager_Value{name}"), ("msk", ""))
+    if cluster.platform == "strimzi":
+        yield from (("strimzi", ""), ("kubelet", ""))
+    for node in brokers(cluster):
+        if any(_JMX_EXPORTER_JAR in (option.or_else("") or "") for option in node.jvm_options):
+            yield "jmx", ""
+    for service in cluster.related_services:
+        if exporter := exporter_of(service):
+            yield exporter, ""
+    for target in cluster.scrape_targets:
+        exporter = kafka_signals.exporter_called(target.name)
+        if exporter not in ("", "jmx"):  # that one may report the metrics of other programs
+            yield exporter, ""
+    for alert in cluster.alerts:
+        metric = alert.metric.or_else("") or ""
+        exporter = kafka_signals.exporter_of(metric)
+        if alert.system != "cloudwatch" and exporter:
+            yield exporter, f"{metric}{{name}}" if "name" in alert.dimensions else metric
