@@ -45,9 +45,9 @@ def test_an_empty_report_fits_the_schema(validator: Draft202012Validator) -> Non
 @pytest.mark.parametrize(
     "fact",
     [
-        "nodes.roles.kafka_version",
+        "nodes.kafka_version",
         "availability.running_losses.losses",
-        "availability.remedies.remedies",
+        "availability.recommendations.remedies",
     ],
 )
 def test_crashed_section_is_omitted_and_reported(

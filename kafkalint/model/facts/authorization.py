@@ -1,9 +1,13 @@
-"""Authorizers, super users, and the principals of brokers.
+"""Authorizers, super users and ACLs.
 
 Kafka: ServerConfigs (authorizer.class.name), StandardAuthorizer.configure (super.users split
 by `;`, allow.everyone.if.no.acl.found), SecurityUtils.parseKafkaPrincipal,
 DefaultKafkaPrincipalBuilder (the principal of a connection). AclAuthorizer, for ZooKeeper mode,
 reads the same two keys and exists from 2.4 to 3.9; SimpleAclAuthorizer was removed in 3.0.
+
+Kafka: StandardAuthorizerData (an entry matches a principal, a host and a resource literally,
+`*` matches all; only patterns of type prefixed match by prefix), AclOperation (ALL is every
+operation; READ, WRITE, DELETE and ALTER imply DESCRIBE).
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""One difference between a running cluster and its files, and the values that it shows."""
+"""Differences between a running cluster and the files that describe it.
+
+A broker reads its file only when it starts. The cluster stores dynamic settings, which override the
+file (KIP-226). A value that differs was therefore either changed in the cluster, or changed in the
+file without a restart of the broker.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Whether the metrics of a cluster are collected, and whether JMX is open to others."""
+"""Metrics collection, JMX exposure and alert coverage."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Roles of nodes, and the number of brokers, controllers and ZooKeeper servers."""
+"""Roles, counts, versions and platforms of brokers, controllers and ZooKeeper servers."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The voters of the controller quorum or of the ZooKeeper ensemble."""
+"""Voters and node IDs of the controller quorum or the ZooKeeper ensemble."""
 
 from __future__ import annotations
 

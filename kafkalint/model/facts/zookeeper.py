@@ -1,4 +1,4 @@
-"""ZooKeeper's settings, and how brokers connect to it.
+"""ZooKeeper's settings and administrative interfaces, and how brokers connect to it.
 
 Defaults: ZooKeeper 3.9 administrator's guide (zookeeperAdmin, "Configuration Parameters").
 """
