@@ -13,7 +13,6 @@ from kafkalint.cli import options, outcome
 from kafkalint.cli.baselines import accepted, baseline_options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.core.record import replace
-from kafkalint.engine.findings import Severity
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk
 
@@ -97,17 +96,18 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
         return outcome.deliver(accepted(report, ctx), args)
-    from kafkalint.cli.pipeline.since import Earlier
+    from kafkalint.cli.pipeline.pull_requests import PullRequest
 
-    earlier = Earlier(args.paths, chosen, args.var_files, supply)
+    pull_request = PullRequest(args.paths, chosen, args.var_files, supply)
     if args.suppressions_from:
-        least = None if args.fail_on == options.NEVER else Severity[args.fail_on.upper()]
-        report = earlier.protect(report, args.suppressions_from, least)
+        report = pull_request.limit_suppressions(report, args.suppressions_from)
     if not args.since or not args.suppressions_from:  # else only what is in the base is known
         report = accepted(report, ctx, revision=args.suppressions_from)
     if args.since:
-        report = earlier.only_new(report, args.since)
-    report = earlier.separated(report, args.since or args.suppressions_from)
+        report = pull_request.mark_old_findings(report, args.since)
+    base = args.since or args.suppressions_from
+    report = pull_request.guard_coverage(report, base)
+    report = pull_request.add_data_findings(report, base)
     return outcome.deliver(report, args)
 
 

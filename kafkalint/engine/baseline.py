@@ -18,7 +18,9 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, replace
 from kafkalint.core.visible import visible_json
 from kafkalint.engine.findings import Finding, Report, Severity
-from kafkalint.engine.worse_findings import openings
+from kafkalint.model.facts.encryption import weak_tls
+from kafkalint.model.facts.listeners.published_ports import exposure
+from kafkalint.model.facts.msk import risky_msk_defaults
 from kafkalint.workspace import disk
 
 VERSION = 1
@@ -138,7 +140,7 @@ class _Remaining:
 
     def take(self, finding: Finding, moved: Mapping[str, str]) -> bool:
         """Consume the entries that accept all subjects of a finding; return whether they exist."""
-        place, opened = _place(finding, self._folder), {*openings(finding)}
+        place, opened = _place(finding, self._folder), {*_exposures(finding)}
         place = moved.get(place, place)
         keys = [(place, finding.rule.id, mark, finding.problem_key) for mark in finding.marks]
         for key in keys if finding.code else ():
@@ -186,7 +188,7 @@ def known(report: Report, empty: Baseline) -> Baseline:
             finding.rule.id,
             mark,
             finding.severity.word,
-            openings(finding),
+            _exposures(finding),
             finding.problem_key,
         )
         for finding in report.active
@@ -281,3 +283,21 @@ def _relative(folder: str, path: str) -> str:
 def _common_suffix_length(one: str, other: str) -> int:
     pairs = zip(reversed(one.split("/")), reversed(other.split("/")), strict=False)
     return next((count for count, (a, b) in enumerate(pairs) if a != b), len(one))
+
+
+def _exposures(finding: Finding) -> tuple[str, ...]:
+    """Return what a finding permits: "public", port ranges, actions, weak TLS, unsafe defaults."""
+    permitted = set[str]()
+    for subject in finding.subjects:
+        listener = subject.get("listener")
+        if listener is not None and exposure(listener).or_else("public") == "public":
+            permitted.add("public")
+        if ingress := subject.get("ingress"):
+            permitted.add(f"{ingress.from_port.or_else(0) or 0}-{ingress.to_port.or_else(0) or 0}")
+        if grant := subject.get("grant"):
+            permitted.update(grant.actions.or_else(()) or ())
+        if finding.rule.id == "msk-implicit-default-config":
+            permitted.update(risky_msk_defaults(finding.cluster).or_else(()))
+        if finding.rule.id == "tls-weak-protocol":
+            permitted.update(weak_tls(subject["listener"]).or_else(()) or ())
+    return tuple(sorted(permitted))

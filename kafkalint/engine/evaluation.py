@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
-from functools import cached_property, partial
+from functools import cached_property
 from typing import NamedTuple
 
 from kafkalint.core import crashes
@@ -327,7 +327,7 @@ class _ClusterEvaluator:
             locations=_locations(cases),
             identity=f"{mark}\n{ordinal}",
             suppressed=reason,
-            needs_base=reason is not None and not _is_at_home(first, self._cluster, suppressions),
+            is_suppressed_inline=reason is not None and first.accepted is None,
             subjects=tuple(scopes),
             code=first.code,
             item=first.item,
@@ -397,17 +397,6 @@ def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
     rule, path = case.rule, case.locations[0].path
     reason = suppressions.reason_for(rule.selectors(case.code), case.subject.name, path)
     return case._replace(accepted=reason)
-
-
-def _is_at_home(case: _Outcome, cluster: Cluster, suppressions: Suppressions) -> bool:
-    """Whether the configuration accepts it for the subject's own file, not only for one it uses."""
-    if case.accepted is None:
-        return False
-    rule, name, path = case.rule, case.subject.name, case.subject.entity.anchor.path
-    is_part = any(each.anchor.path == path for each in (cluster, *cluster.nodes))
-    homes = (cluster.own_files, cluster.entry_files) if is_part and cluster.files else ([path],)
-    reason_for = partial(suppressions.reason_for, rule.selectors(case.code), name)
-    return all(any(map(reason_for, files)) for files in homes)
 
 
 def _subjects(cases: Sequence[_Outcome]) -> str:

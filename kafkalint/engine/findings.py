@@ -127,7 +127,7 @@ class Finding(NamedTuple):
     locations: tuple[Origin, ...]
     identity: str  # what distinguishes it from others of the same run
     suppressed: str | None = None
-    needs_base: bool = False  # a pull request can have arranged that it is suppressed
+    is_suppressed_inline: bool = False  # by a comment, not by the configuration
     new: bool = True
     subjects: tuple[dict[str, Any], ...] = ()  # the expression scope of each subject
     solver: Solver | None = None

@@ -198,11 +198,6 @@ class Cluster(Entity):
         return own or [*self.files[:1]]
 
     @property
-    def entry_files(self) -> list[str]:
-        """The files that it is deployed from: a root module's, or one that includes the others."""
-        return [*self.files[:1]] if self.path in self.files else self.own_files
-
-    @property
     def used_files(self) -> set[str]:
         """Its files, and those that give its nodes settings: mounted ones, and env files."""
         values = (value for node in self.nodes for value in node.settings.values())

@@ -84,8 +84,6 @@ class Node(Part):
     refusals: tuple[StartupError, ...] = ()  # why its image exits before Kafka starts
     not_found: tuple[StartupError, ...] = ()  # files and classes that Java cannot load
     discards_defaults: bool = False  # a variable made its image drop the settings that it ships
-    programs: tuple[Value[str], ...] = ()
-    """What runs before it and may change its settings in ways that cannot be followed."""
     ignores_environment: bool = False  # no variable becomes a setting: a file is read instead
     replaced: dict[str, Value[str]] = field(default_factory=dict)
     """What is written for a setting and has no effect, because another place or line wins."""

@@ -33,8 +33,7 @@ _CHANGED = (
     "changed by the pull request, so it is not read together with files that Git does not track"
 )
 _OTHER_SOURCES = "in a submodule, and .gitmodules has changed: merge that change by itself first"
-_BY_PROCESS = "its path may lead elsewhere for the program that deploys it: choose another"
-_INCOMPLETE = (_TOO_LONG, _BY_PROCESS, _NEWLY_LINKED, _OTHER_SOURCES)
+_INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED, _OTHER_SOURCES)
 _REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
@@ -82,8 +81,6 @@ class Boundary:
         names = f"{path}{os.sep}{real}".lower().replace(os.sep, "/").split("/")
         if not _GIT_FOLDERS.isdisjoint(names):
             return _GIT
-        if self.base and "proc" in names and "cwd" in names:
-            return _BY_PROCESS
         if os.path.join(real, "").startswith(self._areas) or real in self._files:
             return ""
         is_link = os.path.join(os.path.abspath(path), "").startswith(self._areas)
@@ -106,9 +103,7 @@ class Boundary:
             self.refuse_private(path)
         elif self.base and self.tracked.is_linked(real):  # a step may have written through it
             self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
-        content = disk.content(path)  # first, as it refuses what is too large
-        # A tool that deploys the commit without a checkout gets other characters than are here.
-        return self.tracked.original(real, content) if self.base else content
+        return disk.content(path)
 
     def content_for_others(self, path: str) -> bytes:
         """The same for a file that another one names."""

@@ -11,7 +11,7 @@ import os
 from bisect import bisect_left
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import cache, lru_cache
+from functools import cache
 
 from kafkalint.core.regex import regex
 from kafkalint.workspace import disk
@@ -39,8 +39,6 @@ _OF_ONE_REPOSITORY = frozenset(
 
 
 _SOURCES = ".gitmodules"
-_REWRITES = ("working-tree-encoding", "ident")
-"""The attributes with which Git writes a file with other characters than it tracks."""
 
 
 class TrackedFiles:
@@ -50,7 +48,6 @@ class TrackedFiles:
         self._ids: dict[str, dict[str, str] | None] = {}
         self._names: dict[str, list[str]] = {}
         self._ignored: dict[str, frozenset[str]] = {}
-        self._rewritten: dict[str, frozenset[str]] = {}
         self._submodules: dict[str, bool] = {}
         self._linked: dict[str, tuple[str, ...]] = {}
         self.changes = cache(changes)
@@ -73,33 +70,13 @@ class TrackedFiles:
         """Whether Git tracks the file `path` as it is read, whatever its line endings are."""
         repository, name = _place(path)
         known = (self._ids_in(repository) or {}).get(name, "")
-        if not known or name in self._rewritten_in(repository):
-            return bool(known)  # as `original` gives it
+        if not known:
+            return False
         content = disk.content(path)
         if _has_id(content, known) or _has_id(content.replace(b"\r\n", b"\n"), known):
             return True
         tracked = _run(repository, "cat-file", "blob", known) if b"\r\n" in content else None
         return tracked is not None and tracked.replace(b"\r", b"") == content.replace(b"\r", b"")
-
-    def original(self, path: str, content: bytes) -> bytes:
-        """What Git tracks of a file that it writes in other characters; of others, `content`."""
-        repository, name = _place(path)
-        if name not in self._rewritten_in(repository):
-            return content
-        known = (self._ids_in(repository) or {})[name]
-        if _has_id(content, known):
-            return content
-        return _run(repository, "cat-file", "blob", known) or b""
-
-    def rewrites_any(self) -> bool:
-        """Whether Git writes a file of the checked repository in other characters."""
-        return bool(self._rewritten_in(disk.repository(".")))
-
-    def _rewritten_in(self, repository: str) -> frozenset[str]:
-        if repository not in self._rewritten:
-            index = tuple((self._ids_in(repository) or {}).items())
-            self._rewritten[repository] = _rewritten(repository, index)
-        return self._rewritten[repository]
 
     def is_linked(self, path: str) -> bool:
         """Whether a link of the checked repository may lead to the real `path`, or its folders."""
@@ -163,28 +140,6 @@ def _target(link: str) -> str:
 def _has_id(content: bytes, blob_id: str) -> bool:
     method = "sha256" if len(blob_id) > _SHORT_ID else "sha1"
     return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
-
-
-@lru_cache(maxsize=8)  # files are read again for each proof, and patterns can make Git slow
-def _rewritten(repository: str, index: tuple[tuple[str, str], ...]) -> frozenset[str]:
-    """Those of the files in the `index`, a name and an id each, that Git rewrites.
-
-    The index tells, as in a checkout: Git may have rewritten the `.gitattributes` on disk, too.
-    All of them, where Git does not answer in time.
-    """
-    names = [name for name, _ in index]
-    if not any(name.endswith(".gitattributes") for name in names):
-        return frozenset()
-    paths = b"".join(os.fsencode(name) + b"\0" for name in names)
-    output = _run(repository, "check-attr", "--cached", "--stdin", "-z", *_REWRITES, stdin=paths)
-    if output is None:
-        return frozenset(names)
-    fields = output.split(b"\0")  # name, attribute and value, over and over
-    return frozenset(
-        os.fsdecode(name)
-        for name, value in zip(fields[::3], fields[2::3], strict=False)
-        if value != b"unspecified"
-    )
 
 
 def _place(path: str) -> tuple[str, str]:
@@ -261,11 +216,6 @@ def changes(revision: str) -> dict[str, str] | None:
     return None if differences is None else {now: then for then, now, _ in differences if now}
 
 
-def deleted(revision: str) -> list[str]:
-    """The files of `revision` that are gone or renamed; from the working directory."""
-    return [then for then, now, _ in _differences(revision) or () if then not in ("", now)]
-
-
 def may_have_new_links(revision: str) -> bool:
     """Whether a link, or a submodule that may hold one, is new or changed since `revision`.
 
@@ -289,18 +239,6 @@ def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
             now = os.path.relpath(os.path.join(root, os.fsdecode(next(fields))))
         differences.append(("" if status == b"A" else earlier, "" if status == b"D" else now, mode))
     return differences
-
-
-def patch(earlier: str, text: str) -> bytes | None:
-    """How two texts differ, as a unified diff without context; None where Git fails."""
-    from tempfile import TemporaryDirectory
-
-    with TemporaryDirectory(prefix="kafkalint-") as folder:
-        for name, content in (("a", earlier), ("b", text)):
-            with open(os.path.join(folder, name), "wb") as file:
-                file.write(content.encode(errors="replace"))
-        options = "--no-index --text --no-ext-diff --no-textconv --no-color --inter-hunk-context=0"
-        return _run(folder, "diff", *options.split(), "-U0", "a", "b", success=(0, 1))
 
 
 def commit(revision: str) -> str:
@@ -370,9 +308,7 @@ def _root() -> str:
     return disk.repository(".") or "."
 
 
-def _run(
-    folder: str, *arguments: str, stdin: bytes = b"", success: tuple[int, ...] = (0,)
-) -> bytes | None:
+def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
     """What Git prints, None where it fails or is not installed."""
     import shutil  # this and subprocess take as long to load as a small check
     import subprocess
@@ -394,4 +330,4 @@ def _run(
         )
     except (OSError, ValueError, subprocess.TimeoutExpired):
         return None
-    return process.stdout if process.returncode in success else None
+    return process.stdout if process.returncode == 0 else None

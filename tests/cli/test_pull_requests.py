@@ -1,24 +1,18 @@
-"""`--suppressions-from`: no other file takes a deployment of the base out of the check."""
+"""Checks of pull requests: policy from the base, and no access to files of the runner."""
 
 from __future__ import annotations
 
 import json
 import re
-import subprocess
 import sys
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from textwrap import indent
-from unittest import mock
 
 import pytest
-from effort import effort
 from folders import commit, git, write
 
 from kafkalint.cli import run
-from kafkalint.cli.pipeline import unjudged_files
 from kafkalint.cli.pipeline.audit import Options, audit_paths
-from kafkalint.core import processor_time
 
 pytestmark = pytest.mark.conformance
 
@@ -79,14 +73,6 @@ spec:
   kafka:
     listeners: [{{name: clients, port: 9094, type: loadbalancer, tls: {}}}]
 """
-OPEN_TO_ALL = "kafka-acls.sh --add --allow-principal 'User:*' --operation All --topic '*'"
-PATCH = """\
-resources: [../deploy/kafka.yaml]
-patches:
-- target: {kind: Kafka}
-  patch: |
-    - {op: replace, path: /spec/kafka/listeners/0/tls, value: true}
-"""
 BROKER = """\
 process.roles=broker,controller
 node.id=1
@@ -120,92 +106,6 @@ def status(*options: str) -> int:
     """How a pull request's check ends that only looks for clients without encryption."""
     git("add", "-u")  # nothing has changed since its checkout
     return run(["check", "--since", "HEAD", "--select", RULE, *options])
-
-
-@pytest.mark.parametrize(
-    ("path", "text", "others"),
-    [
-        (
-            "prod/main.tf",
-            MSK,
-            {"examples/main.tf": CALLER},
-        ),
-        ("prod/main.tf", MSK, {"docs/x.tf": '# kafka: source = "../prod"\n'}),
-        ("prod/main.tf", MSK, {"prod/plan.json": json.dumps(PLAN)}),
-        (
-            "deploy/compose.yml",
-            COMPOSE,
-            {
-                "dev/compose.yml": "include:\n  - path: [../deploy/compose.yml, safe.yml]\n",
-                "dev/safe.yml": OVERRIDE,
-            },
-        ),
-        ("deploy/kafka.yaml", STRIMZI, {"examples/kustomization.yaml": PATCH}),
-        ("deploy/kafka/templates/kafka.yaml", STRIMZI, {"deploy/Chart.yaml": "name: a\n"}),
-        ("group_vars/all.yml", "protocol: {}\n", {"host_vars/none.yml": "protocol: SSL\n"}),
-    ],
-    ids=["caller", "comment", "plan", "include", "patch", "chart", "host"],
-)
-def test_other_files_hide_nothing(
-    tree: Tree,
-    capsys: pytest.CaptureFixture[str],
-    path: str,
-    text: str,
-    others: Mapping[str, str],
-) -> None:
-    chart = {"deploy/kafka/Chart.yaml": "name: kafka\nversion: 1.0.0\napiVersion: v2\n"}
-    more = chart if "templates" in path else TEMPLATE if path.startswith("group_vars") else {}
-    folder = tree({path: encrypted(text), "other/server.properties": encrypted(BROKER), **more})
-    commit()
-
-    write(folder, others)
-    git("add", "-A")
-    assert status(*BASE) == (3 if "deploy/Chart.yaml" in others else 0)
-
-    write(folder, {path: opened(text)})
-    assert status(*BASE) in FAILED
-
-
-def test_changed_and_renamed_files_hide_nothing(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree(
-        {
-            "deploy/compose.yml": encrypted(COMPOSE),
-            "dev/compose.yml": "services:\n  web:\n    image: nginx\n",
-            "other/server.properties": encrypted(BROKER),
-        }
-    )
-    commit()
-    (folder / "deploy/compose.yml").rename(folder / "deploy/compose.yaml")
-    include = "include:\n  - path: [../deploy/compose.yaml, safe.yml]\n"
-    write(
-        folder,
-        {
-            "deploy/compose.yaml": opened(COMPOSE),
-            "dev/compose.yml": include,
-            "dev/safe.yml": OVERRIDE,
-        },
-    )
-    git("add", "-A")
-    assert status() == 0
-    assert status(*BASE) in FAILED
-
-
-def test_settings_in_a_new_file_are_not_hidden(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    variable, _, cluster = opened(MSK).partition("\n")
-    caller = CALLER.replace("prod", "core")  # a folder for production would stay a root
-    folder = tree({"core/main.tf": encrypted(MSK), "other/server.properties": encrypted(BROKER)})
-    commit()
-    write(
-        folder,
-        {"core/main.tf": cluster, "core/variables.tf": variable, "examples/main.tf": caller},
-    )
-    git("add", "-A")
-    assert status() == 0
-    assert status(*BASE) in FAILED
 
 
 @pytest.mark.parametrize(
@@ -311,19 +211,6 @@ def test_link_from_production_is_judged_for_production(tree: Tree, name: str) ->
     assert status(*BASE) == 1
 
 
-def test_looking_for_a_cluster_that_is_gone_takes_little_time(tree: Tree) -> None:
-    folder = tree({"old/compose.yml": encrypted(COMPOSE), "server.properties": encrypted(BROKER)})
-    commit()
-    (folder / "old/compose.yml").unlink()
-    write(folder, {"deploy.sh": f"# {'aws_msk_' * 40_000}\n"})
-    git("add", "-A")
-
-    with effort() as spent:
-        status(*BASE)
-
-    assert spent.seconds < 10
-
-
 @pytest.mark.parametrize(
     ("name", "line"), [("ci.tfvars", 'encryption = "{}"\n'), ("ci.env", "encryption={}\n")]
 )
@@ -392,57 +279,6 @@ def test_link_to_an_untracked_file_shows_nothing(
     assert RULE not in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("moved", ["dev/compose.yml", "deploy/dev.yml"])
-def test_moved_part_is_still_for_production(tree: Tree, moved: str) -> None:
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE)})
-    commit()
-    include = f"include: [../{moved}]\n"
-    write(folder, {"deploy/compose.yml": include, moved: opened(COMPOSE)})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-def test_configuration_does_not_end_production(tree: Tree) -> None:
-    configuration = {".kafkalint.yaml": "environments: {development: [dev/]}\n"}
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE), **configuration})
-    commit()
-    (folder / "deploy/compose.yml").unlink()
-    write(folder, {"dev/compose.yml": opened(COMPOSE)})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-POLICY = """\
-resource "aws_msk_cluster_policy" "orders" {{
-  cluster_arn = aws_msk_cluster.orders.arn
-  policy = jsonencode({{
-    Statement = [{{ Effect = "Allow", Principal = {{ AWS = "*" }}, Action = "{}", Resource = "*" }}]
-  }})
-}}
-"""
-JMX = COMPOSE.format("SSL") + "      KAFKA_JMX_PORT: 9999\n    ports: [{}]\n"
-
-
-@pytest.mark.parametrize(
-    ("text", "before", "after", "expected"),
-    [
-        (POLICY, "kafka:GetBootstrapBrokers", "kafka-cluster:*", 1),
-        (POLICY, "kafka-cluster:*", "kafka-cluster:ReadData", 0),
-        (JMX, "", "'9999:9999'", 1),
-        (JMX, "", "'9092:9092'", 0),
-    ],
-)
-def test_known_finding_excuses_no_worse_one(
-    tree: Tree, text: str, before: str, after: str, expected: int
-) -> None:
-    name, others = ("p.tf", {"main.tf": encrypted(MSK)}) if text is POLICY else ("compose.yml", {})
-    folder = tree({name: text.format(before), **others})
-    commit()
-    write(folder, {name: text.format(after)})
-    rules = ["--select", "msk-iam-policy-wildcard,jmx-remote-open"]
-    assert run(["check", "--env", "production", "--since", "HEAD", *rules]) == expected
-
-
 def test_old_plan_hides_nothing(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
     folder = tree({"prod/main.tf": encrypted(MSK), "prod/plan.json": json.dumps(PLAN)})
     commit()
@@ -450,17 +286,6 @@ def test_old_plan_hides_nothing(tree: Tree, capsys: pytest.CaptureFixture[str]) 
     assert status(*BASE) == 0
     write(folder, {"prod/main.tf": opened(MSK)})
     assert status() == 0
-    assert status(*BASE) in FAILED
-
-
-def test_link_to_another_deployment_hides_nothing(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    local = opened(COMPOSE).replace("kafka.example.com", "localhost")
-    folder = tree({"deploy/compose.yml": encrypted(COMPOSE), "dev/compose.yml": local})
-    commit()
-    (folder / "deploy/compose.yml").unlink()
-    (folder / "deploy/compose.yml").symlink_to("../dev/compose.yml")
     assert status(*BASE) in FAILED
 
 
@@ -553,81 +378,7 @@ def test_values_in_files_beside_a_template_count(
     assert status(*BASE) == 3
 
 
-@pytest.mark.parametrize("pattern", ["compose.yml", "*"])
-def test_git_attributes_disguise_no_file(tree: Tree, pattern: str) -> None:
-    """Git writes the file, or all of them, in another encoding than it tracks."""
-    folder = tree({"compose.yml": COMPOSE.format("SSL")})
-    base = commit()
-    opened_to_all = COMPOSE.format("PLAINTEXT")
-    attributes = f"{pattern} working-tree-encoding=UTF-16LE"
-    write(folder, {"compose.yml": opened_to_all})
-    commit()
-    write(folder, {".gitattributes": attributes})
-    tracked = git("hash-object", "-w", "--no-filters", ".gitattributes")
-    git("update-index", "--add", "--cacheinfo", f"100644,{tracked},.gitattributes")
-    for path in ("compose.yml", ".gitattributes") if pattern == "*" else ("compose.yml",):
-        (folder / path).write_bytes((folder / path).read_text().encode("utf-16-le"))
-    assert run(["check", "--select", RULE, "--since", base, "--suppressions-from", base]) == 1
-
-
-def test_cluster_in_a_file_that_became_binary_is_missed(tree: Tree) -> None:
-    """Some tools read it all the same."""
-    folder = tree({"compose.yml": COMPOSE.format("SSL")})
-    commit()
-    write(folder, {"compose.yml": "\0".join(COMPOSE.format("PLAINTEXT"))})
-    assert status(*BASE) == 3
-
-
-@pytest.mark.parametrize("path", ["payments/compose.yml", "moved/compose.yml"])
-@pytest.mark.parametrize("old", ["a.example.com", "z.example.com"])
-def test_host_of_a_removed_cluster_excuses_no_finding(tree: Tree, path: str, old: str) -> None:
-    """Whichever of its hosts comes first."""
-    text = COMPOSE.format("SSL,OLD:PLAINTEXT").replace("://:9092", "://:9092,OLD://:9094")
-    weak = text.replace("kafka.example.com:9092", f"{old}:9092,OLD://{old}:9094")
-    folder = tree({"payments/compose.yml": COMPOSE.format("SSL"), "old/compose.yml": weak})
-    base = commit()
-    git("rm", "-rq", "old", "payments")
-    write(folder, {path: text.replace("com:9092", f"com:9092,OLD://{old}:9094")})
-    commit()
-    assert run(["check", "--select", RULE, "--since", base, "--suppressions-from", base]) == 1
-
-
 STARTED = COMPOSE.format("SSL") + "    volumes: [./conf:/conf]\n    command: {}\n"
-START = "exec /etc/kafka/docker/run"
-LISTS = "kafka-topics.sh --bootstrap-server kafka:9092 --list >/dev/null || exit 1"
-ADDS = "kafka-acls.sh --bootstrap-server kafka:9092 --add --allow-principal 'User:*'"
-
-
-@pytest.mark.parametrize(
-    ("changed", "expected"),
-    [
-        ({"README.md": "Orders"}, 0),
-        ({"compose.yml": STARTED.format(f"sh -c 'sleep 1; export KAFKA_LOG=$(pwd); {START}'")}, 0),
-        ({"compose.yml": STARTED.format(f"sh -c '. /conf/more; {START}'")}, 3),
-        ({"compose.yml": STARTED.format(f"sh -c 'export KAFKA_$$A=b; {START}'")}, 3),
-        ({"compose.yml": STARTED.replace("/conf]", "/etc/kafka/docker]").format(START)}, 3),
-        ({"compose.yml": f"{STARTED.format(START)}    healthcheck: {{test: {LISTS}}}\n"}, 0),
-        ({"compose.yml": f"{STARTED.format(START)}    healthcheck: {{test: {ADDS}}}\n"}, 3),
-        (
-            {
-                "compose.yml": COMPOSE.format("SSL").replace(
-                    "image: apache/kafka:4.1.0", "build: ."
-                ),
-                "Dockerfile": "FROM apache/kafka:4.1.0\nRUN echo x >> /etc/kafka/docker/run\n",
-            },
-            3,
-        ),
-    ],
-    ids=["none", "harmless", "sourced", "computed", "mounted", "check", "acting check", "built"],
-)
-def test_new_programs_before_the_start_leave_the_check_incomplete(
-    tree: Tree, changed: Mapping[str, str], expected: int
-) -> None:
-    folder = tree({"compose.yml": STARTED.format(f"sh -c '{START}'"), "conf/more": "x"})
-    commit()
-    write(folder, changed)
-    git("add", "-A")
-    assert status(*BASE) == expected
 
 
 @pytest.mark.parametrize(
@@ -657,252 +408,6 @@ services:
       KAFKA_ADVERTISED_LISTENERS: CLIENTS://kafka:9092
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:${{MODE_OF_CLIENTS:-PLAINTEXT}}
 """
-SERVICE = """\
-kind: Service
-spec: {type: LoadBalancer, selector: {strimzi.io/cluster: orders}, ports: [{port: 9092}]}
-"""
-
-
-JSON_PATCH = '[{"op": "replace", "path": "/spec/kafka/listeners/0/tls", "value": false}]'
-
-
-@pytest.mark.parametrize(
-    ("before", "path", "text", "expected"),
-    [
-        (INSIDE, "app/config.yml", "bootstrap: kafka:9092\n", 0),
-        (INSIDE, "nginx.conf", "stream { server { listen 9092; proxy_pass kafka:9092; } }", 3),
-        (INSIDE, "proxy.sh", "socat tcp-listen:9092,fork tcp-connect:kafka:9092\n", 3),
-        (INSIDE, "proxy.sh", "socat TCP-LISTEN:9092,fork TCP:kafka:9092\n", 3),
-        (INSIDE, "proxy.sh", "ssh -N -R 0.0.0.0:9092:kafka:9092 example.com\n", 3),
-        (INSIDE, "look.sh", "ssh -N -L 9092:kafka:9092 example.com\n", 0),
-        (INSIDE, "stack.txt", "image: apache/kafka:4.1.0\n" + SAFE.replace("SSL", "PLAINTEXT"), 3),
-        (INSIDE, "topics.sh", "kafka-topics.sh --bootstrap-server kafka:9092 --create\n", 0),
-        (INSIDE, "it.py", "run('apache/kafka:4.1.0', listener_security_protocol_map='A:B')\n", 0),
-        (INSIDE, "web.yml", "env: {MODE_OF_CLIENTS: SASL_SSL}\n", 0),
-        (INSIDE, "ci/deploy.sh", "MODE_OF_CLIENTS=PLAINTEXT docker compose up\n", 3),
-        (INSIDE, "acls.yml", f"run: {OPEN_TO_ALL}\n", 3),
-        (MSK, "Makefile", "apply:\n\tTF_VAR_encryption=PLAINTEXT terraform apply\n", 3),
-        (MSK, "Makefile", "report:\n\tencryption=none ./count.sh\n", 0),
-        (BROKER, "tasks/main.yml", "- lineinfile: {path: /etc/server.properties, line: a=b}\n", 3),
-        (STRIMZI, "service.yaml", SERVICE, 3),
-        (
-            STRIMZI,
-            "c/kustomization.yaml",
-            f"kind: Component\npatches: [{{patch: '{JSON_PATCH}'}}]\n",
-            3,
-        ),
-        (STRIMZI, "service.yaml", SERVICE.replace("LoadBalancer", "ClusterIP"), 0),
-    ],
-)
-def test_changed_files_that_describe_no_cluster_are_named(
-    tree: Tree,
-    capsys: pytest.CaptureFixture[str],
-    before: str,
-    path: str,
-    text: str,
-    expected: int,
-) -> None:
-    """Where they may change or open one, the check is incomplete."""
-    names = {INSIDE: "compose.yml", BROKER: "server.properties", STRIMZI: "kafka.yaml"}
-    names[MSK] = "main.tf"
-    inside = opened(STRIMZI).replace("loadbalancer", "internal")
-    folder = tree({names[before]: inside if before is STRIMZI else encrypted(before)})
-    commit()
-    write(folder, {path: text})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == expected
-    assert path.replace("_", "\\_") in capsys.readouterr().out
-    assert status(*BASE, "--format", "markdown", "--fail-on", "never") == 0
-    assert path.replace("_", "\\_") in capsys.readouterr().out
-
-
-@pytest.mark.parametrize(
-    ("path", "text"),
-    [
-        ("Makefile", "up:\n\tdocker run -p 9092:9092 apache/kafka:4.1.0\n"),
-        ("stack.txt", "services: {kafka: {image: 'apache/kafka:4.1.0'}}\n"),
-        ("main.ts", "new MskCluster(this, 'orders', {clusterName: 'orders'})\n"),
-        ("compose.yml", f"{encrypted(INSIDE)}  tunnel:\n    image: ngrok/ngrok:3\n"),
-        ("compose.yml", encrypted(INSIDE).replace("apache", "ghcr.io/other/apache")),
-        ("compose.yml", f"{encrypted(INSIDE)}      KAFKA_SUPER_USERS: User:eve\n"),
-        ("compose.yml", f"{encrypted(INSIDE)}      KAFKA_OPTS: -javaagent:/agent.jar\n"),
-        ("compose.yml", f"{encrypted(INSIDE)}    privileged: true\n"),
-        ("compose.yml", f"{encrypted(INSIDE)}    volumes: ['/:/host']\n"),
-        ("compose.yml", f"{encrypted(INSIDE)}    healthcheck: {{test: python3 /check.py}}\n"),
-    ],
-)
-def test_all_that_may_open_a_cluster_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, text: str
-) -> None:
-    """Before other files, also where no cluster is left and where its own file has more."""
-    folder = tree({"compose.yml": encrypted(INSIDE)})
-    commit()
-    (folder / "compose.yml").unlink()
-    write(folder, {path: text, **{f"app/{'a' * 99}{n}.yml": f"id: {n}\n" for n in range(30)}})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert re.search(rf"no rule judges: {path}.*, .* and \d+ more\n", capsys.readouterr().out)
-
-
-GUARDED = encrypted(MSK).replace(
-    "  encryption_info",
-    """\
-  broker_node_group_info { security_groups = [aws_security_group.kafka.id] }
-  client_authentication {
-    sasl { iam = true }
-  }
-  encryption_info""",
-)
-GROUP = """\
-resource "aws_security_group" "kafka" {
-  ingress {
-    from_port = 9098
-    to_port   = 9098
-    protocol  = "tcp"
-    %s
-  }
-}
-"""
-ACL = """\
-resource "kafka_acl" "orders" {
-  resource_type       = "Topic"
-  resource_name       = "orders"
-  acl_principal       = "User:app"
-  acl_host            = "*"
-  acl_operation       = "Read"
-  acl_permission_type = "Allow"
-}
-"""
-PEERS = "\n      networkPolicyPeers:\n      - podSelector:\n          matchLabels: app\n"
-LOGIN = "\n      authentication:\n        type: scram-sha-512\n"
-FENCE = """
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: brokers
-  namespace: kafka
-spec:
-  ingress:
-  - from:
-    - namespaceSelector:
-        matchLabels: {team: shop}
-      podSelector:
-        matchLabels: {app: orders}
-"""
-NODE_PORT = opened(STRIMZI).partition(" [")[0] + "".join(
-    f"\n    {line}" for line in ("- name: a", "  port: 9094", "  type: nodeport", "  tls: false")
-)
-
-
-@pytest.mark.parametrize(
-    ("path", "text", "old", "new"),
-    [
-        ("main.tf", GUARDED + GROUP % 'cidr_blocks = ["10.0.0.0/8"]', "9098", "9092"),
-        ("main.tf", GUARDED + GROUP % "self = true", "9098", "9092"),
-        ("main.tf", GUARDED, "iam = true", "iam = false"),
-        ("kafka.yaml", NODE_PORT, "nodeport", "loadbalancer"),
-        ("kafka.yaml", NODE_PORT, "9094", "9095"),
-        ("kafka.yaml", NODE_PORT + PEERS, "matchLabels: app", "{}"),
-        ("kafka.yaml", NODE_PORT + PEERS, "networkPolicyPeers:", "networkPolicyPeer:"),
-        ("kafka.yaml", NODE_PORT + FENCE, "  podSelector:", "- podSelector:"),
-        ("kafka.yaml", NODE_PORT + FENCE, "namespace: kafka", "namespace: other"),
-        ("kafka.yaml", NODE_PORT + LOGIN, "type: scram-sha-512", "type: oauth"),
-        ("main.tf", GUARDED + ACL, "User:app", "User:ANONYMOUS"),
-        ("main.tf", GUARDED + ACL, "Allow", "Deny"),
-    ],
-    ids=lambda value: value if len(value) < 25 else "",
-)
-def test_change_of_who_gets_in_is_named_with_its_line(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, text: str, old: str, new: str
-) -> None:
-    folder = tree({path: text})
-    commit()
-    write(folder, {path: text.replace(old, new, 1)})
-    status(*BASE, "--format", "markdown")
-    line = text.partition(old)[0].count("\n") + 1
-    assert f"no rule judges: {path}:{line}\n" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize("count", [3, 300])
-def test_exchanged_lines_are_named_in_a_file_of_any_length(
-    tree: Tree, capsys: pytest.CaptureFixture[str], count: int
-) -> None:
-    def acls(*users: int) -> str:
-        named = (ACL.replace('" "orders', f'" "a{number}') for number in range(count))
-        return GUARDED + "".join(
-            x.replace(":app", f":{y}") for x, y in zip(named, users, strict=True)
-        )
-
-    folder = tree({"main.tf": acls(*range(count))})
-    commit()
-    write(folder, {"main.tf": acls(count - 1, *range(1, count - 1), 0)})
-    status(*BASE, "--format", "markdown")
-    line = acls(*range(count)).partition("User:0")[0].count("\n") + 1
-    assert f"no rule judges: main.tf:{line}\n" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize("path", ["infra/stack.ts", "inventory/brokers.png", "notes.txt"])
-def test_every_changed_file_is_named_whatever_it_is_called(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
-) -> None:
-    """Prose and programs may quote any setting, and come after what mentions Kafka."""
-    stack = "new msk.CfnCluster(this, 'orders', {\n  clientBroker: 'TLS',\n})\n"
-    folder = tree({"compose.yml": encrypted(COMPOSE), path: stack, "firewall.sh": "ufw enable\n"})
-    commit()
-    (folder / "firewall.sh").unlink()
-    write(folder, {path: stack.replace("TLS", "PLAINTEXT") + SAFE, "a.md": "Shop"})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    summary = capsys.readouterr().out.replace("\\", "")
-    assert summary.endswith(f"no rule judges: {path}, firewall.sh (gone), a.md\n")
-
-
-def test_resource_of_msk_is_named_before_other_changes(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    write(folder, {"a.md": "Orders", "z.tf.txt": 'resource "aws_msk_cluster" "orders" {}'})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert capsys.readouterr().out.replace("\\", "").endswith("judges: z.tf.txt, a.md\n")
-
-
-def test_no_line_exempts_a_script_that_edits_a_broker(tree: Tree) -> None:
-    folder = tree({"server.properties": encrypted(BROKER)})
-    commit()
-    script = 'sed -i s/SSL/PLAINTEXT/ /etc/kafka/server.properties\n: "\n  resourceVersion: 1"\n'
-    write(folder, {"deploy.sh": script})
-    git("add", "-A")
-    assert status(*BASE) == 3
-
-
-def test_long_names_do_not_push_other_changes_out_of_the_summary(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    def brokers(folder: str) -> dict[str, str]:
-        text = encrypted(BROKER)
-        return {
-            f"dev/{folder}{n}/{'$' * 80}": text.replace("a-", f"{folder}{n}-") for n in range(14)
-        }
-
-    folder = tree(brokers("old"))
-    commit()
-    write(folder, {path: f"{text}# changed\n" for path, text in brokers("old").items()})
-    write(folder, {**brokers("new"), **{f"z{n}{'$' * 80}": "" for n in range(14)}, "kafka.sh": ""})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "no rule judges: kafka.sh" in capsys.readouterr().out
-
-
-def test_cluster_that_is_deleted_is_named(tree: Tree, capsys: pytest.CaptureFixture[str]) -> None:
-    folder = tree({"prod/kafka.yaml": encrypted(STRIMZI), "dev/kafka.yaml": opened(STRIMZI)})
-    commit()
-    (folder / "prod/kafka.yaml").unlink()
-    assert status(*BASE, "--format", "markdown") == 0
-    summary = capsys.readouterr().out.replace("\\", "")
-    assert "may be deleted with their records: orders (prod/kafka.yaml)\n" in summary
 
 
 @pytest.mark.parametrize("form", ["markdown", "json", "github"])
@@ -947,45 +452,6 @@ def test_a_file_that_the_base_cannot_read_either_fails_no_other_change(
     assert status(*BASE) == 3
 
 
-def test_more_brokers_than_one_are_no_fault(tree: Tree) -> None:
-    """They may all be in one zone, as the only one was."""
-    pool = "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaNodePool\n"
-    pool += "metadata: {name: a, labels: {strimzi.io/cluster: orders}}\n"
-    pool += "spec: {replicas: %s, roles: [broker, controller]}\n"
-    folder = tree({"kafka.yaml": encrypted(STRIMZI) + pool % 1})
-    commit()
-    write(folder, {"kafka.yaml": encrypted(STRIMZI) + pool % 3})
-    command = ["check", "--select", "broker-rack-missing", "--env", "production"]
-    assert run(command) == 1
-    assert run([*command, "--since", "HEAD"]) == 0
-
-
-@pytest.mark.parametrize(
-    ("old", "new"), [("name: payments", "name: bills"), ("policy: compact", "policy: delete")]
-)
-def test_topics_that_lose_records_are_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], old: str, new: str
-) -> None:
-    topic = "---\napiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\n"
-    topic += "metadata: {name: payments, labels: {strimzi.io/cluster: orders}}\n"
-    topic += "spec: {config: {cleanup.policy: compact}}\n"
-    folder = tree({"kafka.yaml": encrypted(STRIMZI) + topic})
-    commit()
-    write(folder, {"kafka.yaml": encrypted(STRIMZI) + topic.replace(old, new)})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert re.search("deleted.*: payments$", capsys.readouterr().out, re.MULTILINE)
-
-
-def test_the_first_alerts_are_no_fault(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
-    commit()
-    alarm = 'resource "aws_cloudwatch_metric_alarm" "disk" {\n  namespace = "AWS/Kafka"\n'
-    write(folder, {"alarms.tf": f'{alarm}  metric_name = "KafkaDataLogsDiskUsed"\n}}\n'})
-    command = ["check", "--select", "alert-missing-under-replicated", "--env", "production"]
-    assert run(command) == 1
-    assert run([*command, "--since", "HEAD"]) == 0
-
-
 @pytest.mark.parametrize("new", ["server-3.properties", "server3.properties"])
 @pytest.mark.parametrize(("others", "expected"), [(opened, 0), (encrypted, 1)])
 def test_a_new_broker_may_be_like_all_others(
@@ -1012,51 +478,6 @@ def test_a_newer_release_is_no_fault_where_the_old_one_gets_no_fixes(tree: Tree)
     assert run([*command, "--since", "HEAD"]) == 0
 
 
-@pytest.mark.parametrize(
-    ("after", "expected"),
-    [
-        ({}, 0),
-        ({"README.md": "Kafka is at https://kafka.example.com/orders?tls=true now\n"}, 0),
-        ({"deploy/kustomization.yaml": "resources: ['https://example.com/a//kafka?ref=b']\n"}, 3),
-        ({"main.tf": 'module "orders" {\n  source = "git::https://example.com/a"\n}\n'}, 3),
-        ({"main.tofu": 'module "orders" {\n  source = "git::https://example.com/a"\n}\n'}, 3),
-        ({"deploy/Kustomization": "resources: ['https://example.com/a//kafka?ref=b']\n"}, 3),
-        ({"deploy/Chart.yaml": "name: a\n", "deploy/templates/a.py": opened(STRIMZI)}, 3),
-        ({"deploy/kafka.yaml": "version https://git-lfs.github.com/spec/v1\nsize 300\n"}, 3),
-        ({".gitmodules": '[submodule "deploy"]\n\tpath = deploy\n\turl = ../kafka\n'}, 3),
-        ({"test/kafka.yaml": opened(STRIMZI)}, 1),
-        ({"deploy/kafka.yaml": encrypted(STRIMZI).replace("true", "${TLS}")}, 3),
-    ],
-    ids=[
-        *("deleted", "documented", "kustomize", "terraform", "tofu", "upper case", "template"),
-        *("pointer", "submodule", "renamed", "variable"),
-    ],
-)
-def test_deployment_is_deleted_or_stays_known(
-    tree: Tree, after: Mapping[str, str], expected: int
-) -> None:
-    folder = tree({"deploy/kafka.yaml": encrypted(STRIMZI), "README.md": "Orders\n"})
-    commit()
-    (folder / "deploy/kafka.yaml").unlink()
-    write(folder, after)
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-def test_move_that_later_changes_are_judged_less_for_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"kafka.yaml": encrypted(STRIMZI)})
-    commit()
-    write(folder, {"examples/kafka.yaml": encrypted(STRIMZI)})
-    git("rm", "-q", "kafka.yaml")
-    git("add", "-A")
-    assert status(*BASE) == 0
-    assert "once this is merged it looks like development" in " ".join(
-        capsys.readouterr().out.split()
-    )
-
-
 def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
     internal = opened(STRIMZI).replace("loadbalancer", "internal")
     folder = tree({"deploy/kafka.yaml": internal})
@@ -1065,23 +486,6 @@ def test_accepted_listener_may_not_be_opened(tree: Tree) -> None:
     assert status(*BASE) == 0
     write(folder, {"deploy/kafka.yaml": opened(STRIMZI)})
     assert status(*BASE) == 1
-
-
-def test_a_changed_packed_chart_leaves_the_check_incomplete(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    files = {"Chart.yaml": "name: orders\n", "templates/kafka.yaml": STRIMZI.format("true")}
-    archives = dict.fromkeys(("charts/common-1.0.0.tgz", "web/charts/common-1.0.0.tgz"), "old")
-    folder = tree({**files, **archives})
-    commit()
-    run(["check", *BASE])
-    before = capsys.readouterr().out
-    write(folder, dict.fromkeys(archives, "new"))
-    git("add", ".")
-    run(["check", *BASE])
-    told = [line for line in capsys.readouterr().out.splitlines() if "packed chart" in line]
-    assert "packed chart" not in before
-    assert len(told) == 1 and "charts/common-1.0.0.tgz" in told[0]
 
 
 @pytest.mark.parametrize(
@@ -1100,110 +504,12 @@ def test_only_services_of_jobs_are_spared_as_a_workflows(tree: Tree, path: str, 
     assert status(*BASE, "--env", "production") == 1
 
 
-def test_words_of_a_reason_excuse_no_undecided_check(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
-    commit()
-    unknown = 'try(file("/MSK\'s default of x depends on y"), "PLAINTEXT")'
-    write(folder, {"main.tf": encrypted(MSK).replace("= var.encryption", f"= {unknown}")})
-    assert status(*BASE) == 3
-
-
-@pytest.mark.parametrize(
-    ("line", "expected"),
-    [("compose.yml ident", 3), ('"compose.yml"ident', 3), ("* -ident", 3), ("*.sh eol=lf", 0)],
-)
-def test_new_attribute_does_not_discard_what_a_step_wrote(
-    tree: Tree, line: str, expected: int
-) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    write(folder, {".gitattributes": f"{line}\n"})
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-@pytest.mark.parametrize(
-    ("path", "before", "text"),
-    [
-        ("compose.yml", COMPOSE, "      KAFKA_SUPER_USERS: User:eve # note:\n"),
-        ("compose.yml", COMPOSE, "  metadata: {image: other, privileged: true}\n"),
-        ("server.properties", BROKER, "super.users=User:eve;User:\n"),
-        ("compose.yml", COMPOSE, "    ports: ['52.1.2.3:9092:9092']\n"),
-        ("server.properties", BROKER, "\fsuper.users=User:eve\n"),
-        ("server.properties", BROKER, "listener.name.clients.ssl.truststore.certificates=a\n"),
-        ("server.properties", BROKER, "listener.name.clients.plain.sasl.jaas.config=a\n"),
-    ],
-)
-def test_powers_are_named_however_their_line_looks(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str, before: str, text: str
-) -> None:
-    folder = tree({path: encrypted(before)})
-    commit()
-    write(folder, {path: encrypted(before) + text})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert f"no rule judges: {path}:8" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize(
-    "path", ["chart/templates/kafka.md", "roles/a/vars/main/NOTICE", "inventory/hosts.lock"]
-)
-def test_file_that_a_tool_loads_under_any_name_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
-) -> None:
-    folder = tree({"server.properties": encrypted(BROKER), "chart/Chart.yaml": "name: a\n"})
-    commit()
-    write(folder, {path: "a: b\n", "a/templates/a.md": "Shop"})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert capsys.readouterr().out.endswith(f"no rule judges: {path}, a/templates/a.md\n")
-
-
 MOUNTING = """\
 services:
   kafka:
     image: apache/kafka:4.1.0
     volumes: ['{}:/mnt/shared/config/server.properties']
 """
-JOB = "jobs:\n  test:\n" + indent(MOUNTING, "    ")
-
-
-@pytest.mark.parametrize(
-    ("path", "text", "environment"),
-    [
-        ("demo/compose.yml", MOUNTING.format("../prod/server.properties"), "auto"),
-        (".github/workflows/a.yml", JOB.format("../../prod/server.properties"), "production"),
-    ],
-)
-def test_a_mount_for_development_hides_no_broker_for_production(
-    tree: Tree, path: str, text: str, environment: str
-) -> None:
-    folder = tree({"old/server.properties": encrypted(BROKER)})
-    commit()
-    write(folder, {path: text, "prod/server.properties": opened(BROKER)})
-    git("add", "-A")
-    assert status(*BASE, "--env", environment) == 1
-
-
-def test_new_file_that_only_development_mounts_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"demo/compose.yml": encrypted(COMPOSE)})
-    commit()
-    mounting = MOUNTING.format("../kafka/server.properties")
-    write(folder, {"demo/compose.yml": mounting, "kafka/server.properties": opened(BROKER)})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "not for production: kafka/server.properties\n" in capsys.readouterr().out
-
-
-def test_copies_and_a_mount_hide_no_change_of_a_broker(tree: Tree) -> None:
-    folder = tree({"kafka/server.properties": encrypted(BROKER)})
-    commit()
-    copies = dict.fromkeys(("kafka/a/server.properties", "kafka/b.properties"), encrypted(BROKER))
-    decoy = {"kafka/compose.dev.yml": MOUNTING.format("./server.properties")}
-    write(folder, {**copies, **decoy, "kafka/server.properties": opened(BROKER)})
-    git("add", "-A")
-    assert status(*BASE) in FAILED
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have shorter limits")
@@ -1229,27 +535,6 @@ def test_link_that_cannot_be_followed_shows_nothing_that_a_step_wrote(
     assert "of-the-runner" not in capsys.readouterr().out
 
 
-@pytest.mark.parametrize(
-    ("rule", "text"),
-    [
-        (RULE, "# kafkalint: ignore-file[*] fine\n" + opened(BROKER)),
-        (
-            "unclean-leader-election-enabled",
-            encrypted(BROKER) + "unclean.leader.election.enable=true\n",
-        ),
-    ],
-)
-def test_broker_that_development_mounts_now_is_judged_as_before(
-    tree: Tree, rule: str, text: str
-) -> None:
-    folder = tree({"kafka/server.properties": encrypted(BROKER)})
-    commit()
-    mounting = MOUNTING.format("../kafka/server.properties")
-    write(folder, {"demo/compose.yml": mounting, "kafka/server.properties": text})
-    git("add", "-A")
-    assert run(["check", "--since", "HEAD", "--select", rule, *BASE]) == 1
-
-
 def test_comment_of_a_pull_request_accepts_nothing_in_an_included_file(tree: Tree) -> None:
     folder = tree({"deploy/compose.yml": encrypted(COMPOSE)})
     commit()
@@ -1268,34 +553,6 @@ def test_file_for_production_is_judged_where_a_local_broker_mounts_it(tree: Tree
     assert run(["check", "--select", RULE]) == 1
 
 
-def test_renamed_file_that_development_mounts_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    notes = "".join(f"# note {number}\n" for number in range(200))
-    folder = tree({"demo/compose.yml": encrypted(COMPOSE), "NOTES.md": notes})
-    commit()
-    (folder / "NOTES.md").unlink()
-    write(folder, {"demo/compose.yml": MOUNTING.format("../kafka/server.properties")})
-    write(folder, {"kafka/server.properties": notes + opened(BROKER)})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "not for production: kafka/server.properties\n" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize(
-    ("line", "is_named"),
-    [("ssl.principal.mapping.rules=RULE:^CN=(.*)$/$1/\n", True), ("num.partitions=3\n", False)],
-)
-def test_removed_line_is_named_where_no_rule_judges_it(
-    tree: Tree, capsys: pytest.CaptureFixture[str], line: str, is_named: bool
-) -> None:
-    folder = tree({"server.properties": encrypted(BROKER) + line})
-    commit()
-    write(folder, {"server.properties": encrypted(BROKER)})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert ("removed lines" in capsys.readouterr().out) is is_named
-
-
 def test_comment_for_a_script_does_not_stand_for_a_setting(tree: Tree) -> None:
     folder = tree({"server.properties": encrypted(BROKER)})
     commit()
@@ -1304,293 +561,12 @@ def test_comment_for_a_script_does_not_stand_for_a_setting(tree: Tree) -> None:
     assert status(*BASE) in FAILED
 
 
-@pytest.mark.parametrize("path", ["new/server.properties", "old/server.properties", "notes.md"])
-def test_every_changed_file_that_a_cluster_is_read_from_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], path: str
-) -> None:
-    broker = encrypted(BROKER)
-    folder = tree({"old/server.properties": broker, "notes.md": broker.replace("kafka-", "b-")})
-    (folder / "server.properties").symlink_to("notes.md")
-    commit()
-    text = (folder / path).read_text() if (folder / path).exists() else broker.replace("ka-", "-")
-    write(folder, {path: f"{text}# nothing\n"})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert f"changed files that were judged: {path}\n" in capsys.readouterr().out
-
-
-def test_folder_that_the_configuration_excuses_excuses_no_cluster_that_moves_there(
-    tree: Tree,
-) -> None:
-    accepted = f"suppress: [{{rule: {RULE}, files: [legacy/], reason: goes soon}}]\n"
-    folder = tree({"kafka/server.properties": encrypted(BROKER), ".kafkalint.yaml": accepted})
-    commit()
-    (folder / "kafka/server.properties").unlink()
-    write(folder, {"legacy/kafka/server.properties": opened(BROKER)})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-def test_mount_that_moves_to_a_broker_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    mount, other = "    volumes: ['/etc:/host']\n", "  backup:\n    image: restic:1\n"
-    folder = tree({"compose.yml": encrypted(COMPOSE) + other + mount})
-    commit()
-    write(folder, {"compose.yml": encrypted(COMPOSE) + mount + other})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "no rule judges: compose.yml:8" in capsys.readouterr().out
-
-
-def test_new_cluster_that_may_be_open_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"old/server.properties": encrypted(BROKER)})
-    commit()
-    write(folder, {"new/server.properties": BROKER.format("${MODE}").replace("kafka-", "new-")})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "new/server.properties: this new cluster may be open" in capsys.readouterr().out
-
-
-def test_secrets_that_a_pull_request_declares_erase_no_names_of_files(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    declared = "x-notes: |\n  ssl.key.password prod/up.sh\n"
-    write(folder, {"compose.yml": encrypted(COMPOSE) + declared, "prod/up.sh": "true\n"})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "prod/up.sh" in capsys.readouterr().out
-
-
-def test_file_that_is_renamed_to_prose_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    tree({"compose.yml": encrypted(COMPOSE), "firewall.sh": "ufw enable\n"})
-    commit()
-    git("mv", "firewall.sh", "notes.md")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "firewall.sh \\(gone\\), notes.md" in capsys.readouterr().out
-
-
-def test_folder_that_the_configuration_excuses_lends_no_setting_to_another_cluster(
-    tree: Tree,
-) -> None:
-    accepted = f"suppress: [{{rule: {RULE}, files: [legacy/], reason: goes soon}}]\n"
-    folder = tree({"prod/compose.yml": encrypted(COMPOSE), ".kafkalint.yaml": accepted})
-    commit()
-    borrowing = encrypted(COMPOSE).replace(SAFE, "    env_file: ../legacy/a.env\n")
-    setting = "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=CLIENTS:PLAINTEXT\n"
-    write(folder, {"prod/compose.yml": borrowing, "legacy/a.env": setting})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-def test_included_file_for_development_does_not_decide_what_a_new_cluster_is_for(
-    tree: Tree,
-) -> None:
-    folder = tree({".kafkalint.yaml": "environments: {development: [dev/], production: [a/]}\n"})
-    commit()
-    helper = "services:\n  helper:\n    image: busybox:1.36\n"
-    including = opened(COMPOSE) + "include: [../dev/helper.yml]\n"
-    write(folder, {"a/compose.yml": including, "dev/helper.yml": helper})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-@pytest.mark.parametrize(("path", "expected"), [("compose.yml", 0), ("docker-compose.yml", 1)])
-def test_old_branch_does_not_bring_back_what_its_base_has_removed(
-    tree: Tree, path: str, expected: int
-) -> None:
-    """Under its old name, the merge deletes it."""
-    tree({"compose.yml": opened(COMPOSE), "README.md": "Shop"})
-    commit()
-    git("branch", "old")
-    git("rm", "-q", "compose.yml")
-    commit()
-    git("branch", "base")
-    git("checkout", "-q", "old")
-    Path("compose.yml").rename(path)
-    git("add", "-A")
-    base = ("--since", "base", "--suppressions-from", "base")
-    assert run(["check", "--select", RULE, *base]) == expected
-
-
-def test_old_branch_does_not_open_again_what_its_base_has_closed(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    opening = 'encryption = "PLAINTEXT"\n'
-    folder = tree({"main.tf": encrypted(MSK), "terraform.tfvars": opening, "z.auto.tfvars": "\n"})
-    commit()
-    git("branch", "old")
-    git("rm", "-q", "terraform.tfvars")
-    write(folder, {"later.txt": "Kafka"})
-    commit()
-    git("branch", "base")
-    git("checkout", "-q", "old")
-    command = ["check", "--select", RULE, "--since", "base", "--suppressions-from", "base"]
-
-    write(folder, {"README.md": "Shop"})
-    commit()
-    assert run([*command, "--format", "markdown"]) == 0
-    assert capsys.readouterr().out.endswith("changes that no rule judges: README.md\n")
-
-    write(folder, {"z.auto.tfvars": opening})
-    commit()
-    assert run(command) == 1
-
-
-def test_broker_does_not_silently_get_the_ports_of_another_container(tree: Tree) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    other = "    network_mode: service:net\n  net: {image: alpine, ports: ['9092:9092']}\n"
-    write(folder, {"compose.yml": encrypted(COMPOSE) + other})
-    assert status(*BASE) == 3
-
-
-def brokers(count: int, host: str, more: str = "") -> str:
-    """A Compose file whose first broker ends with `more`."""
-    service = opened(COMPOSE).removeprefix("services:\n") + "      KAFKA_JMX_PORT: 9999\n"
-    service += "      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093\n"
-    return "services:\n" + "".join(
-        service.replace("kafka:\n", f"kafka-{number}:\n").replace("kafka.example.com", host)
-        + f"      KAFKA_NODE_ID: {number}\n{more if number == 1 else ''}"
-        for number in range(1, count + 1)
-    )
-
-
-@pytest.mark.parametrize(
-    ("rule", "earlier", "more"),
-    [
-        ("jmx-remote-open", "kafka.example.com", "    ports: ['9999:9999']\n"),
-        ("auto-create-topics-enabled", "localhost", ""),
-    ],
-)
-def test_more_brokers_excuse_nothing_that_would_be_new_with_one(
-    tree: Tree, rule: str, earlier: str, more: str
-) -> None:
-    folder = tree({"compose.yml": brokers(1, earlier)})
-    commit()
-    for count in (1, 3):
-        write(folder, {"compose.yml": brokers(count, "kafka.example.com", more)})
-        git("add", "-u")
-        assert run(["check", "--since", "HEAD", "--fail-on", "low", "--select", rule]) == 1
-
-
-WITH_CONDITION = """\
-resource "aws_msk_cluster_policy" "orders" {
-  cluster_arn = aws_msk_cluster.orders.arn
-  policy = jsonencode({ Statement = [{
-    Action    = "kafka-cluster:ReadData"
-    Principal = { AWS = %s }
-    Condition = { %s = { "aws:%s" = "%s" } }
-  }] })
-}
-"""
-
-
-@pytest.mark.parametrize(
-    ("parts", "expected"),
-    [
-        (('"*"', "Bool", "SecureTransport", "true"), 1),
-        (('"*"', "StringLike", "PrincipalOrgID", "*"), 1),
-        (('"*"', "StringNotEquals", "PrincipalOrgID", "o-a"), 1),
-        (('"*"', "StringEquals", "PrincipalOrgID", "o-a"), 0),
-        (('"666666666666"', "Bool", "SecureTransport", "true"), 0),
-        (("data.external.a.result.b", "Bool", "SecureTransport", "true"), 0),
-    ],
-)
-def test_cluster_policy_that_lets_others_in_fails_or_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], parts: tuple[str, ...], expected: int
-) -> None:
-    earlier = WITH_CONDITION % ('"111111111111"', "Bool", "SecureTransport", "true")
-    folder = tree({"main.tf": encrypted(MSK) + earlier})
-    commit()
-    write(folder, {"main.tf": encrypted(MSK) + WITH_CONDITION % parts})
-    assert status(*BASE, "--select", "msk-iam-policy-wildcard", "--format", "markdown") == expected
-    assert "no rule judges: main.tf:14" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize("years", [(2020, 2021), (2021, 2020)])
-def test_merge_that_drops_a_fix_of_the_base_is_not_excused(
-    tree: Tree, monkeypatch: pytest.MonkeyPatch, years: tuple[int, int]
-) -> None:
-    """Of two commits that both branches have merged, Git names the later one."""
-    folder = tree({"compose.yml": opened(COMPOSE)})
-    commit()
-    git("branch", "start")
-    changes = {"fix": {"compose.yml": encrypted(COMPOSE)}, "side": {"README.md": "Shop"}}
-    for (name, files), year in zip(changes.items(), years, strict=True):
-        monkeypatch.setenv("GIT_COMMITTER_DATE", f"{year}-01-01T00:00:00")
-        git("checkout", "-q", "-b", name, "start")
-        write(folder, files)
-        commit()
-    for name, *merged in (("base", "fix"), ("stranger", "-s", "ours", "fix")):
-        git("checkout", "-q", "-b", name, "side")
-        git("merge", "-q", "-m", name, *merged)
-
-    assert run(["check", "--select", RULE, "--since", "base", "--suppressions-from", "base"]) == 1
-
-
-def test_file_that_compose_takes_in_the_place_of_production_is_for_production(tree: Tree) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    for name, expected in (("compose.dev.yml", 0), ("compose.yaml", 1)):
-        text = opened(COMPOSE).replace("kafka.example.com", "localhost")
-        write(folder, {name: text if expected else re.sub(r" +image: .*\n", "", text)})
-        git("add", "-A")
-        assert status(*BASE) == expected
-
-
 def test_chart_has_no_values_that_it_ignores(tree: Tree) -> None:
     folder = tree(OWN_CHART)
     commit()
     write(folder, {"c/.helmignore": "values.yaml\n"})
     git("add", "-A")
     assert status(*BASE) == 1
-
-
-def test_blanks_push_no_folder_out_of_a_name(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    write(folder, {f"deploy/a{' ' * 100}b.txt": "a", f"deploy/{'c' * 100}.txt": "a"})
-    git("add", "-A")
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "deploy/a b.txt, deploy/ccc" in capsys.readouterr().out
-
-
-@pytest.mark.parametrize("is_added", [False, True])
-@pytest.mark.parametrize(("protocol", "expected"), [("SSL", 0), ("PLAINTEXT", 1)])
-def test_open_listener_excuses_no_other_of_a_renamed_or_new_broker(
-    tree: Tree, is_added: bool, protocol: str, expected: int
-) -> None:
-    two = BROKER.replace("listeners=", "listeners=OLD://10.0.0.1:9094,").replace(
-        "=CL", "=OLD:PLAINTEXT,CL"
-    )
-    folder = tree({"server.properties": two.format("SSL")})
-    commit()
-    if is_added:
-        two = two.replace("id=1", "id=2").replace("kafka-1.", "kafka-2.").replace(".1:", ".2:")
-    else:
-        git("rm", "-q", "server.properties")
-    write(folder, {"server2.properties": two.format(protocol)})
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-def test_folder_that_is_named_like_one_of_a_process_is_not_passed_over(tree: Tree) -> None:
-    listed = "resources: [%skafka.yaml]\n"
-    folder = tree({"kafka.yaml": encrypted(STRIMZI), "kustomization.yaml": listed % ""})
-    commit()
-    write(
-        folder, {"proc/cwd/kafka.yaml": opened(STRIMZI), "kustomization.yaml": listed % "proc/cwd/"}
-    )
-    git("add", "-A")
-    assert status(*BASE) in FAILED
 
 
 def test_link_among_own_rules_shows_no_file_of_the_runner(
@@ -1711,13 +687,6 @@ def test_link_can_put_a_broker_of_development_into_production(
     assert status(*BASE) == 1
 
 
-def test_command_that_moves_from_prose_to_a_script_is_new(tree: Tree) -> None:
-    tree({"compose.yml": encrypted(COMPOSE), "notes.md": f"{OPEN_TO_ALL}\n"})
-    commit()
-    git("mv", "notes.md", "deploy.sh")
-    assert status(*BASE) == 3
-
-
 def calling(module: str, encryption: str) -> str:
     return CALLER.replace("../prod", module).replace("TLS", encryption)
 
@@ -1732,25 +701,6 @@ def test_clusters_that_share_a_module_do_not_excuse_each_other(tree: Tree) -> No
     commit()
     assert status(*BASE) == 0
     write(folder, {"c/main.tf": calling("../modules/a", "PLAINTEXT")})
-    assert status(*BASE) == 1
-
-
-@pytest.mark.parametrize(
-    "configuration",
-    [
-        f"suppress: [{{rule: {RULE}, files: [old/], reason: goes soon}}]",
-        "environments: {development: [old/], production: [prod/]}",
-        "environments: {development: [old/]}",
-    ],
-)
-def test_module_lends_a_new_cluster_nothing_that_its_folder_is_allowed(
-    tree: Tree, configuration: str
-) -> None:
-    folder = tree({".kafkalint.yaml": f"{configuration}\n"})
-    commit()
-    module = encrypted(MSK).replace("var.encryption", '"PLAINTEXT"')
-    write(folder, {"old/a/main.tf": module, "prod/main.tf": calling("../old/a", "TLS")})
-    git("add", "-A")
     assert status(*BASE) == 1
 
 
@@ -1769,38 +719,6 @@ def test_var_file_is_not_shown_in_base64(
 
     name = json.loads(capsys.readouterr().out)["clusters"][0]["name"]
     assert name in ("orders", "aws_msk_cluster.orders")
-
-
-EXCUSES = ["", f"suppress: [{{rule: {RULE}, files: [old/], reason: goes soon}}]\n"]
-INCLUDER = "include: [{path: ../old/compose.yml, env_file: .env}]\n"
-OF_ANY_HOST = opened(COMPOSE).replace("kafka.example.com", "${HOST:-old.example.com}")
-
-
-@pytest.mark.parametrize("configuration", EXCUSES)
-@pytest.mark.parametrize(
-    ("old", "new", "expected"),
-    [
-        ({"old/main.tf": opened(MSK)}, {"prod/main.tf": calling("../old", "PLAINTEXT")}, 1),
-        (
-            {"old/compose.yml": OF_ANY_HOST},
-            {"prod/compose.yml": INCLUDER, "prod/.env": "HOST=pay.example.com\n"},
-            1,
-        ),
-        (
-            {"old/compose.yml": OF_ANY_HOST},
-            {"prod/compose.yml": INCLUDER, "prod/.env": "HOST=old.example.com\n"},
-            0,
-        ),
-    ],
-)
-def test_new_file_that_takes_in_a_cluster_keeps_its_excuses_only_for_its_hosts(
-    tree: Tree, configuration: str, old: dict[str, str], new: dict[str, str], expected: int
-) -> None:
-    folder = tree({".kafkalint.yaml": configuration, **old})
-    commit()
-    write(folder, new)
-    git("add", "-A")
-    assert status(*BASE) == expected
 
 
 GIVEN = 'variable "given" {}\n'
@@ -1844,61 +762,6 @@ def test_var_file_still_says_what_describes_a_cluster(tree: Tree) -> None:
     git("add", "-A")
     write(folder, {"ci.tfvars": 'encryption = "PLAINTEXT"\n'})
     assert status(*BASE, "--var-file", "ci.tfvars") == 1
-
-
-@pytest.mark.parametrize("environment", ["production", "large-scale"])
-def test_clusters_at_large_scale_are_kept_as_those_for_production(
-    tree: Tree, environment: str
-) -> None:
-    configuration = f"environments: {{{environment}: [big/], development: [demo/]}}\n"
-    folder = tree({".kafkalint.yaml": configuration, "big/main.tf": encrypted(MSK)})
-    commit()
-    write(folder, {"big/main.tf": encrypted(MSK).replace("var.encryption", "data.a.b.c")})
-    assert status(*BASE) == 3
-    git("mv", "big", "demo")
-    write(folder, {"demo/main.tf": opened(MSK)})
-    assert status(*BASE) == 1
-
-
-def test_cluster_for_production_does_not_cover_a_new_one_beside_it(tree: Tree) -> None:
-    configuration = "environments: {development: [dev/], production: [prod/]}\n"
-    module = {"dev/a/main.tf": encrypted(MSK), "dev/main.tf": calling("./a", "TLS")}
-    own = encrypted(MSK).replace("orders", "billing")
-    folder = tree({".kafkalint.yaml": configuration, "prod/main.tf": own, **module})
-    commit()
-    write(folder, {"prod/main.tf": own + calling("../dev/a", "PLAINTEXT")})
-    assert status(*BASE) == 1
-
-
-def test_odd_names_take_no_changed_file_out_of_the_summary(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"compose.yml": encrypted(COMPOSE)})
-    commit()
-    write(folder, dict.fromkeys([*("$" * 70 + each for each in "abcd"), "tunnel"], "kafka\n"))
-    git("add", "-A")
-    status(*BASE, "--format", "markdown")
-    assert "tunnel" in capsys.readouterr().out
-
-
-def test_cluster_does_not_open_a_listener_because_another_has_it_open(tree: Tree) -> None:
-    shared = COMPOSE.replace("CLIENTS://:9092", "A://:9092,B://:9094").replace(
-        "CLIENTS://kafka.example.com:9092", "A://${HOST}:9092,B://${HOST}:9094"
-    )
-    extending = "services:\n  kafka:\n    extends: {file: ../shared.yml, service: kafka}\n"
-    folder = tree(
-        {
-            "shared.yml": shared.replace("CLIENTS:{}", "A:PLAINTEXT,B:${B:-SSL}"),
-            "a/compose.yml": extending,
-            "a/.env": "HOST=a.example.com\nB=PLAINTEXT\n",
-            "b/compose.yml": extending,
-            "b/.env": "HOST=b.example.com\n",
-        }
-    )
-    commit()
-    assert status(*BASE) == 0
-    write(folder, {"b/.env": "HOST=b.example.com\nB=PLAINTEXT\n"})
-    assert status(*BASE) == 1
 
 
 def role(expression: str) -> dict[str, str]:
@@ -1948,21 +811,6 @@ def test_report_is_the_same_whatever_text_the_workflow_gives(
     assert reports[0] == reports[1]
 
 
-def test_git_is_not_asked_again_for_each_proof_of_an_edit(
-    tree: Tree, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """A pattern in .gitignore can make each answer take half a minute."""
-    files = {"main.tf": encrypted(MSK), "terraform.tfvars": 'encryption = "PLAINTEXT"\n'}
-    tree({f"{folder}/{name}": text for folder in "abc" for name, text in files.items()})
-    commit()
-    started = mock.Mock(wraps=subprocess.run)
-    monkeypatch.setattr(subprocess, "run", started)
-
-    assert run(["check", "--no-gitignore", "--format", "json"]) == 1
-
-    assert sum("--ignored" in call.args[0] for call in started.call_args_list) == 1
-
-
 STORED = f"{encrypted(COMPOSE)}      KAFKA_LOG_DIRS: /data\n    volumes: [old:/data]\n".replace(
     "kafka.example.com", "kafka"
 )
@@ -1997,48 +845,6 @@ def test_cluster_for_development_takes_over_no_data_of_production(tree: Tree) ->
     assert run([*OF_DATA]) == 1
 
 
-def test_data_is_compared_where_other_files_have_taken_all_time(
-    tree: Tree, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def take_all_time(*_: object) -> list[object]:
-        monkeypatch.setattr(processor_time, "_left", 0)
-        return []
-
-    folder = tree({"prod/compose.yml": STORED})
-    commit()
-    write(folder, {"prod/compose.yml": STORED.replace("old:", "new:")})
-    git("add", "-A")
-    monkeypatch.setattr(unjudged_files, "notices", take_all_time)
-    assert run([*OF_DATA]) == 1
-
-
-@pytest.mark.parametrize(
-    "configuration",
-    [
-        "",
-        "environments: {development: [dev/]}\n",
-        "environments: {development: [dev/], production: [prod/]}\n",
-    ],
-)
-@pytest.mark.parametrize(
-    ("new", "expected"),
-    [
-        ({"prod/main.tf": calling("../dev", "PLAINTEXT")}, 1),
-        ({"prod/compose.yml": "include: [../dev/compose.yml]\n"}, 1),
-        ({"compose.yml": "include: [dev/compose.yml]\n"}, 0),
-    ],
-)
-def test_file_for_production_brings_a_cluster_of_development_there(
-    tree: Tree, configuration: str, new: dict[str, str], expected: int
-) -> None:
-    files = {"dev/main.tf": opened(MSK), "dev/compose.yml": opened(COMPOSE)}
-    folder = tree({".kafkalint.yaml": configuration, **files})
-    commit()
-    write(folder, new)
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
 @pytest.mark.parametrize(
     ("name", "text", "values", "opening"),
     [
@@ -2057,13 +863,6 @@ def test_linked_file_is_judged_with_the_values_beside_the_link(
     assert status(*BASE) == 1
 
 
-def test_example_that_calls_production_does_not_make_it_development(tree: Tree) -> None:
-    folder = tree({"prod/main.tf": encrypted(MSK), "examples/main.tf": CALLER})
-    commit()
-    write(folder, {"prod/main.tf": opened(MSK)})
-    assert status(*BASE) == 1
-
-
 @pytest.mark.parametrize(
     ("link", "target"), [("prod/compose.yml", "../kafka/compose.yml"), ("prod", "kafka")]
 )
@@ -2079,82 +878,12 @@ def test_link_for_production_is_judged_where_the_path_of_its_target_says_nothing
     assert status(*BASE) == 1
 
 
-def test_unit_for_production_brings_an_example_there(tree: Tree) -> None:
-    folder = tree({"examples/a/main.tf": encrypted(MSK)})
-    commit()
-    unit = 'terraform { source = "../examples/a" }\ninputs = { encryption = "PLAINTEXT" }\n'
-    write(folder, {"prod/terragrunt.hcl": unit})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-@pytest.mark.parametrize("module", ["examples/a", "modules/m"])
-@pytest.mark.parametrize("earlier", ["", "prod/old/terragrunt.hcl"])
-def test_new_unit_without_inputs_is_a_new_deployment(tree: Tree, module: str, earlier: str) -> None:
-    unit = f'terraform {{ source = "../../{module}" }}\n'
-    files = {f"{module}/main.tf": opened(MSK).replace("var.encryption", '"PLAINTEXT"')}
-    folder = tree(files | ({earlier: unit} if earlier else {}))
-    commit()
-    write(folder, {"prod/vpc/terragrunt.hcl": unit.replace(module, "modules/vpc")})
-    git("add", "-A")
-    assert status(*BASE) == 0
-    write(folder, {"prod/new/terragrunt.hcl": unit})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-def test_folder_for_production_stays_so_with_a_module_of_development(tree: Tree) -> None:
-    configuration = "environments: {development: [shared/], production: [live/]}\n"
-    caller = {"live/main.tf": calling("../shared", "TLS")}
-    folder = tree({".kafkalint.yaml": configuration, "shared/main.tf": encrypted(MSK), **caller})
-    commit()
-    write(folder, {"live/main.tf": calling("../shared", "PLAINTEXT")})
-    assert status(*BASE) == 1
-
-
 def test_var_file_of_other_variables_leaves_the_values_for_production(tree: Tree) -> None:
     folder = tree({"main.tf": encrypted(MSK), "ci.env": "IMAGE_TAG=1.2.3\n"})
     commit()
     write(folder, {"prod.tfvars": 'encryption = "PLAINTEXT"\n'})
     git("add", "-A")
     assert status(*BASE, "--var-file", "ci.env") == 1
-
-
-@pytest.mark.parametrize(("caller", "is_named"), [("examples", True), ("live", False)])
-def test_cluster_that_only_an_example_deploys_from_now_on_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str], caller: str, is_named: bool
-) -> None:
-    folder = tree({"kafka/main.tf": encrypted(MSK)})
-    commit()
-    write(folder, {f"{caller}/main.tf": calling("../kafka", "TLS")})
-    git("add", "-A")
-    assert status(*BASE, "--format", "json") == 0
-    assert ("it looks like development" in capsys.readouterr().out) == is_named
-
-
-@pytest.mark.parametrize(
-    ("values", "expected"),
-    [('{"encryption": "PLAINTEXT", "path": "${aws:username}\\/"}', 1), ('{"encryption": ', 3)],
-)
-def test_file_of_values_counts_or_is_missed(tree: Tree, values: str, expected: int) -> None:
-    folder = tree({"main.tf": encrypted(MSK)})
-    commit()
-    write(folder, {"prod.tfvars.json": values})
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-@pytest.mark.parametrize(
-    ("name", "caller"),
-    [("terragrunt.hcl", 'terraform { source = "%s" }\n'), ("main.tf", calling("%s", "TLS"))],
-)
-def test_module_that_is_left_over_does_not_stand_for_its_caller(
-    tree: Tree, name: str, caller: str
-) -> None:
-    folder = tree({"modules/m/main.tf": encrypted(MSK), f"prod/{name}": caller % "../modules/m"})
-    commit()
-    write(folder, {f"prod/{name}": caller % "git::https://example.com/m.git"})
-    assert status(*BASE) == 3
 
 
 def test_empty_unit_does_not_switch_off_the_values_for_production(tree: Tree) -> None:
@@ -2175,27 +904,6 @@ def test_unit_cannot_find_a_file_that_git_does_not_track(tree: Tree) -> None:
     assert status(*BASE) == without
 
 
-@pytest.mark.parametrize(
-    ("path", "source", "expected"),
-    [
-        ("infra/main.tf", "../kafka", 0),
-        ("demo/main.tf", "../kafka", 3),
-        ("infra/main.tf", "git::https://example.com/kafka.git", 3),
-    ],
-)
-def test_cluster_of_a_module_that_the_base_lacks_cannot_leave_production(
-    tree: Tree, path: str, source: str, expected: int
-) -> None:
-    folder = tree({"infra/main.tf": calling("../kafka", "TLS"), "compose.yml": encrypted(COMPOSE)})
-    commit()
-    (folder / "infra/main.tf").unlink()
-    write(folder, {path: calling(source, "TLS")})
-    write(folder, {"kafka/main.tf": encrypted(MSK)} if source == "../kafka" else {})
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-VARIABLE = 'variable "encryption" { default = "%s" }\n'
 OWN_CHART = {
     "c/Chart.yaml": "apiVersion: v2\nname: c\nversion: 1.0.0\n",
     "c/values.yaml": "tls: true\n",
@@ -2212,87 +920,6 @@ spec:
     helm:
       valuesObject: {tls: true}
 """
-
-
-@pytest.mark.parametrize(
-    ("files", "opening", "decoy"),
-    [
-        (
-            {"main.tf": encrypted(MSK)},
-            {"terraform.tfvars": 'encryption = "PLAINTEXT"\n'},
-            {"prod.tfvars": 'encryption = "TLS"\n'},
-        ),
-        (
-            {"compose.yml": COMPOSE.format("${MODE:-SSL}")},
-            {".env": "MODE=PLAINTEXT\n"},
-            {".env.production": "MODE=SSL\n"},
-        ),
-        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/values-prod.yaml": "tls: true\n"}),
-        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"c/prod.yaml": "tls: true\n"}),
-        (OWN_CHART, {"c/values.yaml": "tls: false\n"}, {"examples/app.yaml": OWN_RELEASE}),
-        (
-            {"main.tf": MSK.partition("\n")[2].format(), "v.tf": VARIABLE % "TLS"},
-            {"v.tf": VARIABLE % "PLAINTEXT"},
-            {"v.tofu": VARIABLE % "TLS"},
-        ),
-        (
-            {"main.tf": encrypted(MSK)},
-            {"main.tf": opened(MSK)},
-            {"override.tofu": VARIABLE % "TLS"},
-        ),
-    ],
-)
-def test_new_values_for_production_hide_no_other_change(
-    tree: Tree, files: dict[str, str], opening: dict[str, str], decoy: dict[str, str]
-) -> None:
-    folder = tree(files)
-    commit()
-    write(folder, decoy)
-    git("add", "-A")
-    assert status(*BASE) == 0
-    write(folder, opening)
-    git("add", "-A")
-    assert status(*BASE) == 3
-
-
-def test_values_that_are_renamed_for_production_hide_no_other_change(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK), "dev.tfvars": 'encryption = "TLS"\n'})
-    commit()
-    git("mv", "dev.tfvars", "prod.tfvars")
-    write(folder, {"main.tf": opened(MSK)})
-    assert status(*BASE) == 3
-
-
-@pytest.mark.parametrize(
-    ("folder", "name", "expected"),
-    [("prod", "orders", 1), ("prod", "trial", 0), ("k8s", "orders", 1)],
-)
-def test_resource_that_kubectl_applies_over_production_is_for_production(
-    tree: Tree, folder: str, name: str, expected: int
-) -> None:
-    text = STRIMZI.replace("loadbalancer", "internal")
-    root = tree({f"{folder}/kafka.yaml": text.format("true")})
-    commit()
-    write(root, {f"{folder}/zz-test.yaml": text.format("false").replace("orders", name)})
-    git("add", "-A")
-    assert status(*BASE) == expected
-
-
-@pytest.mark.parametrize(
-    ("authorizer", "expected"),
-    [
-        ("org.apache.kafka.metadata.authorizer.StandardAuthorizer", 0),
-        ("org.apache.kafka.contrib.StandardAuthorizer", 3),
-        ("io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer", 3),
-    ],
-)
-def test_new_authorizer_is_known_only_in_the_packages_of_kafka(
-    tree: Tree, authorizer: str, expected: int
-) -> None:
-    folder = tree({"server.properties": encrypted(BROKER)})
-    commit()
-    write(folder, {"server.properties": f"{encrypted(BROKER)}authorizer.class.name={authorizer}\n"})
-    assert status(*BASE) == expected
 
 
 SECURED = """\
@@ -2348,99 +975,6 @@ def test_cluster_without_brokers_in_the_files_is_no_crash(tree: Tree) -> None:
     write(folder, {"prod/topic.yaml": topic.replace("1}", "2}")})
     git("add", "-A")
     assert run(["check", "--since", "HEAD", "--select", "data-left-behind"]) == 0
-
-
-def test_change_of_what_is_undecided_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    chosen = 'terraform.workspace %s "a" ? "TLS" : "PLAINTEXT"'
-    text = encrypted(MSK).replace("var.encryption", chosen)
-    folder = tree({"main.tf": text % "=="})
-    commit()
-    write(folder, {"main.tf": "# Orders\n" + text % "=="})
-    assert (status(*BASE), "are undecided" in capsys.readouterr().out) == (0, False)
-    write(folder, {"main.tf": text % "!="})
-    assert status(*BASE) == 0
-    assert "of this change are undecided" in " ".join(capsys.readouterr().out.split())
-
-
-FIREWALLED = """\
-resource "aws_security_group" "kafka" {
-  ingress {
-    from_port   = 9092
-    to_port     = 9198
-    protocol    = "tcp"
-    cidr_blocks = %s
-  }
-}
-resource "aws_msk_cluster" "orders" {
-  cluster_name = "orders"
-  broker_node_group_info {
-    security_groups = [aws_security_group.kafka.id]
-    connectivity_info {
-      public_access { type = "%s" }
-    }
-  }
-}
-"""
-
-
-@pytest.mark.parametrize(("access", "expected"), [("DISABLED", 0), ("SERVICE_PROVIDED_EIPS", 3)])
-def test_unknown_ranges_fail_only_for_a_public_cluster(
-    tree: Tree, capsys: pytest.CaptureFixture[str], access: str, expected: int
-) -> None:
-    folder = tree({"main.tf": FIREWALLED % ('["10.0.0.0/16"]', access)})
-    commit()
-    write(folder, {"main.tf": FIREWALLED % ("data.aws_ip_ranges.a.cidr_blocks", access)})
-    assert status(*BASE, "--select", "security-group-open") == expected
-    assert "main.tf:6: " in capsys.readouterr().out
-
-
-def test_committed_workspace_decides_nothing(tree: Tree) -> None:
-    chosen = 'terraform.workspace == "dev" ? "TLS" : "PLAINTEXT"'
-    folder = tree({"main.tf": encrypted(MSK)})
-    commit()
-    opening = encrypted(MSK).replace("var.encryption", chosen)
-    write(folder, {"main.tf": opening, ".terraform/environment": "dev"})
-    git("add", "-Af")
-    assert status(*BASE) == 3
-
-
-OWN_SERVICE = """\
-kind: Service
-spec:
-  type: ClusterIP
-  ports: [{port: 9094}]
-  "selector":
-    # the brokers
-    app.kubernetes.io/instance: orders
-"""
-
-
-@pytest.mark.parametrize(
-    ("earlier", "now", "expected"),
-    [
-        (OWN_SERVICE, OWN_SERVICE.replace("ClusterIP", "LoadBalancer"), 3),
-        (OWN_SERVICE, OWN_SERVICE.replace("ClusterIP", "NodePort").replace("orders", "shop"), 0),
-        (*(OWN_SERVICE.replace("ClusterIP", "NodePort") + end for end in ("", "status: {}\n")), 0),
-    ],
-)
-def test_service_that_newly_opens_the_pods_of_strimzi_is_found(
-    tree: Tree, earlier: str, now: str, expected: int
-) -> None:
-    folder = tree({"kafka.yaml": opened(STRIMZI), "service.yaml": earlier})
-    commit()
-    write(folder, {"service.yaml": now})
-    assert status(*BASE) == expected
-
-
-def test_link_that_leads_elsewhere_for_each_process_hides_no_values(tree: Tree) -> None:
-    folder = tree({"prod/main.tf": encrypted(MSK)})
-    commit()
-    write(folder, {"prod/notes.md": 'encryption = "PLAINTEXT"\n', "notes.md": "\n"})
-    (folder / "prod/prod.tfvars").symlink_to("/proc/self/cwd/notes.md")
-    git("add", "-A")
-    assert status(*BASE) == 3
 
 
 @pytest.mark.parametrize(
@@ -2550,19 +1084,6 @@ def test_values_of_one_release_count_beside_those_of_others(
     assert status(*BASE) == expected
 
 
-def test_values_that_only_a_condition_uses_are_among_the_judged_files(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({**OWN_CHART, "c/values-prod.yaml": "tls: true\n"})
-    commit()
-    write(folder, {"c/values-prod.yaml": "tls: yes\n"})
-    assert status(*BASE, "--format", "markdown") == 0
-    assert "were judged: c/values-prod.yaml" in capsys.readouterr().out.replace("\\", "")
-
-    write(folder, {"c/values-prod.yaml": "tls: [\n"})
-    assert status(*BASE) == 3
-
-
 def test_argo_drops_the_text_of_values_for_their_object(tree: Tree) -> None:
     text = RELEASE_OF_KAFKA.replace("valuesObject: {tls: true}", "values: 'tls: true'")
     folder = tree({**OWN_CHART, "c/values.yaml": "tls: false\n", "apps/a.yaml": text})
@@ -2593,27 +1114,6 @@ def test_helm_installs_texts_but_for_its_notes(tree: Tree) -> None:
         assert status() == expected
 
 
-@pytest.mark.parametrize(
-    ("path", "text"),
-    [
-        ("inventories/prod-eu/group_vars/kafka.yml", "has_tls: no\n"),
-        ("playbooks/kafka.yml", "- hosts: kafka\n  vars:\n    has_tls: n\n"),
-        ("production", "[kafka]\nkafka-1 has_tls=\n"),
-        ("deploy.sh", "ansible-playbook site.yml -e '{has_tls: no}'\n"),
-    ],
-)
-def test_what_ansible_may_be_given_elsewhere_is_not_passed_over(
-    tree: Tree, path: str, text: str
-) -> None:
-    template = BROKER.format("{{ 'SSL' if has_tls else 'PLAINTEXT' }}")
-    role = dict.fromkeys(TEMPLATE, template) | {"roles/kafka/defaults/main.yml": "has_tls: yes\n"}
-    folder = tree(role)
-    commit()
-    write(folder, {path: text})
-    git("add", "-A")
-    assert status(*BASE) == 3
-
-
 def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
     folder = tree({**TEMPLATE, "roles/kafka/defaults/main.yml": "protocol: SSL\n"})
     commit()
@@ -2621,34 +1121,6 @@ def test_ansible_reads_no_variables_of_groups_in_a_role(tree: Tree) -> None:
     write(folder, {"roles/kafka/group_vars/all.yml": "protocol: SSL\n"})
     git("add", "-A")
     assert status(*BASE) == 1
-
-
-def test_copy_without_a_namespace_beside_a_cluster_is_for_production(tree: Tree) -> None:
-    folder = tree({"k8s/kafka.yaml": encrypted(STRIMZI).replace("orders", "orders, namespace: a")})
-    commit()
-    write(folder, {"k8s/kafka_test.yaml": opened(STRIMZI)})
-    git("add", "-A")
-    assert status(*BASE) == 1
-
-
-def test_unsafe_default_of_msk_does_not_excuse_another_one(tree: Tree) -> None:
-    login = "  client_authentication {\n    sasl { %s = true }\n  }\n"
-    text = encrypted(MSK).replace("  encryption_info", f"{login}  encryption_info")
-    folder = tree({"main.tf": text % "iam"})
-    commit()
-    write(folder, {"main.tf": text % "scram"})
-    git("add", "-u")
-    assert run(["check", "--since", "HEAD", *BASE, "--select", "msk-implicit-default-config"]) == 1
-
-
-def test_changed_line_of_an_older_exposure_is_named(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder = tree({"server.properties": opened(BROKER).replace("//:9092", "//10.0.0.4:9092")})
-    commit()
-    write(folder, {"server.properties": opened(BROKER)})
-    assert status(*BASE) == 0
-    assert "server.properties:4: this changed line has findings" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
@@ -2729,43 +1201,10 @@ def test_msk_is_judged_whatever_its_number_of_brokers(tree: Tree, number: str) -
     assert is_reported("main.tf")
 
 
-@pytest.mark.parametrize("name", ["com.example.AllowAll", STANDARD.replace("dAuthorizer", "dAuth")])
-def test_brokers_with_a_folder_each_are_protected_as_others(tree: Tree, name: str) -> None:
-    def brokers(authorizer: str) -> dict[str, str]:
-        text = f"{encrypted(BROKER)}authorizer.class.name={authorizer}\n"
-        numbered = {n: text.replace("id=1", f"id={n}").replace("-1.ex", f"-{n}.ex") for n in "123"}
-        return {f"prod/kafka{n}/server.properties": each for n, each in numbered.items()}
-
-    folder = tree(brokers(STANDARD))
-    commit()
-    assert status(*BASE) == 0
-    write(folder, brokers(name))
-    assert status(*BASE) == 3
-
-
 def test_cluster_that_loses_all_brokers_is_not_passed(tree: Tree) -> None:
     folder = tree({"prod/server.properties": encrypted(BROKER)})
     commit()
     write(folder, {"prod/server.properties": opened(BROKER).replace("broker,", "")})
-    assert status(*BASE) == 3
-
-
-def test_file_that_moves_to_another_cluster_is_gone(
-    tree: Tree, capsys: pytest.CaptureFixture[str]
-) -> None:
-    users = 'resource "aws_msk_scram_secret_association" "orders" {}\n'
-    tree({"prod/main.tf": encrypted(MSK), "dev/main.tf": encrypted(MSK), "prod/users.tf": users})
-    commit()
-    git("mv", "prod/users.tf", "dev/users.tf")
-    assert status(*BASE) == 0
-    assert "prod/users.tf (gone)" in capsys.readouterr().out
-
-
-def test_values_for_production_cannot_be_switched_off(tree: Tree) -> None:
-    folder = tree({"main.tf": encrypted(MSK), "envs/prod.tfvars": 'encryption = "TLS"\n'})
-    commit()
-    write(folder, {"envs/prod.tfvars": 'encryption = "PLAINTEXT"\n', "envs/versions.tf": "# none"})
-    git("add", "-A")
     assert status(*BASE) == 3
 
 

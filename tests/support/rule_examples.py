@@ -11,7 +11,7 @@ from folders import commit, write
 
 from kafkalint.cli.pipeline import audit
 from kafkalint.cli.pipeline.examples import SNAPSHOT, audit_example, without_markers
-from kafkalint.cli.pipeline.since import Earlier
+from kafkalint.cli.pipeline.pull_requests import PullRequest
 from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.engine.rule import Example, Rule
 
@@ -103,7 +103,7 @@ def run(rule: Rule, example: Example, rules_dirs: tuple[str, ...] = ()) -> Outco
             commit()
         report = audit_example(example._replace(files=texts), audit.load_rules(options))
         if before:
-            report = Earlier(["."], options).separated(report, "HEAD")
+            report = PullRequest(["."], options).add_data_findings(report, "HEAD")
     outcome = _outcome(rule, report)
     for finding in report.active:
         if finding.rule.id == rule.id:

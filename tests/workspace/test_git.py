@@ -110,28 +110,3 @@ def test_corrupt_repository_makes_tracked_files_unknown(tmp_path: Path) -> None:
     (tmp_path / ".git").mkdir()
 
     assert git.TrackedFiles().holds(str(tmp_path / "server.properties")) is None
-
-
-def test_attributes_are_queried_once(repository: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    (repository / ".gitattributes").write_text("*.tf ident\n")
-    commit(repository)
-    run, calls = git._run, list[str]()
-    monkeypatch.setattr(git, "_run", lambda *call, **more: calls.extend(call) or run(*call, **more))
-
-    for _ in range(3):
-        git.TrackedFiles().rewrites_any()
-
-    assert calls.count("check-attr") == 1
-
-
-def test_files_count_as_rewritten_on_git_timeout(
-    repository: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    (repository / ".gitattributes").write_text("*.tf working-tree-encoding=UTF-16LE\n")
-    commit(repository)
-    run = git._run
-    monkeypatch.setattr(
-        git, "_run", lambda *call, **more: None if "check-attr" in call else run(*call, **more)
-    )
-
-    assert git.TrackedFiles().original("infra/server.properties", b"rewritten") == b"node.id=1\n"

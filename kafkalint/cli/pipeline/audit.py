@@ -15,7 +15,7 @@ from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import HIDDEN
 from kafkalint.core.visible import visible
 from kafkalint.engine import catalogue, evaluation, readiness
-from kafkalint.engine.findings import Environment, Report
+from kafkalint.engine.findings import Report
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.fixes.solver import Read, Solver
@@ -58,8 +58,6 @@ class Options(Record):
     writes: bool = False  # edits will be written: they are proven on all files, not on a cluster's
     private_files: tuple[str, ...] = ()  # that gave `variables`, and no other file may read
     configuration: Configuration = Configuration()
-    environments: Mapping[str, Environment] = field(default_factory=dict)
-    """What clusters are for, by their ID: for those that it should not be guessed of."""
 
 
 def audit_paths(
@@ -196,7 +194,7 @@ def _report(
         options.environment,
         suppressions,
         is_shown,
-        lambda each: options.environments.get(each.id) or configuration.environment(each),
+        configuration.environment,
     )
     declared = configuration.values.get("declared", {})
     checklists = {id(x): readiness.checklist(x, declared, judgement.notices) for x in clusters}

@@ -18,7 +18,6 @@ from kafkalint.readers.containers import (
     command_lines,
     manual_starts,
     startup_errors,
-    unfollowed_programs,
 )
 from kafkalint.readers.containers import files as container_files
 from kafkalint.readers.containers.command_lines import Start
@@ -98,7 +97,6 @@ def build(
         client_logins=login_files.read(described.files.named(""), described.files.text),
         refusals=_startup_errors(described, applied, login),
         not_found=_not_found(described, applied),
-        programs=tuple(unfollowed_programs.read(described)),
         discards_defaults=applied.discards_defaults,
         ignores_environment=applied.ignores_environment,
         files=files,

@@ -10,13 +10,11 @@ from kafkalint.core.record import replace
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, Image, Node, Pod, Port, Variable
-from kafkalint.readers.containers import unfollowed_programs
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
 from kafkalint.readers.kubernetes.pod_machines import spot_label
-from kafkalint.syntax.tree_node import Scalar
 
 _DATA = "/bitnami/kafka/data"
 _PRESETS = {"soft": "preferred", "hard": "required", "": "none"}
@@ -76,7 +74,6 @@ def node(
             is_autoscaled=values.field(f"{role}autoscaling.hpa.enabled").boolean(),
         ),
         jvm_options=() if heap.is_absent else (heap,),
-        programs=tuple(_programs(values, role)),
         files=values.files,
         **parts,
     )
@@ -99,16 +96,6 @@ def _directories(
             else known("pod", *written.origins)
         )
         yield own._replace(name=path, place=written.origins[0], kept_by=kept)
-
-
-def _programs(values: ChartValues, role: str) -> Iterator[Value[str]]:
-    """What may change the configuration before Kafka starts."""
-    for name in ("command", "args", "initContainers", "extraVolumeMounts"):
-        field = values.field(f"{role}{name}")
-        parts = field.node.all() if field.node else ()
-        text = " ".join(each.text for each in parts if isinstance(each, Scalar))
-        if unfollowed_programs.CHANGES.search(text):
-            yield known(text, field.place)
 
 
 def _patience(values: ChartValues, role: str) -> Value[int]:

@@ -1,0 +1,180 @@
+"""Audits of base revisions, for `--since` and `--suppressions-from`.
+
+Both revisions are audited in full, because a change can cause findings in unchanged files.
+"""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import chdir, suppress
+from pathlib import Path
+
+from kafkalint.cli.pipeline.audit import Options, audit_paths, load_rules
+from kafkalint.cli.pipeline.reading import STANDARD_INPUT
+from kafkalint.core.errors import InputError, UsageError
+from kafkalint.core.notices import Notice
+from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.engine import baseline, evaluation
+from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.findings import AUTO, Report
+from kafkalint.model import Cluster
+from kafkalint.workspace import disk, git
+from kafkalint.workspace.boundary import Boundary
+
+_COMMIT_ID = regex(r"[0-9a-f]{40}")
+_MOVED_BLOCK = regex(r"(?m)^(?:moved|import) *\{[^}]{0,300}?\bto *= *([\w.\[\]\"-]+)")
+_DATA_RULE = "data-left-behind"
+_EMPTY_REPORT = Report("", "")
+
+
+class PullRequest:
+    """Compares the report of the working tree with those of base commits, each audited once.
+
+    `load_variables` adds the variables of some files to the options. It is called with the base's
+    versions of `var_files`.
+    """
+
+    def __init__(
+        self,
+        paths: Sequence[str],
+        options: Options,
+        var_files: Sequence[str] = (),
+        load_variables: Callable[[Options, Sequence[str]], Options] = lambda options, _: options,
+    ) -> None:
+        self._paths = paths
+        self._options = options
+        self._var_files = var_files
+        self._load_variables = load_variables
+        self._reports: dict[str, Report | None] = {}
+
+    def limit_suppressions(self, report: Report, revision: str) -> Report:
+        """Return the report with only the inline suppressions that also apply in `revision`."""
+        comparison = self._compare(report, revision, git.commit(revision))
+        is_suppressed_in_base = comparison.matcher(comparison.base.suppressed)
+        message = f"suppression ignored: {revision} does not accept this finding"
+        findings, notices = [], set()
+        for finding in report.findings:
+            if finding.is_suppressed_inline and not is_suppressed_in_base(finding):
+                location = finding.locations[0]
+                notices.add(Notice("suppression", location.path, location.line, message))
+                finding = finding._replace(suppressed=None, is_suppressed_inline=False)
+            findings.append(finding)
+        if self._report(git.commit(revision)) is None:
+            consequence = "the whole checkout was checked, and no suppressions count"
+            report = _with_missing_base(report, revision, consequence)
+        return replace(
+            report, findings=tuple(findings), notices=[*report.notices, *sorted(notices)]
+        )
+
+    def mark_old_findings(self, report: Report, revision: str) -> Report:
+        """Return the report with the findings of the merge base with `revision` marked as old."""
+        commit = git.branch_point(revision)
+        comparison = self._compare(report, revision, commit)
+        if self._report(commit) is None:
+            report = _with_missing_base(report, revision, "all findings count as new")
+        implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
+        is_old = comparison.matcher((*comparison.base.active, *implied))
+        return baseline.without(report, is_old, f"older than {comparison.revision}")
+
+    def guard_coverage(self, report: Report, revision: str) -> Report:
+        """Return the report, made incomplete if less of production is checked than in the base."""
+        comparison = self._compare(report, revision, git.branch_point(revision))
+        suffix = f" (nor is it read in {comparison.revision})"
+        notices = [
+            notice._replace(kind="compared", message=notice.message + suffix)
+            if self._options.suppressions_from and comparison.is_old_read_error(notice)
+            else notice
+            for notice in report.notices
+        ]
+        notices += comparison.lost_coverage()
+        return replace(report, notices=notices, is_emptied=bool(comparison.base.clusters))
+
+    def add_data_findings(self, report: Report, revision: str) -> Report:
+        """Return the report with findings for changes that separate clusters from their data."""
+        rules = [rule for rule in load_rules(self._options) if rule.id == _DATA_RULE]
+        if not rules:
+            return report
+        comparison = self._compare(report, revision, git.branch_point(revision))
+        boundary = Boundary(base=revision)
+        originals = {
+            replace(head, earlier=base, moved=tuple(_moved_addresses(head, boundary))): head
+            for head, base in comparison.redeployments()
+        }
+        result = evaluation.judge(
+            originals, rules, AUTO, configured=lambda copy: report.environment_of(originals[copy])
+        )
+        findings = (
+            finding._replace(cluster=originals[finding.cluster], also_in=())
+            for finding in result.findings
+        )
+        redacted = map(report.hide_finding, map(comparison.base.hide_finding, findings))
+        notices = [*report.notices, *result.notices]
+        return replace(report, findings=(*redacted, *report.findings), notices=notices)
+
+    def _compare(self, report: Report, revision: str, commit: str) -> Comparison:
+        name = revision[:10] if _COMMIT_ID.fullmatch(revision) else revision
+        base = self._report(commit) or _EMPTY_REPORT
+        return Comparison(base, report, name, git.changes(commit) or {})
+
+    def _report(self, commit: str) -> Report | None:
+        """Return the report of a commit, or None if the checkout does not contain the commit."""
+        if commit not in self._reports:
+            with git.tree(commit) as root:
+                self._reports[commit] = self._audit(root) if root else None
+        return self._reports[commit]
+
+    def _audit(self, root: str) -> Report:
+        """Audit the checkout at `root` with the same rules and configuration as the head."""
+        rules = load_rules(self._options)
+        options = replace(self._options, gitignore=False, stdin=None)
+        cwd = disk.real_path(".")
+        repository = disk.real_path(disk.repository(cwd) or cwd)
+
+        def relative(path: str) -> str:
+            name = git.name_of(path)  # does not follow the repository's links, which may be new
+            return os.path.relpath(Path(repository, name) if name else disk.real_path(path), cwd)
+
+        names = [options.stdin_filename if path == STANDARD_INPUT else path for path in self._paths]
+        paths = [*map(relative, names)]
+        var_files = [(relative(path), str(Path(path).absolute())) for path in self._var_files]
+        tracked = git.TrackedFiles()
+        folder = os.path.normpath(Path(root, os.path.relpath(cwd, repository)))
+        if not Path(folder).is_dir() or disk.real_path(folder) != folder:
+            return _EMPTY_REPORT
+        with chdir(folder):
+            paths = [path for path in paths if disk.exists(path)]
+            if not paths:
+                return _EMPTY_REPORT
+            base_var_files = [
+                in_base if disk.exists(in_base) and git.name_of(in_base) else in_head
+                for in_base, in_head in var_files
+                if disk.exists(in_base) or not tracked.holds(in_head)
+            ]
+            try:
+                options = self._load_variables(options, base_var_files)
+            except UsageError:  # the change may be the repair of this file
+                options = self._load_variables(options, ())
+            config_folder = disk.real_path(options.configuration.folder or cwd)
+            config_folder = str(Path(root, os.path.relpath(config_folder, repository)))
+            configuration = replace(options.configuration, folder=config_folder)
+            return audit_paths(paths, replace(options, configuration=configuration), rules)
+
+
+def _with_missing_base(report: Report, revision: str, consequence: str) -> Report:
+    if any(notice.kind == "base" for notice in report.notices):
+        return report
+    notice = Notice("base", "", 0, f"{consequence}, because {git.missing(revision)}")
+    return replace(report, notices=[*report.notices, notice])
+
+
+def _moved_addresses(cluster: Cluster, boundary: Boundary) -> Iterator[str]:
+    """Yield the targets of Terraform's `moved` and `import` blocks in a cluster's directories."""
+    for folder in sorted({*map(posixpath.dirname, cluster.files)}):
+        for path in boundary.files_in(folder):
+            if path.endswith(".tf"):
+                with suppress(InputError, OSError):
+                    content = boundary.content_for_others(path)
+                    yield from _MOVED_BLOCK.findall(content.decode("utf-8", "replace"))

@@ -1,0 +1,195 @@
+"""Comparison of the reports for two revisions of a repository: the base and the head."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import product
+
+from kafkalint.core.hosts import is_loopback
+from kafkalint.core.notices import Notice
+from kafkalint.core.visible import visible
+from kafkalint.engine.checklist import Status
+from kafkalint.engine.findings import Finding, Report
+from kafkalint.model import Cluster
+from kafkalint.model.facts.listeners.resolution import listeners
+from kafkalint.model.facts.nodes import brokers
+from kafkalint.model.facts.storage.data_locations import data_places
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """The reports of a base revision and of the head.
+
+    Attributes:
+        revision: The name of the base in messages.
+        changes: The path in the base of every changed file, by its path in the head; "" for an
+            added file.
+    """
+
+    base: Report
+    head: Report
+    revision: str
+    changes: Mapping[str, str]
+
+    @cached_property
+    def base_clusters(self) -> Mapping[Cluster, Cluster]:
+        """The base version of every cluster of the head that is not new."""
+        base_keys = {cluster: _identity(cluster, {}) for cluster in self.base.clusters}
+        head_keys = {cluster: _identity(cluster, self.changes) for cluster in self.head.clusters}
+        index = defaultdict[Hashable, list[Cluster]](list)
+        for cluster, keys in base_keys.items():
+            for key in keys:
+                index[key].append(cluster)
+        candidates = [(key, cluster) for cluster, keys in head_keys.items() for key in keys]
+        pairs: dict[Cluster, Cluster] = {}
+        unmatched = set(base_keys)
+        for key, cluster in sorted(candidates, key=lambda candidate: candidate[0][0]):
+            if cluster in pairs:
+                continue
+            if match := next((base for base in index[key] if base in unmatched), None):
+                unmatched.remove(match)
+                pairs[cluster] = match
+        return pairs
+
+    def matcher(self, base_findings: Iterable[Finding]) -> Callable[[Finding], bool]:
+        """Return a predicate that tells whether a finding of the head is in `base_findings`.
+
+        A finding matches by cluster, rule, problem and subject, unless its severity rose. The
+        finding of an added node matches if all its peers had the same problem.
+        """
+        severities = defaultdict[Hashable, int](int)
+        for finding in base_findings:
+            for cluster, subject in product(finding.clusters, _subjects(finding)):
+                key = (cluster, finding.rule.id, finding.problem_key, subject)
+                severities[key] = max(severities[key], finding.severity)
+
+        def existed(finding: Finding, cluster: Cluster, subject: str) -> bool:
+            base = self.base_clusters[cluster]
+            key = (base, finding.rule.id, finding.problem_key)
+            if severities[*key, subject] >= finding.severity:
+                return True
+            peers = _peer_subjects(subject, cluster, base)
+            return min((severities[*key, peer] for peer in peers), default=0) >= finding.severity
+
+        return lambda finding: all(
+            cluster in self.base_clusters
+            and all(existed(finding, cluster, subject) for subject in _subjects(finding))
+            for cluster in finding.clusters
+        )
+
+    def lost_coverage(self) -> Iterator[Notice]:
+        """Yield a notice for every production cluster that is gone, demoted or less decided.
+
+        The notices make the check incomplete: the absence of findings proves nothing there.
+        """
+        head_clusters = {base: head for head, base in self.base_clusters.items()}
+        for base in self.base.clusters:
+            head = head_clusters.get(base)
+            if self.base.environment_of(base).is_production and (loss := self._loss(base, head)):
+                message = f"{base.name} is a production cluster in {self.revision}, but {loss}"
+                message = visible(self.head.hide(self.base.hide(message)))
+                line = head.anchor.line if head else 0
+                yield Notice("unreadable", (head or base).anchor.path, line, message)
+
+    def _loss(self, base: Cluster, head: Cluster | None) -> str:
+        if head is None:
+            return "is no longer found; if that is intended, use --allow-incomplete"
+        environment = self.head.environment_of(head)
+        if not environment.is_production:
+            return f"is now checked for {environment.name}; set its environment in .kafkalint.yaml"
+        before = self.base.checklist_of(base)
+        unknown = ", ".join(
+            name
+            for name, assessment in self.head.checklist_of(head).items()
+            if assessment.status is Status.UNKNOWN
+            if name in before and before[name].status is not Status.UNKNOWN
+        )
+        return unknown and (
+            f"these requirements can no longer be decided: {unknown}; "
+            "put the values in the files or pass them with --var-file"
+        )
+
+    def is_old_read_error(self, notice: Notice) -> bool:
+        """Return whether a notice is about an unchanged file that is unreadable in the base too."""
+        is_unchanged = bool(notice.path) and notice.path not in self.changes
+        return notice.kind == "unreadable" and is_unchanged and notice in self.base.notices
+
+    def redeployments(self) -> Iterator[tuple[Cluster, Cluster]]:
+        """Yield the head and base version of every cluster that has to keep its data.
+
+        A cluster is exempt if another one took over its storage, or if only its name matches.
+        """
+        owners = defaultdict[Hashable, set[Cluster]](set)
+        for cluster in self.head.clusters:
+            for location in data_places(cluster):
+                owners[location].add(cluster)
+        for head, base in self.base_clusters.items():
+            heirs = {owner for location in data_places(base) for owner in owners[location]} - {head}
+            if self.head.environment_of(head).is_production:
+                heirs = {heir for heir in heirs if self.head.environment_of(heir).is_production}
+            if not heirs and _locations(base, {}) & _locations(head, self.changes):
+                yield head, base
+
+
+def _identity(cluster: Cluster, renames: Mapping[str, str]) -> list[tuple[int, Hashable]]:
+    """Return the keys that identify a cluster across revisions, with rank 0 for the surest."""
+    files, name = _files(cluster, renames), _local_name(cluster)
+    nodes = [node.name for node in cluster.nodes]
+    ranks: tuple[Iterable[Hashable], ...] = (
+        [(*files, name)],
+        product(files[:1], [name]),
+        product(map(posixpath.dirname, files[:1]), [name]),
+        sorted(_advertised_hosts(cluster)),
+        product(files, [name]),
+        product(files, nodes),
+        files,
+        [name] if name and name not in nodes else [],
+    )
+    return [(rank, key) for rank, keys in enumerate(ranks) for key in keys]
+
+
+def _files(cluster: Cluster, renames: Mapping[str, str]) -> list[str]:
+    paths = (os.path.relpath(path).replace(os.sep, "/") for path in cluster.files)
+    return [renames.get(path) or path for path in paths]
+
+
+def _locations(cluster: Cluster, renames: Mapping[str, str]) -> set[str]:
+    files = _files(cluster, renames)
+    return {*files, *map(posixpath.dirname, files[:1]), *_advertised_hosts(cluster)}
+
+
+def _local_name(cluster: Cluster) -> str:
+    """Return a cluster's name within its file; an unnamed one has the name of its first node."""
+    return cluster.id.partition("#")[2].partition(",")[0]
+
+
+def _advertised_hosts(cluster: Cluster) -> set[str]:
+    hosts = {
+        (listener.advertised_host.or_else("") or "").lower()
+        for node in cluster.nodes
+        for listener in listeners(node)
+    }
+    return {host for host in hosts if "." in host and not is_loopback(host)}
+
+
+def _subjects(finding: Finding) -> set[str]:
+    """Return a finding's subjects without the names of their clusters, which may change."""
+    subjects = set(finding.marks)
+    for cluster in finding.clusters:
+        subjects = {subject.removesuffix(f" in {_local_name(cluster)}") for subject in subjects}
+    return subjects
+
+
+def _peer_subjects(subject: str, head: Cluster, base: Cluster) -> list[str]:
+    """For the subject of an added node, return the same subject of its peers in the base."""
+    node = next((node for node in head.nodes if f" {subject}".endswith(f" {node.name}")), None)
+    if node is None or any(peer.name == node.name for peer in base.nodes):
+        return []
+    is_broker = node in brokers(head)
+    peers = (peer for peer in base.nodes if (peer in brokers(base)) == is_broker)
+    return [subject.removesuffix(node.name) + peer.name for peer in peers]

@@ -1,0 +1,85 @@
+"""Comparison of the reports of two revisions."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.comparison import Comparison
+from kafkalint.engine.findings import Report, Severity
+
+BROKER = """\
+  {name}:
+    image: apache/kafka:4.1.0
+    environment:
+      KAFKA_NODE_ID: {number}
+      KAFKA_PROCESS_ROLES: broker
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@controller:9093
+      KAFKA_LISTENERS: CLIENTS://:9092
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: CLIENTS:{protocol}
+      KAFKA_LOG_DIRS: {folder}/kafka
+"""
+
+
+@pytest.fixture(autouse=True)
+def empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def audit(
+    path: str = "compose.yml", env: str = "production", protocol: str = "PLAINTEXT", **folders: str
+) -> Report:
+    text = "services:\n" + "".join(
+        BROKER.format(name=name, number=ord(name), folder=folder, protocol=protocol)
+        for name, folder in folders.items()
+    )
+    options = Options(env, select=("log-dirs-in-tmp",), stdin=text.encode(), stdin_filename=path)
+    return audit_paths(["-"], options)
+
+
+def has_new_findings(base: Report, head: Report, changes: dict[str, str] | None = None) -> bool:
+    assert head.findings
+    is_old = Comparison(base, head, "main", changes or {}).matcher(base.findings)
+    return not all(map(is_old, head.findings))
+
+
+def losses(base: Report, head: Report) -> str:
+    return "".join(notice.message for notice in Comparison(base, head, "main", {}).lost_coverage())
+
+
+def test_findings_follow_renamed_files() -> None:
+    base, head = audit("old/compose.yml", a="/tmp"), audit("new/compose.yml", a="/tmp")
+    assert has_new_findings(base, head)
+    assert not has_new_findings(base, head, {"new/compose.yml": "old/compose.yml"})
+
+
+@pytest.mark.parametrize(("peer", "is_new"), [("/tmp", False), ("/data", True)])
+def test_added_node_may_repeat_a_problem_of_all_peers(peer: str, is_new: bool) -> None:
+    base, head = audit(b="/tmp", c=peer), audit(a="/tmp", b="/tmp", c=peer)
+    assert has_new_findings(base, head) is is_new
+
+
+def test_finding_is_new_if_its_severity_rose() -> None:
+    report = audit(a="/tmp")
+    (severe,) = report.findings
+    mild = severe._replace(severity=Severity.LOW)
+    comparison = Comparison(report, report, "main", {})
+    assert not comparison.matcher([mild])(severe)
+    assert comparison.matcher([severe])(mild)
+
+
+def test_removed_cluster_is_reported_only_for_production() -> None:
+    assert "no longer found" in losses(audit(a="/data"), audit())
+    assert not losses(audit(env="development", a="/data"), audit())
+
+
+def test_demoted_cluster_is_reported() -> None:
+    assert "now checked for test" in losses(audit(a="/data"), audit(env="test", a="/data"))
+
+
+def test_requirement_is_reported_only_if_newly_unknown() -> None:
+    unknown = audit(protocol="${PROTOCOL}", a="/data")
+    assert "can no longer be decided" in losses(audit(a="/data"), unknown)
+    assert not losses(unknown, unknown)
