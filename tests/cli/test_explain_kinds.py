@@ -32,7 +32,7 @@ def test_fact_shows_type_and_description(capsys: pytest.CaptureFixture[str]) -> 
     page = explained("listener", capsys)
     derived = page[page.index("Derived fields") :]
     (fact,) = [line for line in derived if line.startswith("  has_truststore ")]
-    assert fact.split(maxsplit=1)[1] == "bool: Whether it has a truststore, or may have one."
+    assert fact.split(maxsplit=1)[1] == "bool: Whether the listener may have a truststore."
 
 
 def test_field_types_have_pages(capsys: pytest.CaptureFixture[str]) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+import re
 from collections.abc import Iterator
 
 from kafkalint.engine.expression import checker, field_access, types
@@ -49,7 +50,7 @@ def lines(name: str, subject_class: type, paint: Paint) -> Iterator[str]:
     yield ""
     for documented in (lister, subject_class):
         for paragraph in (inspect.getdoc(documented) or "").split("\n\n") if documented else ():
-            yield from paint.wrap(" ".join(paragraph.split()), 0)
+            yield from paint.wrap(_as_description(paragraph), 0)
     every = types.fields(subject_class)
     written = {field: every[field] for field in sorted(field_access.attributes(subject_class))}
     derived = {field: every[field] for field in sorted(every.keys() - written.keys())}
@@ -68,4 +69,10 @@ def _meaning(subject_class: type, field: str) -> str:
     """Return the first paragraph of the docstring of a fact or a property; "" where it has none."""
     member = facts.find(subject_class, field) or getattr(subject_class, field, None)
     doc = member.__doc__ if callable(member) or isinstance(member, property) else None
-    return " ".join((doc or "").split("\n\n")[0].split())
+    return _as_description((doc or "").split("\n\n")[0])
+
+
+def _as_description(paragraph: str) -> str:
+    """Unwrap a docstring paragraph and turn "Return the size" into "The size"."""
+    text = " ".join(paragraph.split())
+    return re.sub(r"^(?:Return|Yield) ([a-z]+ )?", lambda m: (m[1] or "").capitalize(), text)

@@ -95,7 +95,7 @@ def weak_tls(listener: Listener) -> Value[tuple[str, ...]]:
 
 @fact
 def has_truststore(listener: Listener) -> bool:
-    """Return whether the listener has a truststore, or may have one."""
+    """Return whether the listener may have a truststore."""
     stores = ("ssl.truststore.location", "ssl.truststore.certificates")
     values = [effective_for(listener, key) for key in stores]
     return any(value.is_unknown or value.data for value in values)

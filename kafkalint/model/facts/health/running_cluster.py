@@ -113,7 +113,7 @@ def keys_overridden_for_all(node: Node) -> Value[str]:
 
 @fact
 def keys_overridden_alone(node: Node) -> Value[str]:
-    """Return the settings of its file that a dynamic setting of the node's own overrides.
+    """Return the static settings that a per-broker dynamic setting overrides.
 
     The result is absent if none.
     """
