@@ -20,7 +20,7 @@ baseline_options = together(
         metavar="FILE",
         type=click.Path(),
         envvar="KAFKALINT_WRITE_BASELINE",
-        help="Accept all findings of today: write them to FILE.",
+        help="Accept all current findings by writing them to FILE.",
     ),
 )
 

@@ -41,7 +41,7 @@ TERRAFORM = (".tfvars", ".tfvars.json")
     type=click.Path(),
     multiple=True,
     envvar="KAFKALINT_VAR_FILE",
-    help="Values for variables that the files leave open: NAME=value lines or .tfvars. Repeatable.",
+    help="Values for unset variables: NAME=value lines or .tfvars. Repeatable.",
 )
 @click.option(
     "--tf-var-env",
@@ -73,9 +73,9 @@ TERRAFORM = (".tfvars", ".tfvars.json")
 def command(ctx: click.Context, /, **params: Any) -> int:
     """Check Kafka deployments described by files.
 
-    PATH is a file or folder (default: the current folder); - reads standard input.
+    PATH is a file or directory (default: the current directory); - reads standard input.
 
-    Exit status: 0 nothing at or above --fail-on; 1 findings; 2 wrong usage; 3 nothing to
+    Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 nothing to
     check was found, or a Kafka file could not be read.
     """
     args = outcome.Arguments(**params)

@@ -76,7 +76,7 @@ class Command(click.Command):
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse the arguments, taking defaults from the configuration file."""
-        if not ctx.resilient_parsing:  # a shell that completes a word reads no files
+        if not ctx.resilient_parsing:  # shell completion must not read files
             ctx.default_map = _Defaults(ctx)  # type: ignore[assignment]
         try:
             return super().parse_args(ctx, args)

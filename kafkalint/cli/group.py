@@ -36,8 +36,8 @@ class _Commands(click.Group):
 @click.group(cls=_Commands, context_settings={"help_option_names": ["--help", "-h"]})
 @click.version_option(__version__, message="kafkalint %(version)s")
 def kafkalint() -> None:
-    """Find what is wrong with an Apache Kafka deployment.
+    """Audit Apache Kafka deployments.
 
-    `kafkalint check` reads the files in a folder, `kafkalint live` a running cluster. Every
-    option can also be set in the environment: --fail-on as KAFKALINT_FAIL_ON.
+    `kafkalint check` audits files; `kafkalint live` audits a running cluster.
+    Every option can also be set in the environment: --fail-on as KAFKALINT_FAIL_ON.
     """

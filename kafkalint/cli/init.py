@@ -21,12 +21,12 @@ ALERTS = "kafka-alerts.yml"
 @click.command(context_settings=options.SETTINGS)
 @click.argument("what", metavar="[alerts]", type=click.Choice(["", "alerts"]), default="")
 def command(what: str) -> int:
-    """Write a .kafkalint.yaml for this folder.
+    """Write a .kafkalint.yaml for this directory.
 
-    It holds what kafkalint assumes of the deployments that it finds, for you to correct.
+    The file lists kafkalint's assumptions about your deployments, for you to review.
 
-    With `alerts`, write alerting rules for Prometheus instead, on the metrics that the exporters of
-    these deployments report.
+    With `alerts`, write Prometheus alerting rules instead, using the metrics that these
+    deployments export.
     """
     if what:
         return _write_alerts()

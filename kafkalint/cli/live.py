@@ -59,7 +59,7 @@ _PLACEHOLDER_BOOTSTRAP = ("msk.invalid:9098",)
     metavar="FILE",
     type=click.Path(),
     envvar="KAFKALINT_SNAPSHOT",
-    help="Save what was read to FILE, without secrets.",
+    help="Save a snapshot of the cluster to FILE, without secrets.",
 )
 @click.option(
     "--from-snapshot",
@@ -83,8 +83,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
 
     NAME is a cluster that .kafkalint.yaml has below `live:`, with its addresses.
 
-    Exit status: 0 nothing at or above --fail-on; 1 findings; 2 wrong usage; 3 the cluster
-    could not be reached, or refused part of the audit.
+    Exit status: 0 nothing at or above --fail-on; 1 findings; 2 usage error; 3 the cluster
+    could not be reached, or denied part of the audit.
     """
     args = outcome.Arguments(**params)
     if args.msk_policy:
@@ -95,7 +95,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     saved = [Output("", args.snapshot_file)] if args.snapshot_file else []
     outcome.check_folders([*args.outputs, *saved])
     chosen = outcome.audit_options(ctx)
-    rules = load_rules(chosen)  # mistakes in them are reported before the work
+    rules = load_rules(chosen)  # report invalid rules before connecting
     brokers = reach.Reach(args.command_config, args.extra, args.timeout, not args.no_probe)
     if args.msk:
         if args.bootstrap or args.from_snapshot or saved or args.against:
@@ -124,7 +124,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
             report = audit_clusters([], [unread], chosen, rules)
             return outcome.unreachable(problem, report, args)
         if saved and not args.command_config and args.snapshot_file.endswith(SNAPSHOTS):
-            # Findings point at some file then; its name keeps it out of Kafka's commands.
+            # Give findings a file location. The suffix keeps it out of --command-config advice.
             snapshot = replace(snapshot, config_file=args.snapshot_file)
     if saved:
         _save(snapshot, args.snapshot_file)

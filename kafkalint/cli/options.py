@@ -127,7 +127,7 @@ rules_option = click.option(
     type=click.Path(),
     multiple=True,
     envvar="KAFKALINT_RULES",
-    help="Folder with your own rules. Repeatable.",
+    help="Directory with custom rules. Repeatable.",
 )
 
 
@@ -151,7 +151,7 @@ exclude_options = together(
         "--exclude",
         metavar="PATTERN",
         multiple=True,
-        help="Leave out what matches, as a line of a .gitignore file would. Repeatable.",
+        help="Skip paths that match this .gitignore-style pattern. Repeatable.",
     ),
     click.option("--no-gitignore", is_flag=True, help="Check files that Git ignores too."),
 )

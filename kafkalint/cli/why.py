@@ -31,9 +31,10 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 def command(**params: Any) -> None:
     """Explain an error or log line, and find its cause.
 
-    ERROR is the text, or - to read a log or stack trace from standard input. PATH are the files
-    and folders to look for causes in (default: the current folder); with --bootstrap, the running
-    cluster is asked instead.
+    ERROR is the text, or - to read a log or stack trace from standard input.
+
+    PATH is a file or directory to search for causes (default: the current directory). With
+    --bootstrap, the running cluster is checked instead.
     """
     args = Arguments(**params)
     text = sys.stdin.read(_MOST_TEXT) if args.error == "-" else args.error

@@ -1,12 +1,7 @@
-"""Report formats, each in a module of the same name.
+"""Report formats, each in a module of the same name that implements `Reporter`.
 
-A reporter is a module (or package) of this package with
-
-    def write(report, stream, style=PLAIN) -> None
-
-and is found by being here. Only the one that is asked for is imported. Secrets have
-been taken out of a report before (see `kafkalint.reporters.redaction`); lines of files are quoted
-with `_lines`, which shows what is hidden in them.
+Formats are discovered by listing this package and imported on demand. Reports arrive already
+redacted (see `redaction`); source lines must be quoted through `_lines`.
 """
 
 from __future__ import annotations
@@ -25,7 +20,7 @@ TRANSLATED = ("text", "html")
 
 
 class Style(NamedTuple):
-    """How a report for people looks; the formats for programs take no notice of it.
+    """Display options for human-readable reports.
 
     `width` is in columns of the terminal; `show` are the parts of `SHOWABLE` to list in full;
     `full` shows every finding with its source, reason and fix. Findings of severity low are

@@ -1,4 +1,4 @@
-"""Short descriptions of clusters, shared by the reports for people."""
+"""Short descriptions of clusters for human-readable reports."""
 
 from __future__ import annotations
 

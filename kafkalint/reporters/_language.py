@@ -23,7 +23,7 @@ LANGUAGES = ("en", "ko")
 
 
 class _Translation:
-    """One language: `of` its causes, `say` everything else."""
+    """The translated causes, readiness texts and phrases of one language."""
 
     def __init__(self, name: str) -> None:
         import yaml

@@ -1,4 +1,4 @@
-"""Notices in the words of the reports for people."""
+"""Labels and grouping of notices in human-readable reports."""
 
 from __future__ import annotations
 

@@ -40,7 +40,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     repository = Repository()
     left = len(problems)
     for level, findings in by_level.items():
-        taken = {"notice": 1, "warning": len(missing)}  # one is for the rest
+        taken = {"notice": 1, "warning": len(missing)}  # reserve one for the overflow count
         room = MOST - taken.get(level, 0)
         for entry in _chosen(findings, room):
             stream.write(_annotation(level, entry, repository))

@@ -21,7 +21,7 @@ VERSION = 1
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write the whole report, whatever `style` shows to people."""
+    """Write the complete report as JSON, ignoring `style`."""
     print(json.dumps(visible_texts(as_dict(report)), ensure_ascii=False, indent=2), file=stream)
 
 

@@ -25,7 +25,7 @@ ROOM = 60_000
 _SHOWN_NOTICES = ("bug", "unreadable", "permission", "suppression", "compared")
 _MAX_CLUSTERS = 30
 _SPECIAL = regex(r"([\\`*_{}\[\]()#+!|~-]|(?<=:)/|(?<=www)\.)", re.IGNORECASE)
-"""What is Markdown, and what makes GitHub turn plain text into a link."""
+"""Markdown syntax and the characters that trigger GitHub's autolinks."""
 _REFERENCE = regex(r"@|#(?=\d)|(?<=GH\\)-|:(?=[\w+\\-]+:)", re.IGNORECASE)
 """What GitHub turns into a mention, a link to an issue or an emoji, even where it is escaped."""
 _PUNCTUATION = regex(r"[^\w\s,.:/]")
@@ -157,4 +157,4 @@ def escaped(text: str) -> str:
     line = visible(" ".join(text[:_MOST].split())) + ("…" if len(text) > _MOST else "")
     line = line.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
     line = _REFERENCE.sub(r"\g<0><!-- -->", _SPECIAL.sub(r"\\\1", line))
-    return line.replace("$", "<span>$</span>")  # no other way keeps two from being a formula
+    return line.replace("$", "<span>$</span>")  # stops GitHub from rendering $…$ as math

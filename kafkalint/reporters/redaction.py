@@ -47,7 +47,7 @@ _PASTED = regex(r"(?m)^([ \t]*+(?:\$ )?)kafka-[a-z-]{1,40}\.sh .*")
 """A line that is a command."""
 _EXCERPT = regex(r"(?m)^ {4}.*(?=\n +\^)")
 _PROMPT = regex(r"\s*+(?:→ )?\$ ")
-_NOTHING = r"\A(?!)"  # which is not tried at every character
+_NOTHING = r"\A(?!)"  # never matches; anchored to fail fast
 _SHORTEST_KEY = 64  # characters of an encoded key, where its path should be
 _LONGEST = 10_000  # characters of a message
 
@@ -57,14 +57,14 @@ _PATH = regex(r"\.{0,2}(?:/[a-z\d_.-]+)+/?")
 _NAME_AND_VALUE = regex(r"([\w.-]++)[\s:=]+(.+)")
 _ENCODED = regex(r"[A-Za-z0-9+/]{40,}")
 _LEAVES = frozenset({str, bool, int, type(None), Origin})
-"""What most fields of the model hold, and no secret is in."""
+"""Common field types that need no search for sensitive values."""
 
 
 class Redaction:
-    """Hides the secrets of some entities, and `others`: texts with what is shown instead.
+    """Redacts the secrets of model entities, and applies the replacements in `others`.
 
-    `content` gives the text of a file that was read, and `contents` are those of all files: a
-    message may repeat a part of a URL in them, which shows no longer that it holds a password.
+    `content` returns the text of a loaded file. `contents` has the text of all files, to find URL
+    passwords: a message may quote too little of a URL for the password to be recognizable.
     """
 
     def __init__(
@@ -82,7 +82,7 @@ class Redaction:
             re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
         )
         self._url_passwords = re.compile(f"(?:{passwords})(?=@)" if passwords else _NOTHING)
-        self.hide = cache(self._hide)  # many findings have one advice, and every format asks
+        self.hide = cache(self._hide)  # the same text recurs across findings and formats
         self.source = cache(self._limited_source)
         self._line = cache(self._lone_line)
         self._lines_of: dict[str, list[tuple[str, str]]] = {}
@@ -120,7 +120,7 @@ class Redaction:
         self._secrets = _any_of(self._replacements)
         self._records = records
         for record in records:
-            if isinstance(record, Cluster):  # others keep their names until they are judged
+            if isinstance(record, Cluster):  # rules still need the other records' names
                 self._hide_name(record)
 
     def _hide_name(self, record: Record) -> None:
@@ -367,7 +367,7 @@ def _columns(span: Span, line: int, text: str) -> secret_lines.Columns:
     start = span.column - 1
     separator = _SEPARATOR.search(text, start, end)
     if separator is None and text[end : end + 1] == ":":
-        return (end, end)  # a key below which the value stands, or an image's own that is nowhere
+        return (end, end)  # the span is only a key: its value is nested or an image default
     return (separator.end() if separator else start, end)
 
 

@@ -1,7 +1,7 @@
-"""Discovery and parsing of `.kafkalint.yaml`.
+"""Discovery and parsing of `.kafkalint.yaml` (see `schemas/config.schema.json`).
 
-The nearest one above the checked paths counts, up to the root of their repository. Patterns and
-paths in it start from its folder; `schemas/config.schema.json` says what it may hold.
+The nearest file above the audited paths applies, up to the repository root. Its patterns and
+paths are relative to its directory.
 """
 
 from __future__ import annotations
@@ -133,7 +133,7 @@ class Configuration(Record):
         if name not in clusters:
             names = f"it has {', '.join(clusters)}" if clusters else "add it below `live:`"
             where = self.path or NAME
-            # The name is not repeated: `-X sasl.password PASSWORD` makes one of a password.
+            # Do not echo the name: `-X sasl.password PASSWORD` passes a password here.
             raise UsageError(f"{where} has no running cluster of that name", remedy=names)
         cluster = {**clusters[name], "bootstrap": [clusters[name]["bootstrap"]]}
         if "command-config" in cluster:

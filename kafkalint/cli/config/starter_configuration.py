@@ -1,4 +1,4 @@
-"""A first `.kafkalint.yaml`: what kafkalint assumes of a repository, for people to correct."""
+"""Generation of an initial `.kafkalint.yaml` from an audit."""
 
 from __future__ import annotations
 

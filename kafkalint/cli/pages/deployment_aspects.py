@@ -1,4 +1,4 @@
-"""What images and managed platforms do about a setting, for `kafkalint explain`."""
+"""Tables of image and managed-platform behaviour for `kafkalint explain KEY`."""
 
 from __future__ import annotations
 

@@ -126,7 +126,7 @@ def _finding_lines(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
         elif command := safe_command(finding):
-            yield f"    → $ {visible(command)}"  # wrapped, its words would begin other commands
+            yield f"    → $ {visible(command)}"  # wrapping would split the command
         elif entry.advice:
             yield from paint.wrap(f"→ {entry.advice}", 4, 6)
     if len(listed) > _MOST_ENTRIES:

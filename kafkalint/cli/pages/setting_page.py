@@ -219,11 +219,13 @@ def _synonym_rows(aspect: Aspect) -> Iterator[tuple[str, str]]:
         yield "topics", "can override it; the broker's value is their default"
         return
     if "topic" in aspect.scopes:
-        own = [f"{broker}{_factor_suffix(key, broker)}" for broker in settings.synonyms(key)]
-        if len(own) == 1:
-            yield "brokers", f"{own[0]} is the default for topics"
-        elif own:
-            first = f"the first one set of {', '.join(own)}"
+        broker_keys = [
+            f"{broker}{_factor_suffix(key, broker)}" for broker in settings.synonyms(key)
+        ]
+        if len(broker_keys) == 1:
+            yield "brokers", f"{broker_keys[0]} is the default for topics"
+        elif broker_keys:
+            first = f"the first one set of {', '.join(broker_keys)}"
             yield "brokers", f"{first} is the default for topics"
     if "broker" in aspect.scopes:
         for topic in settings.keys("topic"):

@@ -32,7 +32,7 @@ from kafkalint.readers.live.snapshot_files import storable
 
 THREADS = 12
 GRACE_SECONDS = 1.0
-_LONGEST = 2000  # characters of why there is no connection
+_LONGEST = 2000  # characters of a connection error
 LATE = "the time limit was reached (--timeout)"
 
 Progress = Callable[[str], None]
@@ -165,7 +165,7 @@ class _Reading:
             for number in fenced
         )
         self.pieces.append(replace(cluster, refusals=tuple(refusals)))
-        serving = tuple(  # each once, and where it was reached: the answer may name other hosts
+        serving = tuple(  # deduplicate and keep the vetted addresses: the response may differ
             replace(broker, host=place.host, port=place.port)
             for number, broker in {b.id: b for b in cluster.brokers or ()}.items()
             if number not in fenced and (place := reached.reachable.get(number))

@@ -61,7 +61,7 @@ class ReachableBrokers(NamedTuple):
 
     @property
     def reachable(self) -> Mapping[int, Address]:
-        """The brokers that may be asked."""
+        """The addresses of the reachable brokers, by ID."""
         return {n: address for n, address in self.brokers.items() if n not in self.unreachable}
 
 
@@ -145,7 +145,7 @@ def _problem(settings: Settings, address: Address, seconds: float) -> Connection
     except TimeoutError:
         return of_silence(address)
     except (OSError, ClosedError, InvalidResponseError):
-        pass  # the requests that fail there tell more
+        pass  # later requests report a more specific error
     return None
 
 

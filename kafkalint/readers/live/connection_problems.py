@@ -1,4 +1,4 @@
-"""Why connections fail, in words, with what to try."""
+"""Messages and advice for connection failures."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ _UNREACHABLE = (errno.EHOSTUNREACH, errno.ENETUNREACH, errno.ENETDOWN, errno.EHO
 
 
 class ConnectionProblem(Exception):
-    """Why no broker is reachable, and what to try; `kind` is as in `snapshot.Refusal`.
+    """A connection failure with advice; `kind` is as in `snapshot.Refusal`.
 
-    The message is one line: what a server says must not look like advice below it.
+    The message is escaped to one line, so that server text cannot pose as advice.
     """
 
     def __init__(self, message: str, remedy: str = "", kind: str = "error") -> None:

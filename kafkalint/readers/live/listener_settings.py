@@ -1,4 +1,4 @@
-"""What a running broker's settings say of listeners."""
+"""Parsing of a running broker's listener settings."""
 
 from __future__ import annotations
 

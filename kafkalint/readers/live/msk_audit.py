@@ -29,7 +29,7 @@ Take = Callable[[Settings], Snapshot]
 
 
 class ClusterChoice(NamedTuple):
-    """What to look at: an ARN, a name or "all"; in one region or all; with which AWS profile."""
+    """A selection of clusters (an ARN, a name or "all"), with the AWS region and profile."""
 
     wanted: str
     region: str = ""
@@ -37,7 +37,7 @@ class ClusterChoice(NamedTuple):
 
 
 class AuditedClusters(NamedTuple):
-    """The clusters and what is to be said of how they were read."""
+    """The MSK clusters and the notices from reading them."""
 
     clusters: tuple[Cluster, ...]
     notices: tuple[Notice, ...]

@@ -53,19 +53,19 @@ READING = frozenset(
         "OffsetFetch",
     }
 )
-AT_ONCE = 2  # requests that one broker is asked at the same time: one answers while one is read
+AT_ONCE = 2  # concurrent requests per broker, to overlap waiting and decoding
 THREADS = 32
 GIVE_UP = 2  # timeouts after which a request type is no longer sent to a broker
 TRIED = 3  # brokers to try for a request that any broker can serve
-MEDIATORS = 2  # brokers that are asked for what the controller knows
-MAX_BYTES = 128 << 20  # that are read of a cluster: a million partitions take less
+MEDIATORS = 2  # brokers through which a controller request is sent
+MAX_BYTES = 128 << 20  # total response size; enough for a million partitions
 
 
 class Reader:
-    """Asks brokers, each answer under a timeout; safe to use from several threads.
+    """A thread-safe, read-only client with a timeout per request.
 
-    Making one connects to the first address of `settings`, and raises what that does. Beside
-    it only `brokers` are contacted, whatever the metadata names.
+    The constructor connects to the first bootstrap address and raises on failure. Apart from
+    that address only `brokers` are contacted, regardless of later metadata.
     """
 
     def __init__(
@@ -174,7 +174,7 @@ class Reader:
             except TimeoutError as problem:
                 self._timeouts[address, name] += 1
                 error = problem
-            except Exception as problem:  # garbage on the wire makes any kind of them
+            except Exception as problem:  # malformed responses can raise any exception
                 error = problem
             finally:
                 self._slots[address].release()
@@ -198,7 +198,7 @@ class Reader:
             cluster_id = getattr(wire.describe(), "cluster_id", None)
             if address == self._first:
                 self._cluster_id = cluster_id
-            elif cluster_id != self._cluster_id:  # a hostile broker may name those of others
+            elif cluster_id != self._cluster_id:  # a hostile broker may advertise foreign brokers
                 self.of_other_clusters.add(address)
                 raise InvalidResponseError("from a broker of another cluster")
         except BaseException:

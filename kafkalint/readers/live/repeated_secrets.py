@@ -15,7 +15,7 @@ from kafkalint.knowledge.secrets.detection import is_distinct
 from kafkalint.readers.live.client.connection_settings import Settings
 from kafkalint.readers.live.snapshot import Plain, Snapshot
 
-_SHORTEST_IN_NAMES = 8  # characters: shorter passwords are parts of honest names
+_SHORTEST_IN_NAMES = 8  # characters: shorter passwords occur in legitimate names
 
 
 def in_error(text: str, settings: Settings) -> str:

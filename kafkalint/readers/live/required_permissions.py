@@ -1,4 +1,4 @@
-"""What each call to a cluster needs.
+"""The permission and Kafka version that each request requires.
 
 Sources of the permissions: the table of operations and resources in Kafka's documentation
 ("Authorization and ACLs") and KafkaApis; of the versions: the KIPs that brought the calls.

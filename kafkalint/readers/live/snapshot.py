@@ -30,13 +30,12 @@ class Synonym(Plain, frozen=True):
 
 
 class Config(Plain, frozen=True):
-    """The value that a setting has in a running broker, for a topic or a group.
+    """The effective value of a broker, topic or group setting.
 
-    `value` is None where Kafka has none and where it is `sensitive`. `source` is
-    "DYNAMIC_TOPIC_CONFIG", "DYNAMIC_BROKER_CONFIG" (of one broker),
-    "DYNAMIC_DEFAULT_BROKER_CONFIG" (of all brokers), "STATIC_BROKER_CONFIG" (the broker's own
-    file), "DEFAULT_CONFIG" or "GROUP_CONFIG". `synonyms` are all places that say something,
-    the one that counts first; empty where only Kafka's default does.
+    `value` is None if unset or `sensitive`. `source` is "DYNAMIC_TOPIC_CONFIG",
+    "DYNAMIC_BROKER_CONFIG" (one broker), "DYNAMIC_DEFAULT_BROKER_CONFIG" (all brokers),
+    "STATIC_BROKER_CONFIG" (the broker's file), "DEFAULT_CONFIG" or "GROUP_CONFIG". `synonyms`
+    lists all sources in order of precedence; it is empty if only Kafka's default applies.
     """
 
     value: Text | None
@@ -47,10 +46,10 @@ class Config(Plain, frozen=True):
 
 
 class LogDir(Plain, frozen=True):
-    """A log directory; sizes in bytes, those of the disk None before Kafka 3.3.
+    """A log directory. Sizes are in bytes; `total` and `usable` are None before Kafka 3.3.
 
-    `error` is Kafka's name of what is wrong, `size` that of all replicas; `sizes` has the largest
-    and those of Kafka's own topics, by folder ("orders-0").
+    `error` is Kafka's error name and `size` the sum of all replicas. `sizes` has the largest
+    replicas and those of internal topics, by directory ("orders-0").
     """
 
     path: Text
@@ -63,10 +62,10 @@ class LogDir(Plain, frozen=True):
 
 
 class Broker(Plain, frozen=True):
-    """A broker that is registered; `fenced` brokers serve nothing (None before Kafka 4.0).
+    """A registered broker; `fenced` is None before Kafka 4.0.
 
-    `api_versions` holds, by the name of each API, the oldest and the newest version that it
-    speaks. `configs` are its own view; `logger_levels` is not read.
+    `api_versions` maps API names to the oldest and newest supported version. `configs` are the
+    settings as this broker reports them, without logger levels.
     """
 
     id: int
@@ -185,10 +184,10 @@ class Offset(Plain, frozen=True):
 
 
 class Group(Plain, frozen=True):
-    """A group: `type` "classic", "consumer", "share" or "streams", "" where not told.
+    """A group of `type` "classic", "consumer", "share" or "streams".
 
-    `state` as Kafka says ("STABLE", "EMPTY", "DEAD", "PREPARING_REBALANCE"…), "" where not
-    told; `protocol_type` is "consumer" for consumers, "connect" for Connect's workers.
+    `state` is Kafka's name, such as "STABLE" or "PREPARING_REBALANCE". Both are "" if not
+    reported. `protocol_type` is "consumer" for consumers and "connect" for Connect workers.
     """
 
     id: Text
@@ -228,7 +227,7 @@ class ScramUser(Plain, frozen=True):
 
 
 class QuotaEntity(Plain, frozen=True):
-    """Whom a quota is for: `type` "user", "client-id" or "ip"; `name` None for the default."""
+    """A quota's target: `type` is "user", "client-id" or "ip"; `name` is None for the default."""
 
     type: Text
     name: Text | None
@@ -261,11 +260,9 @@ class PartitionHealth(Plain, frozen=True):
 
 
 class HealthRecheck(Plain, frozen=True):
-    """A second, short sample of the health of partitions, `seconds` after the first.
+    """A second sample of the unhealthy partitions, taken `seconds` after the first.
 
-    It holds those partitions that had no leader or not all replicas in sync at the first or at
-    the second look; all others were healthy both times. A fault both here and in `Snapshot.topics`
-    lasts; what differs is a moment.
+    A problem that appears both here and in `Snapshot.topics` is persistent; others are transient.
     """
 
     seconds: float
@@ -288,11 +285,10 @@ class Certificate(Plain, frozen=True):
 class Probe(Plain, frozen=True):
     """The result of probing a listener. None means not tested or inconclusive.
 
-    `protocol` is what is spoken there ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").
-    `accepts_unauthenticated`: a client without any credentials is served, and may do to the
-    cluster what `anonymous_operations` names ("ALTER", "CREATE"…). `chain` begins with
-    the listener's own certificate; `trusted` and `hostname_matches` are as a client sees it
-    that uses what this audit was told to trust.
+    `protocol` is "PLAINTEXT", "SSL", "SASL_PLAINTEXT" or "SASL_SSL". If
+    `accepts_unauthenticated` is true, `anonymous_operations` lists the cluster operations allowed
+    without credentials. `chain` starts with the leaf certificate. `trusted` and
+    `hostname_matches` are verified with the audit's truststore.
     """
 
     broker: int
@@ -357,11 +353,10 @@ class Refusal(Plain, frozen=True):
 class Snapshot(Plain, frozen=True):
     """The state of a cluster at one point in time.
 
-    `bootstrap` are the addresses that were given, `config_file` the file that findings point at:
-    the one with the client's settings as it was named, else the one this was kept in, or "".
-    `complete` is false where collecting ended before its end. `authorized_operations` are what
-    the one who looked may do to the cluster.
-    `broker_defaults` are the dynamic settings that hold for all brokers.
+    `bootstrap` has the addresses given by the user. `config_file` is the location of findings:
+    the client properties file, else the snapshot file, else "". `complete` is false if collection
+    stopped early. `authorized_operations` are the principal's cluster permissions.
+    `broker_defaults` are the dynamic cluster-wide settings.
     """
 
     version: int = VERSION

@@ -15,7 +15,7 @@ SCHEMA = (
 
 
 def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
-    """Write the whole report, whatever `style` shows to people."""
+    """Write the complete report as SARIF, ignoring `style`."""
     from sarif_om import SarifLog
 
     from kafkalint.reporters.sarif.plain import as_plain

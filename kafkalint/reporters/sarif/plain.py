@@ -12,8 +12,7 @@ _PROPERTIES: dict[type, list[tuple[str, str, Any]]] = {}
 def as_plain(data: Any) -> Any:
     """Convert sarif_om objects recursively to dicts with SARIF property names.
 
-    What equals the default is left out, as SARIF asks, but for the level: a reader would
-    take the rule's level for one that is not there. A dict or list is taken as it is.
+    Default values are omitted, except for `level`, which would fall back to the rule's level.
     """
     if isinstance(data, list):
         return [as_plain(item) for item in data]

@@ -1,4 +1,4 @@
-"""The rules that a run speaks of, as SARIF's reporting descriptors."""
+"""SARIF reporting descriptors for the rules of a report."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ NOTIFICATIONS = [
 
 
 class Rules:
-    """The rules of a report; `index` tells where a rule stands in `descriptors`."""
+    """The rule descriptors of a report; `index` maps rule IDs to their positions."""
 
     def __init__(self, report: Report) -> None:
         worst: dict[str, Severity] = {}

@@ -89,11 +89,13 @@ def matrix(
     clusters = _readiness.production_clusters(report)
     headings = [requirement.column for requirement in _readiness.all_requirements()]
     worst = {}
-    for own in report.by_cluster():
+    for cluster_report in report.by_cluster():
         counts = _clusters.severity_counts(
-            entry.lead for entry in entries(style.problems(own.active))
+            entry.lead for entry in entries(style.problems(cluster_report.active))
         )
-        worst[own.clusters[0]] = next((Text(text, s.word) for s, text in counts.items()), Text())
+        worst[cluster_report.clusters[0]] = next(
+            (Text(text, s.word) for s, text in counts.items()), Text()
+        )
     fixed = 5 + columns(" ".join(headings)) + 1 + max(text.cell_len for text in worst.values())
     width = max((columns(names[cluster]) for cluster in clusters), default=0)
     names_fit = width <= paint.width - fixed

@@ -1,1 +1,1 @@
-"""Connections to a cluster, as its `client.properties` say."""
+"""Broker connections configured by `client.properties`."""

@@ -1,4 +1,4 @@
-"""Bearer tokens for OAUTHBEARER, from wherever the settings say."""
+"""Token sources for SASL/OAUTHBEARER."""
 
 from __future__ import annotations
 

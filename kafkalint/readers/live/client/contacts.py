@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from kafkalint.readers.live.client.single_connection import Address, UnresolvedError, resolve
 
-MAX_BROKERS = 100  # that are asked
+MAX_BROKERS = 100  # brokers to query
 MAX_PROBED = 200  # addresses that are probed, for listeners and other ports together
 MAX_PORTS = 20  # of these on one host
 THREADS = 16
@@ -49,7 +49,7 @@ def probeable(
     """
     known = {bootstrap, *brokers}
     names = {broker.host.lower() for broker in known}
-    # Hosts that are brokers by name go first: others may be there just to fill the places.
+    # Known broker hosts go first, so that other addresses cannot exhaust the limit.
     ordered = sorted(dict.fromkeys(addresses), key=lambda target: target.host.lower() not in names)
     wanted = ordered[:MAX_PROBED]
     every = tuple(known.union(wanted))
@@ -98,7 +98,7 @@ def _is_of_this_machine(ip: IP) -> bool:
     family = socket.AF_INET if ip.version == 4 else socket.AF_INET6
     try:
         with socket.socket(family, socket.SOCK_DGRAM) as bound:
-            bound.bind((str(ip), 0))  # only possible for an address of its own
+            bound.bind((str(ip), 0))  # succeeds only for a local address
     except OSError:
         return False
     return True

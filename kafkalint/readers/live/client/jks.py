@@ -1,9 +1,8 @@
-"""Java's own keystore format, JKS: Java's default until Java 9.
+"""A parser for JKS, the default keystore format before Java 9.
 
-No library that reads it is kept: pyjks needs a compiler to install and fails on what newer
-Javas write. The format never changed. Source: sun.security.provider.JavaKeyStore and
-KeyProtector of OpenJDK: entries in a row, a SHA-1 of all with the password in front, and keys
-that are covered by a stream of SHA-1s.
+No maintained library exists: pyjks needs a compiler and fails on files from newer Java versions.
+The format is stable: a sequence of entries, a password-prefixed SHA-1 checksum, and keys encrypted
+with a SHA-1 keystream. Source: OpenJDK's sun.security.provider.JavaKeyStore and KeyProtector.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ class Key(NamedTuple):
 
 
 class Store(NamedTuple):
-    """What is in a keystore; certificates are DER."""
+    """The private keys and trusted DER certificates of a keystore."""
 
     keys: tuple[Key, ...]
     trusted: tuple[bytes, ...]
@@ -60,7 +59,7 @@ def read(data: bytes, password: str | None) -> Store:
     keys, trusted = [], []
     for _ in range(count):
         tag, alias = cursor.integer(), cursor.text()
-        cursor.take(8)  # when it was made
+        cursor.take(8)  # creation time
         if tag == _KEY:
             covered = cursor.take(cursor.integer())
             chain = tuple(cursor.certificate(version) for _ in range(cursor.integer()))
@@ -75,7 +74,7 @@ def read(data: bytes, password: str | None) -> Store:
 def uncover(key: Key, password: str) -> bytes:
     """Decrypt a private key to PKCS#8 DER. Raises BadPasswordError or BadStoreError."""
     outer = _Cursor(*_element(_Cursor(key.covered, 0), 0x30))
-    _element(outer, 0x30)  # which algorithm: there is one
+    _element(outer, 0x30)  # algorithm identifier; JKS has only one
     covered = _Cursor(*_element(outer, 0x04)).rest()
     salt, hidden, digest = covered[:_DIGEST], covered[_DIGEST:-_DIGEST], covered[-_DIGEST:]
     secret = _bytes(password)

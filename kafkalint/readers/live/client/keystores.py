@@ -1,6 +1,6 @@
-"""Certificates and keys from the files that clients are given: PEM, PKCS12, JKS.
+"""Loading of PEM, PKCS12 and JKS stores.
 
-What a file is, its content tells: Java's tools write PKCS12 into files called `.jks`.
+The format is detected from the content: Java tools write PKCS12 to files named `.jks`.
 """
 
 from __future__ import annotations

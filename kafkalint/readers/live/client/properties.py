@@ -1,9 +1,7 @@
-"""The client.properties that Kafka's own tools take, and librdkafka's names for the same.
+"""Loading of client properties from `--command-config` and `-X`, with Java or librdkafka names.
 
-`--command-config FILE` and `-X key=value` come together in `Properties`, which remembers where
-each value was written; `read` makes `Settings` of them. A value may refer to a secret instead
-of holding it, as Kafka's config providers do: `${env:NAME}`, `${file:/path.properties:key}`,
-`${directory:/folder:name}`.
+Values may use Kafka's config provider syntax: `${env:NAME}`, `${file:/path.properties:key}` and
+`${directory:/path:name}`.
 """
 
 from __future__ import annotations
@@ -61,7 +59,7 @@ UNDERSTOOD = (
     "ssl.truststore.password",
     "ssl.truststore.type",
 )
-"""The settings that say how to connect; clients have many more, which are not needed here."""
+"""The supported connection settings."""
 
 _REST = regex(r"(?s)(?<=[\s:=]).+")
 """What follows the first word of a text: it may be a secret."""
@@ -70,7 +68,7 @@ _REFERENCE = regex(r"\$\{(env|file|directory):([^}]*)\}")
 
 
 class Entry(NamedTuple):
-    """A value and the place it was written at: a file and a line, or `-X`."""
+    """A property value with its source: a file and line, or `-X`."""
 
     value: str
     path: str

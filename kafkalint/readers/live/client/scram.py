@@ -1,4 +1,4 @@
-"""SCRAM as Kafka's own client speaks it: a server that weakens the exchange is refused.
+"""SCRAM with the Java client's checks against a weakened exchange.
 
 kafka-python does the exchange, but accepts a single iteration. An attacker who answers in the
 broker's place could then try billions of passwords a second against the client's proof.
@@ -14,7 +14,7 @@ MAX_ITERATIONS = 1_000_000  # about a second of computing
 
 
 class ServerNotTrusted(SaslAuthenticationFailedError):  # type: ignore[misc]
-    """The server's part of the exchange is wrong; `text` says in what."""
+    """The server's SCRAM message is invalid; `text` gives the reason."""
 
     def __init__(self, text: str) -> None:
         super().__init__(text)

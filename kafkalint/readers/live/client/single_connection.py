@@ -33,7 +33,7 @@ class UnresolvedError(OSError):
 
 
 class InvalidResponseError(Exception):
-    """What comes back is not Kafka's protocol."""
+    """The response does not follow the Kafka protocol."""
 
 
 class ClosedError(Exception):
@@ -117,7 +117,7 @@ def _look_up(host: str, port: int) -> list[Any]:
 
 
 class BrokerConnection:
-    """A connection that speaks Kafka's protocol, a request at a time; to be closed."""
+    """A synchronous broker connection, usable as a context manager."""
 
     def __init__(
         self,
@@ -204,7 +204,7 @@ class BrokerConnection:
                 raise ClosedError("the connection was closed")
             try:
                 answers = self._protocol.receive_bytes(data)
-            except Exception as problem:  # kafka-python meets bytes of any kind in many ways
+            except Exception as problem:  # kafka-python raises many types for malformed input
                 raise InvalidResponseError(type(problem).__name__) from None
             if answers:
                 return answers[0][1]
@@ -232,7 +232,7 @@ class BrokerConnection:
         )
         while not mechanism.is_done():
             message = mechanism.auth_bytes()
-            if not sasl.mechanism.startswith("SCRAM"):  # which sends no password, and none twice
+            if not sasl.mechanism.startswith("SCRAM"):  # SCRAM never sends the password
                 LOGINS.append(base64.b64encode(message).decode())
             answer = self.fetch(SaslAuthenticateRequest(auth_bytes=message))
             if answer.error_code:

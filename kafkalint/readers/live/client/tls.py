@@ -23,7 +23,7 @@ _BLOCK = regex(r"(-----BEGIN [A-Z0-9 ]+-----)([A-Za-z0-9+/=\s]*)(-----END [A-Z0-
 
 def tls(properties: Properties) -> Tls:
     """Load the truststore, keystore and verification settings. Raises UsageError."""
-    if _ENGINE in properties:  # it decides whom to trust
+    if _ENGINE in properties:  # a custom engine would replace the truststore
         raise properties.problem(_ENGINE, "kafkalint runs no Java", "Set ssl.truststore.location.")
     certificates, key = _client_identity(properties)
     protocols = properties.get("ssl.enabled.protocols").replace(" ", "")
@@ -138,7 +138,7 @@ def _from_file(properties: Properties, key: str, read: Callable[[str], T]) -> T:
     except keystores.KeystoreProblem as problem:
         remedy = problem.remedy
         beside = Path(properties.file).parent / path
-        with suppress(OSError):  # a key in the place of its path is too long for a name
+        with suppress(OSError):  # a key pasted as the path exceeds the file name limit
             if not Path(path).exists() and properties.file and beside.exists():
                 remedy = f"Relative paths start at the current folder. Did you mean {beside}?"
         raise properties.problem(key, f"{path}: {problem.message}", remedy) from None

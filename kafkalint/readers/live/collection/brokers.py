@@ -51,7 +51,7 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
     def read(broker: Broker, answer: Any) -> Broker:
         if answer.API_VERSION >= 3:
             check(answer.error_code)
-        elif not answer.results:  # how the versions before said that it is not allowed
+        elif not answer.results:  # before version 3, an empty result means access denied
             raise kafka_errors.ClusterAuthorizationFailedError
         log_dirs = tuple(_log_dir(result, answer.API_VERSION >= 4) for result in answer.results)
         return Broker(broker.id, log_dirs=log_dirs)

@@ -14,11 +14,11 @@ from kafkalint.readers.live.snapshot import Member
 
 
 class ConsumerGroupDescribeRequest(ApiMessage, load_json=__package__):  # type: ignore[misc, call-arg]
-    """Asks a coordinator about its groups."""
+    """A request to a coordinator to describe consumer groups."""
 
 
 class ConsumerGroupDescribeResponse(ApiMessage, load_json=__package__):  # type: ignore[misc, call-arg]
-    """Groups with their members and what these read."""
+    """Consumer groups with their members and assignments."""
 
 
 def request(names: Sequence[str]) -> Any:

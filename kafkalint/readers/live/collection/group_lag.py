@@ -24,16 +24,16 @@ from kafkalint.readers.live.snapshot import Broker, Group, Member, Offset, Refus
 AT_ONCE = 100
 LOADING_SECONDS = 2
 _LOADING = "COORDINATOR_LOAD_IN_PROGRESS"
-"""What a broker says that has just taken over groups from one that is gone."""
+"""The transient error after a coordinator failover."""
 LATEST, EARLIEST, NEWEST = -1, -2, -3
-"""What Kafka takes for a time: the end of a partition, its start, and its latest timestamp."""
+"""Special ListOffsets timestamps: log end, log start and maximum timestamp."""
 _WITH_NEWEST = 7
 _COMMITTING = ("consumer", "streams", "")
 
 Key = tuple[str, int]
 """A partition: its topic and its number."""
 Batch = tuple[Sequence[Group], Any]
-"""Groups of one coordinator, and what it is asked about them."""
+"""Groups of one coordinator, with the request for them."""
 
 
 def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:

@@ -29,7 +29,7 @@ from kafkalint.readers.live.snapshot import (
     Topic,
 )
 
-PAGE = 2000  # partitions that a broker tells at once, by default
+PAGE = 2000  # the broker's default limit of partitions per response
 TOPICS_AT_ONCE, REQUESTS_AT_ONCE = 100, 20
 SECOND_LOOK_SECONDS = 2.0
 
@@ -60,7 +60,7 @@ def _placement(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
     for answer in _pages(reader, names):
         for topic_answer in answer.topics:
             if topic_answer.error_code and not topic_answer.partitions:
-                continue  # deleted meanwhile, or not to be seen
+                continue  # deleted meanwhile, or not authorized
             topic = _topic(topic_answer, has_elr=True)
             if pending and pending.name == topic.name:  # a page ended within it
                 topic = replace(topic, partitions=(*pending.partitions, *topic.partitions))
@@ -100,7 +100,7 @@ def _by_metadata(reader: Reader, names: Sequence[str]) -> Iterator[Topic]:
             allow_auto_topic_creation=False,
             include_cluster_authorized_operations=False,
             include_topic_authorized_operations=True,
-            min_version=4,  # older ones create what is asked for
+            min_version=4,  # older versions auto-create the requested topics
         )
     )
     for topic in answer.topics:

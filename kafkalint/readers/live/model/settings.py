@@ -1,4 +1,4 @@
-"""What DescribeConfigs says of a broker or a topic, as written values and defaults.
+"""Conversion of DescribeConfigs results to explicit values and defaults.
 
 Kafka: ConfigHelper.describeConfigs. Passwords and keys that no ConfigDef has (super.users,
 the options of plug-ins) come without their value, set or not by their source.

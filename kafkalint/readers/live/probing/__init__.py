@@ -1,7 +1,7 @@
-"""What listeners answer, tried from where the audit runs.
+"""Network probes of listeners and administrative ports.
 
-The brokers' settings name the addresses, of which only those on the brokers' own hosts are
-tried (`contacts`). Probes change nothing and show no credentials, not even a certificate.
+Only addresses on broker hosts are probed (see `client.address_policy`). Probes change nothing
+and send no credentials or client certificates.
 """
 
 from __future__ import annotations

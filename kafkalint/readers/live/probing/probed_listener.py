@@ -56,7 +56,7 @@ def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | 
             return encrypted
         except ssl.SSLError as problem:
             if encrypted and "alert" in str(problem).lower():
-                return True  # it says in TLS what it wants, such as a certificate
+                return True  # a TLS alert proves that the listener uses TLS
         except _SILENCE:
             continue
     return None
