@@ -1,1 +1,1 @@
-"""What Apache Kafka, its container images and its platforms do by themselves."""
+"""Defaults and behaviour of Apache Kafka, its container images and its platforms."""

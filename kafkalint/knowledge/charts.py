@@ -1,7 +1,7 @@
-"""What each version of a public Helm chart of Kafka reads, and what it sets by itself.
+"""Supported values and defaults of public Kafka Helm charts, by version.
 
-The data is in `charts/<chart>.json`. A chart whose version is not known exactly stands for
-a range of versions: what these do not agree on is unknown.
+The data is in `charts/<chart>.json`. An inexact chart version is treated as a range; anything that
+differs within the range is unknown.
 """
 
 from __future__ import annotations
@@ -35,12 +35,12 @@ class Chart(NamedTuple):
 
     @property
     def is_dated(self) -> bool:
-        """Whether something is known of its version, or does not matter."""
+        """Whether the version has a known lower bound or is irrelevant."""
         return self.name != BITNAMI or self.oldest > (0,)
 
     @property
     def title(self) -> str:
-        """ "bitnami/kafka 32.4.3", or as much of its version as is known."""
+        """The display name with the version or range, such as "bitnami/kafka 32.4.3"."""
         title: str = _data(self.name)["title"]
         if self.oldest == self.newest:
             return f"{title} {'.'.join(map(str, self.oldest))}"
@@ -53,17 +53,16 @@ class Chart(NamedTuple):
 
     @property
     def kafka(self) -> str:
-        """The release of Kafka in its own image: "3.6.1", or "3.6" where the chart may be one of
-        several; "" where these differ in more."""
-        releases = self._among(_data(self.name)["kafka"])
+        """The default image's Kafka version: "3.6.1", "3.6" if patches differ, or "" if unknown."""
+        releases = self._values_in_range(_data(self.name)["kafka"])
         if len(releases) == 1:
             return str(releases[0])
-        minor = {str(each).rpartition(".")[0] for each in releases}
+        minor = {str(release).rpartition(".")[0] for release in releases}
         return minor.pop() if len(minor) == 1 else ""
 
     def defaults(self, path: str) -> list[Any]:
-        """The default of the value at `path` in each of the possible versions."""
-        return self._among(_data(self.name)["defaults"].get(path, {}))
+        """Return the default of the value at `path` in each of the possible versions."""
+        return self._values_in_range(_data(self.name)["defaults"].get(path, {}))
 
     @property
     def settings(self) -> Mapping[str, str]:
@@ -72,17 +71,17 @@ class Chart(NamedTuple):
         return defaults
 
     def ignores(self, key: str) -> bool:
-        """Whether no possible version reads this top-level value, though another one does."""
+        """Return whether a top-level value is supported only by versions outside this range."""
         until = _data(self.name)["keys"].get(key, ("", ""))[1]
         return bool(self.first_with(key) or (until and self.oldest >= parts(until)))
 
     def first_with(self, key: str) -> str:
-        """The later version that begins to read a value; "" where none does."""
+        """Return the later chart version that introduces a value, or ""."""
         since = str(_data(self.name)["keys"].get(key, ("", ""))[0])
         return since if since and self.newest < parts(since) else ""
 
     def instead(self, key: str) -> str:
-        """What replaces a value that a newer version no longer reads; "" where nothing does."""
+        """Return the replacement for a removed chart value, or ""."""
         if self.oldest < parts(_data(self.name)["keys"].get(key, ("", ""))[1] or "1000"):
             return ""
         if key in self.settings:
@@ -94,8 +93,8 @@ class Chart(NamedTuple):
             return ", ".join(f"{renamed}.{name}" for renamed in parents.split(", "))
         return path
 
-    def _among(self, changes: Mapping[str, Any]) -> list[Any]:
-        """The values that hold in the possible versions, by the versions that changed them."""
+    def _values_in_range(self, changes: Mapping[str, Any]) -> list[Any]:
+        """Return the values in effect within the range, given the changes by version."""
         held: list[Any] = []
         for version, value in changes.items():
             since = parts(version)
@@ -109,9 +108,9 @@ class Chart(NamedTuple):
 
 
 def chart(name: str, version: str = "", within: tuple[Version, Version] = _ANY) -> Chart:
-    """The chart in the version that a file names: "32.4.3", "~26.0", "26.x.x" or ">=26".
+    """Return the chart for a version constraint: "32.4.3", "~26.0", "26.x.x" or ">=26".
 
-    `within` is what else is known of the version, where that says nothing.
+    `within` is the range to use if the constraint is not recognised.
     """
     if exact := _EXACT.match(version):
         number = tuple(map(int, exact.groups()))
@@ -124,12 +123,12 @@ def chart(name: str, version: str = "", within: tuple[Version, Version] = _ANY) 
 
 
 def is_foreign(keys: Iterable[str]) -> bool:
-    """Whether some of these values are those of another chart, which is much like bitnami/kafka."""
+    """Return whether any key belongs to another chart that resembles bitnami/kafka."""
     return not set(keys).isdisjoint(_data(BITNAMI)["others"])
 
 
 def of_keys(keys: Iterable[str]) -> Chart | None:
-    """bitnami/kafka in the versions that read all these values; None if they suggest none."""
+    """Infer the version range of bitnami/kafka from value keys, or return None."""
     oldest: Version = (_FIRST,)
     newest: Version = (_LAST,)
     for key in keys:
@@ -146,7 +145,7 @@ def _before(version: Version) -> Version:
 
 
 def generations() -> Mapping[str, tuple[tuple[Version, Version], frozenset[str]]]:
-    """For each generation of bitnami/kafka its versions and values that no other chart has."""
+    """Return the version range and identifying values of each bitnami/kafka generation."""
     return {
         name: ((parts(first), parts(last)), frozenset(marks))
         for name, (first, last, marks) in _data(BITNAMI)["generations"].items()
@@ -154,14 +153,14 @@ def generations() -> Mapping[str, tuple[tuple[Version, Version], frozenset[str]]
 
 
 def marks(name: str) -> frozenset[str]:
-    """Paths of values that only this chart has."""
+    """Return the value paths that identify a chart."""
     if name == BITNAMI:
-        return frozenset[str]().union(*(own for _, own in generations().values()))
+        return frozenset[str]().union(*(paths for _, paths in generations().values()))
     return frozenset(path.partition(".")[0] for path in _data(name)["defaults"])
 
 
 def parts(version: str) -> Version:
-    """(32, 4, 3) of "32.4.3"."""
+    """Parse a dotted version into a tuple of integers."""
     return tuple(map(int, version.split(".")))
 
 

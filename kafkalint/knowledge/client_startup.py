@@ -18,14 +18,14 @@ from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.placeholders import placeholder
 
 _CLIENTS = ("producer", "consumer")
-_OF_SPRING = regex(
+_SPRING_KEY = regex(
     r"spring\.kafka\.(?:(?P<client>producer|consumer)\.)?"
     r"(?:properties\.(?P<key>.+)|(?P<own>acks|auto-offset-reset|transaction-id-prefix))"
 )
-"""What Spring Boot passes on as it is."""
+"""Properties that Spring Boot passes to the client unchanged."""
 _OTHER_NAMES = {"transaction-id-prefix": "transactional.id"}
-_OTHERWISE = {"compression.type"}
-"""Keys whose values for brokers are others."""
+_UNCHECKED_KEYS = {"compression.type"}
+"""Keys whose valid values differ between clients and brokers."""
 _SESSION = 45_000
 _REQUEST = 30_000
 Settings = Mapping[str, Value[str]]
@@ -35,16 +35,16 @@ def errors(settings: Settings) -> Iterator[StartupError]:
     """Yield the errors of a producer or consumer that is configured by one file."""
     if any(key.startswith("spring.kafka.") for key in settings):
         for client in _CLIENTS:
-            yield from _client_errors(_of_spring(settings, client), (client,))
+            yield from _client_errors(_spring_settings(settings, client), (client,))
     elif "bootstrap.servers" in settings:
         yield from _client_errors(settings, _CLIENTS)
 
 
-def _of_spring(settings: Settings, client: str) -> dict[str, Value[str]]:
-    """What reaches the clients of a kind: their own settings come before those of all."""
+def _spring_settings(settings: Settings, client: str) -> dict[str, Value[str]]:
+    """Return the Kafka settings that Spring passes to a client; client-specific ones win."""
     applied: dict[str, Value[str]] = {}
-    for key, value in sorted(settings.items(), key=lambda each: f".{client}." in each[0]):
-        match = _OF_SPRING.fullmatch(key)
+    for key, value in sorted(settings.items(), key=lambda item: f".{client}." in item[0]):
+        match = _SPRING_KEY.fullmatch(key)
         if match and match["client"] in (None, client):
             key = match["key"] or _OTHER_NAMES.get(match["own"]) or match["own"].replace("-", ".")
             applied[key] = value
@@ -58,7 +58,7 @@ def _client_errors(settings: Settings, clients: tuple[str, ...]) -> Iterator[Sta
             validation.fault(key, str(value.data).strip(), version, client)
             for client in clients
             for version in (versions.OLDEST, versions.NEWEST)
-            if key not in _OTHERWISE and validation.is_particular(key, version, client)
+            if key not in _UNCHECKED_KEYS and validation.is_particular(key, version, client)
         ]
         if faults and all(faults):
             definitions = filter(
@@ -68,11 +68,11 @@ def _client_errors(settings: Settings, clients: tuple[str, ...]) -> Iterator[Sta
             yield StartupError(
                 "client-value-invalid", key, value.origins, {"value": value, "allowed": allowed}
             )
-    yield from _of_producer(known) if "producer" in clients else ()
-    yield from _of_consumer(known) if "consumer" in clients else ()
+    yield from _producer_errors(known) if "producer" in clients else ()
+    yield from _consumer_errors(known) if "consumer" in clients else ()
 
 
-def _of_producer(settings: Settings) -> Iterator[StartupError]:
+def _producer_errors(settings: Settings) -> Iterator[StartupError]:
     wanted, identity = settings.get("enable.idempotence"), settings.get("transactional.id")
     acks, open_requests = settings.get("acks"), "max.in.flight.requests.per.connection"
     if identity and not wanted and acks and acks.data in ("0", "1"):
@@ -96,7 +96,7 @@ def _conflict(settings: Settings, key: str, cause: str, required: str) -> Startu
     return StartupError("producer-settings-conflict", key, origins, details)
 
 
-def _of_consumer(settings: Settings) -> Iterator[StartupError]:
+def _consumer_errors(settings: Settings) -> Iterator[StartupError]:
     session = _number(settings, "session.timeout.ms", _SESSION)
     if _number(settings, "heartbeat.interval.ms", 0) >= session:
         origins = settings["heartbeat.interval.ms"].origins

@@ -1,4 +1,4 @@
-"""Arguments of kafka-configs.sh that say the same to the shell and to the tool (ConfigCommand)."""
+"""Safely quoted arguments for kafka-configs.sh (ConfigCommand)."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ KEY = regex(r"\w[\w.-]*", re.ASCII)
 
 
 def alter_arguments(key: str, value: str | None) -> str:
-    """The arguments that set `key`, or delete it for None; "" if the tool would do something else.
+    """Return the arguments that set `key` (or delete it, for None), or "" if they are unsafe.
 
     Keys and values may be a hostile broker's. The tool splits at commas outside of brackets, and
     has no way to escape a bracket.

@@ -21,7 +21,7 @@ _ESCAPE = regex(r"\\(.)", re.DOTALL)
 
 
 class LoginModule(NamedTuple):
-    """`org.apache.kafka.….PlainLoginModule required username="admin" password="…";`"""
+    """A JAAS login module with its options."""
 
     name: str
     options: dict[str, str]
@@ -33,7 +33,7 @@ class LoginModule(NamedTuple):
 
 
 def modules(text: str) -> tuple[LoginModule, ...]:
-    """The login modules of a `sasl.jaas.config`; what is no module is left out."""
+    """Parse the login modules of a `sasl.jaas.config`, skipping anything else."""
     login_modules = []
     for statement in _statements(text):
         words: list[str] = []
@@ -50,19 +50,19 @@ def modules(text: str) -> tuple[LoginModule, ...]:
 
 
 def is_valid(text: str) -> bool:
-    """Whether every module has a class, a flag and options, and a semicolon only at its end."""
-    *statements, rest = ([token for token, _ in each] for each in _statements(text))
+    """Return whether every module has a class, a flag, valid options and a final semicolon."""
+    *statements, rest = ([token for token, _ in statement] for statement in _statements(text))
     return not rest and all(
-        len(each) > 1
-        and each[1].lower() in _FLAGS
-        and "=" not in each[:2]
-        and each[3:4] in ([], ["="])
-        for each in statements
+        len(tokens) > 1
+        and tokens[1].lower() in _FLAGS
+        and "=" not in tokens[:2]
+        and tokens[3:4] in ([], ["="])
+        for tokens in statements
     )
 
 
 def _statements(text: str) -> list[list[tuple[str, bool]]]:
-    """The tokens between semicolons, those after the last one among them; quoted ones marked."""
+    """Split the text at semicolons into lists of (token, is quoted), including the remainder."""
     statements: list[list[tuple[str, bool]]] = [[]]
     for match in _TOKEN.finditer(text):
         quoted = match[1] if match[1] is not None else match[2]
@@ -76,7 +76,7 @@ def _statements(text: str) -> list[list[tuple[str, bool]]]:
 
 
 def sections(text: str) -> dict[str, tuple[LoginModule, ...]]:
-    """The modules of every `Name { … };` of a JAAS file, by its name."""
+    """Return the modules of every `Name { … };` of a JAAS file, by its name."""
     by_name: dict[str, tuple[LoginModule, ...]] = {}
     for name, body in bodies(text):
         by_name.setdefault(name, modules(body))
@@ -84,7 +84,7 @@ def sections(text: str) -> dict[str, tuple[LoginModule, ...]]:
 
 
 def bodies(text: str) -> Iterator[tuple[str, str]]:
-    """The name of every section, and what is between its braces."""
+    """Yield the name and body of each section of a JAAS file."""
     name, start = "", -1
     for match in _TOKEN.finditer(text):
         if match[3] == "{" and start < 0:

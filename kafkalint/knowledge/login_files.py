@@ -1,4 +1,4 @@
-"""The logins in files for Kafka's own clients that lie beside a broker."""
+"""JAAS credentials in client property files next to a broker."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _NAME = regex(
 
 
 def read(paths: Iterable[str], text_of: Callable[[str], Text | None]) -> tuple[Value[str], ...]:
-    """The `sasl.jaas.config` of each of the files that has one."""
+    """Return the `sasl.jaas.config` of each of the files that has one."""
     logins = []
     for text in (text_of(path) for path in paths if _NAME.search(path)):
         if text is None or _KEY not in text.content:

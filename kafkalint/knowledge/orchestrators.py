@@ -1,4 +1,4 @@
-"""What runs containers, and what it does where a container's description says nothing."""
+"""Default behaviour of container orchestrators."""
 
 from __future__ import annotations
 
@@ -6,9 +6,12 @@ from typing import NamedTuple
 
 
 class Orchestrator(NamedTuple):
-    """`restart_options` are the fields of `model.Container` that decide about restarts, the
-    first one that is written winning. `spans_machines` where containers reach those of other
-    machines without published ports."""
+    """The defaults of one orchestrator.
+
+    Attributes:
+        restart_options: The `model.Container` fields that control restarts, by precedence.
+        spans_machines: Whether containers on different hosts connect without published ports.
+    """
 
     title: str
     stop_seconds: float  # from SIGTERM to SIGKILL
@@ -64,5 +67,5 @@ _ON_KUBERNETES = frozenset({"strimzi", "helm", "cfk", "koperator"})
 
 
 def orchestrator(platform: str) -> Orchestrator:
-    """What runs the containers of a cluster on this platform."""
+    """Return the orchestrator that runs a platform's containers."""
     return ORCHESTRATORS["kubernetes" if platform in _ON_KUBERNETES else platform]

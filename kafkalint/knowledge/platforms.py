@@ -1,7 +1,7 @@
-"""What managed platforms set, fix and allow: the home of their defaults, as Kafka's are elsewhere.
+"""Defaults, fixed settings and limits of managed platforms.
 
-`schemas/data/platforms/<platform>.json` is dated (`as_of`) and names the pages that it was taken
-from. What a platform says nothing of has Kafka's own default.
+`schemas/data/platforms/<platform>.json` records its date (`as_of`) and sources. Settings that it
+omits have Kafka's default.
 """
 
 from __future__ import annotations
@@ -35,19 +35,19 @@ class Platform(NamedTuple):
     by_zones: Mapping[str, Mapping[str, str]] = _NOTHING  # those that the number of zones decides
     tiered: Mapping[str, str] = _NOTHING  # other defaults with tiered storage
     fixed: Mapping[str, str] = _NOTHING  # cannot be overridden
-    keys: frozenset[str] = frozenset()  # that a configuration of one's own may set, as documented
-    managed_keys: frozenset[str] = frozenset()  # that the platform keeps to itself
+    keys: frozenset[str] = frozenset()  # documented as allowed in a custom configuration
+    managed_keys: frozenset[str] = frozenset()  # reserved by the platform
     ranges: Mapping[str, tuple[int | None, int | None]] = _NOTHING  # least and greatest value
     versions: tuple[str, ...] = ()  # the only ones there are; () where all are
     end_of_support: Mapping[str, str] = _NOTHING  # version to its last day (ISO); "" not announced
-    zones: int = 0  # in which it has to stand; 0 where one may choose
+    zones: int = 0  # the required number of zones; 0 for any
     brokers: Mapping[str, Mapping[str, Any]] = (
         _NOTHING  # instance type to "partitions", "burstable"
     )
     provides: frozenset[str] = frozenset()  # the readiness requirements that it always meets
     alarms: Mapping[str, str] = _NOTHING  # recommended alarms: signal to metric expression
     metrics: Mapping[str, tuple[str, ...]] = _NOTHING  # monitoring level to what it adds
-    metrics_namespace: str = ""  # of CloudWatch's, in which they are
+    metrics_namespace: str = ""  # in CloudWatch
     metrics_dimensions: Mapping[str, tuple[frozenset[str], ...]] = _NOTHING  # of some of them
     not_emitted: frozenset[str] = frozenset()  # metrics of a sister platform that it lacks
     own_metrics: frozenset[str] = frozenset()
@@ -56,13 +56,13 @@ class Platform(NamedTuple):
 
 
 def described(name: str) -> Platform:
-    """What is known of a platform; little, where nothing is."""
+    """Return a platform's data, or an empty record if the platform is unknown."""
     return platform(name) or Platform(name, "", "", ())
 
 
 @lru_cache(maxsize=16)
 def platform(name: str) -> Platform | None:
-    """What is known of "msk", "msk-express", "confluent-cloud"…; None where nothing is."""
+    """Load the data of a platform such as "msk", or return None if it is unknown."""
     try:
         loaded = package_data.described(Platform, "platforms", name)
     except FileNotFoundError:
@@ -74,7 +74,7 @@ def platform(name: str) -> Platform | None:
 
 
 def names() -> list[str]:
-    """The platforms that something is known of, sorted."""
+    """Return the sorted names of the platforms that have a data file."""
     files = (package_data.data_dir("schemas") / "data" / "platforms").glob("*.json")
     return sorted(path.stem for path in files)
 
@@ -82,7 +82,7 @@ def names() -> list[str]:
 def settings(
     known: Platform, zones: Value[int], is_tiered: Value[bool], *origins: Origin
 ) -> dict[str, Value[str]]:
-    """The platform's defaults for keys that are not set, each at `origins`."""
+    """Return the platform's defaults for keys that are not set, each at `origins`."""
     values = {key: _default(known, key, text, *origins) for key, text in known.defaults.items()}
     for key, text in known.tiered.items():
         if is_tiered.is_unknown:
@@ -97,7 +97,7 @@ def settings(
 
 
 def fixed_settings(known: Platform, *origins: Origin) -> dict[str, Value[str]]:
-    """The platform's settings that cannot be overridden."""
+    """Return the platform's settings that cannot be overridden."""
     return {
         key: Value(text, origins, Provenance.PLATFORM, f"{known.title} does not allow changing it")
         for key, text in known.fixed.items()

@@ -33,7 +33,7 @@ class Defect(NamedTuple):
     needs: Mapping[str, Any] = MappingProxyType({})
 
     def affects(self, version: str) -> bool | None:
-        """Whether it is in "4.3.1", or in every patch of "4.3"; None if only some have it."""
+        """Return whether a version is affected, or None if only some of its patch releases are."""
         first = numbers(version)
         last = first if len(first) > 2 else (*first, _ANY_PATCH)
         if any(low <= (*first, 0) and last <= high for low, high in self.affected):
@@ -43,18 +43,18 @@ class Defect(NamedTuple):
 
 
 def numbers(version: str) -> Release:
-    """(4, 3, 1) of "4.3.1-ubi9"; empty if it has no version number."""
+    """Extract the version numbers from text such as "4.3.1-ubi9"; empty if there are none."""
     match = _NUMBERS.search(version)
     return tuple(map(int, match[0].split("."))) if match else ()
 
 
 def known_vulnerabilities() -> tuple[Defect, ...]:
-    """The vulnerabilities of brokers, newest first."""
+    """Return the vulnerabilities of brokers, newest first."""
     return _defects("vulnerabilities")
 
 
 def known_faults() -> tuple[Defect, ...]:
-    """Faults that lose data or stop clients, newest first."""
+    """Return the known bugs that lose data or stop clients, newest first."""
     return _defects("faults")
 
 
@@ -74,10 +74,10 @@ def _defects(table: str) -> tuple[Defect, ...]:
 
 
 def fixed_in(version: str, defects: tuple[Defect, ...]) -> str:
-    """The first release after `version` that fixes all of `defects`; "" if none does."""
-    own = numbers(version)
-    later = {text for each in defects for text in each.fixed if numbers(text) > own}
+    """Return the first release after `version` that fixes all of `defects`; "" if none does."""
+    current = numbers(version)
+    later = {text for defect in defects for text in defect.fixed if numbers(text) > current}
     for text in sorted(later, key=numbers):
-        if not any(each.affects(text) for each in (*known_vulnerabilities(), *known_faults())):
+        if not any(defect.affects(text) for defect in (*known_vulnerabilities(), *known_faults())):
             return text
     return ""

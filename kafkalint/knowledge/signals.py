@@ -1,4 +1,4 @@
-"""What alerts on Kafka should watch, as `schemas/data/alerts.yaml` lists it."""
+"""The monitoring signals defined in `schemas/data/alerts.yaml`."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _MBEAN = regex(r"\{(\w+)\.(\w+):(\w+)\}")
 _KAFKA = regex(r"(?i)kafka|burrow|kminion|strimzi")
 _NO_LETTER = regex(r"[^a-z0-9]+")
 _MISSING = frozenset({"absent", "absent_over_time"})
-_OF_PROCESSES = frozenset(
+_PROCESS_LABELS = frozenset(
     "job instance service app container pod statefulset persistentvolumeclaim name".split()
 )
 """Labels that select programs."""
@@ -30,14 +30,17 @@ class MBean(NamedTuple):
 
     @property
     def attribute(self) -> str:
-        """What holds its value: rates also have a total, which is what alerts need."""
+        """The attribute to alert on: the total count for rates, otherwise the value."""
         return "Count" if self.name.endswith("PerSec") else "Value"
 
 
 class Signal(NamedTuple):
-    """Something to watch; `expressions` are of working alerts, by the exporter that they need.
+    """A condition to alert on.
 
-    Self-managed clusters with all of `recommended_with` should have an alert; None: not for this.
+    Attributes:
+        recommended_with: The features that make the alert advisable for a self-managed cluster;
+            None if it is never recommended.
+        expressions: Working alert expressions, by exporter.
     """
 
     name: str
@@ -53,22 +56,22 @@ class Signal(NamedTuple):
     expressions: Mapping[str, str]
 
     def expression(self, exporter: str, like: str = "") -> str:
-        """That of a working alert on metrics of `exporter`, "" if it does not report the signal.
+        """Return the alert expression for an exporter, or "" if it lacks the signal.
 
-        `like` is another metric of Kafka as the JMX exporter names it here, `kafka_…_Value{name}`
-        if a label tells the MBean.
+        `like` is a sample metric name that shows the JMX exporter's naming style. It ends in
+        `{name}` if a label identifies the MBean.
         """
         return _MBEAN.sub(lambda mbean: _jmx_name(mbean, like), self.expressions.get(exporter, ""))
 
 
 def mbeans() -> frozenset[MBean]:
-    """Those that the proposed alerts use."""
+    """Return the MBeans that the recommended alerts use."""
     expressions = (signal.expressions.get("jmx", "") for signal in load().values())
     return frozenset(MBean(*groups) for text in expressions for groups in _MBEAN.findall(text))
 
 
 def _jmx_name(mbean: re.Match[str], like: str) -> str:
-    """An MBean's value as the JMX exporter calls it, with its default rules or others."""
+    """Return an MBean's metric name in the naming style of `like`."""
     domain, kind, name = mbean.groups()
     attribute, labels = MBean(domain, kind, name).attribute, ""
     if like.endswith("{name}"):
@@ -82,7 +85,7 @@ def _jmx_name(mbean: re.Match[str], like: str) -> str:
 
 
 @cache
-def _written() -> Any:
+def _data() -> Any:
     import yaml
 
     return yaml.load(read_data("schemas", "data", "alerts.yaml"), yaml.CBaseLoader)
@@ -90,8 +93,8 @@ def _written() -> Any:
 
 @cache
 def load() -> Mapping[str, Signal]:
-    """All signals by name."""
-    return {name: _signal(name, dict(entry)) for name, entry in _written()["signals"].items()}
+    """Return all signals by name."""
+    return {name: _signal(name, dict(entry)) for name, entry in _data()["signals"].items()}
 
 
 def _signal(name: str, entry: dict[str, Any]) -> Signal:
@@ -112,42 +115,44 @@ def _signal(name: str, entry: dict[str, Any]) -> Signal:
 
 
 def is_about_kafka(expression: str) -> bool:
-    """Whether an alert is about Kafka; others, on disks and CPUs, may cover it as well."""
+    """Return whether an alert expression mentions Kafka or a Kafka tool."""
     return _KAFKA.search(expression) is not None
 
 
 def foreign_label(metric: str, labels: Collection[str]) -> str:
-    """The first of `labels` that only other exporters' metrics have; "" if there is none."""
-    own = _family(metric).get("labels")
-    others = {name for each in _written()["exporters"].values() for name in each.get("labels", ())}
-    return next((each for each in labels if own and each in others.difference(own)), "")
+    """Return the first label that only other exporters' metrics have, or ""."""
+    exported = _family(metric).get("labels")
+    others = {name for entry in _data()["exporters"].values() for name in entry.get("labels", ())}
+    return next(
+        (label for label in labels if exported and label in others.difference(exported)), ""
+    )
 
 
 def exporter_of(metric: str) -> str:
-    """What reports a metric: "jmx", "kafka_exporter"…; "" if that is not known."""
+    """Return the exporter of a metric, such as "jmx", or "" if unknown."""
     return str(_family(metric).get("name", ""))
 
 
 def is_of_kafka(metric: str) -> bool:
-    """Whether a known exporter reports the metric, and of Kafka rather than of its machine."""
+    """Return whether a metric is a Kafka metric, not a host metric, of a known exporter."""
     return is_about_kafka(metric) and bool(exporter_of(metric))
 
 
 def exporter_called(name: str) -> str:
-    """The exporter that a service or an image with this name is; "" if that is not known."""
-    services: Mapping[str, str] = _written()["services"]
+    """Return the exporter that a service or an image with this name is; "" if that is not known."""
+    services: Mapping[str, str] = _data()["services"]
     return next((services[part] for part in services if part in name.lower()), "")
 
 
 def _family(metric: str) -> Mapping[str, Any]:
-    families: Mapping[str, Mapping[str, Any]] = _written()["exporters"]
+    families: Mapping[str, Mapping[str, Any]] = _data()["exporters"]
     return next((families[start] for start in families if metric.startswith(start)), {})
 
 
 def watched(
     metric: str, labels: Mapping[str, str], functions: Collection[str] = ()
 ) -> tuple[str, ...]:
-    """The names of the signals that a metric is about, with the labels that it must have."""
+    """Return the names of the signals that a metric with these label filters monitors."""
     return _watched(metric, tuple(labels.items()), tuple(functions))
 
 
@@ -170,10 +175,10 @@ def _watched(
 
 
 def plain(name: str) -> str:
-    """The letters and digits of a name, in lower case."""
+    """Return the letters and digits of a name, in lower case."""
     return _NO_LETTER.sub("", name.lower())
 
 
 def _may_be_broker(labels: Mapping[str, str]) -> bool:
-    selected = [value for name, value in labels.items() if name in _OF_PROCESSES]
+    selected = [value for name, value in labels.items() if name in _PROCESS_LABELS]
     return not selected or any(_BROKER.search(value) for value in selected)

@@ -1,4 +1,4 @@
-"""What the Strimzi operator keeps to itself, ignores and refuses, by its version.
+"""Settings that the Strimzi operator manages, ignores or rejects, by version.
 
 The data is in `operators/strimzi.json`, taken from KafkaClusterSpec, ListenersValidator,
 KafkaCluster and kafka-versions.yaml of the operator's source.
@@ -31,7 +31,7 @@ def _data() -> Mapping[str, Any]:
 
 @cache
 def releases() -> Mapping[str, Release]:
-    """Every release that is known, oldest first."""
+    """Return every release that is known, oldest first."""
     return {
         name: Release(tuple(release["kafka"]), tuple(release["apis"]))
         for name, release in _data()["operators"].items()
@@ -39,7 +39,7 @@ def releases() -> Mapping[str, Release]:
 
 
 def possible_releases(api: str, kafka: str = "") -> tuple[str, ...]:
-    """The releases that serve `api` and run that version of Kafka; empty where none is known to."""
+    """Return the operator releases that support an API version and a Kafka version."""
     return tuple(
         name
         for name, release in releases().items()
@@ -48,26 +48,26 @@ def possible_releases(api: str, kafka: str = "") -> tuple[str, ...]:
 
 
 def is_kraft_by_itself(release: str) -> bool:
-    """Whether it runs a cluster without ZooKeeper, in node pools, that no annotation asks for."""
+    """Return whether a release uses KRaft and node pools without annotations."""
     return _numbers(release) >= (0, 48)
 
 
 def is_without_zookeeper(release: str) -> bool:
-    """Whether it only runs clusters without ZooKeeper."""
+    """Return whether a release has dropped ZooKeeper support."""
     return _numbers(release) >= (0, 46)
 
 
 def is_refused_version(kafka: str, candidates: Collection[str]) -> bool:
-    """None of the releases `candidates` runs this version of Kafka.
+    """Return whether all candidate operator releases reject a Kafka version.
 
-    Versions newer or older than the data and those of other vendors ("3.9.0.1.4") never are:
-    a patch release of the operator may add one of Kafka's.
+    False for vendor versions ("3.9.0.1.4") and versions outside the data, because an operator patch
+    release may add a Kafka version.
     """
     if not candidates or not _RELEASE.fullmatch(kafka):
         return False
     wanted = _numbers(kafka)
     run = {_numbers(version) for name in candidates for version in releases()[name].kafka}
-    known = {_numbers(version) for each in releases().values() for version in each.kafka}
+    known = {_numbers(version) for release in releases().values() for version in release.kafka}
     patches = [version for version in known if version[:2] == wanted[:2]]
     is_known = bool(patches) and wanted <= max(patches)
     return is_known and wanted not in run and wanted[:2] != max(run)[:2]
@@ -79,7 +79,7 @@ def _numbers(release: str) -> tuple[int, ...]:
 
 
 def ignores(key: str, candidates: Collection[str], listeners: Collection[str]) -> bool | None:
-    """Whether `spec.kafka.config` may not set `key`; None where the releases differ.
+    """Return whether the operator ignores `key` in `spec.kafka.config`; None if releases differ.
 
     `listeners` are the identifiers of the cluster's own ("external-9094").
     """
@@ -97,38 +97,38 @@ def ignores(key: str, candidates: Collection[str], listeners: Collection[str]) -
 
 
 def replacement(key: str) -> str:
-    """The field of a resource that does what `key` would; "" where the operator decides."""
+    """Return the resource field to use instead of `key`, or "" if there is none."""
     fields: Mapping[str, str] = _data()["replaced_by"]
     matching = [prefix for prefix in fields if key.startswith(prefix)]
     return fields[max(matching, key=len)] if matching else ""
 
 
 def is_refused_port(port: int) -> bool:
-    """The operator keeps the port for itself."""
+    """Return whether the operator reserves a port."""
     return port < _data()["lowest_port"] or port in _data()["reserved_ports"]
 
 
 def listener_options() -> Mapping[str, Collection[str]]:
-    """Options below a listener's `configuration` to the types of listener that take them."""
+    """Return the listener types that accept each `configuration` option."""
     options: Mapping[str, Collection[str]] = _data()["listener_options"]
     return options
 
 
 def broker_address_options() -> Mapping[str, Collection[str]]:
-    """The same of the options for the bootstrap address and for each broker's."""
+    """Return the listener types that accept each bootstrap and per-broker option."""
     options: Mapping[str, Collection[str]] = _data()["broker_address_options"]
     return options
 
 
 def removed_in_v1(kind: str) -> Mapping[str, str]:
-    """Fields that `v1` of a kind lacks, to what replaces them; `path=text` is one value of it."""
+    """Map the fields removed in `v1` to their replacements; `path=text` denotes one value."""
     fields: Mapping[str, str] = _data()["removed_in_v1"].get(kind, {})
     return fields
 
 
 @cache
 def fields(kind: str) -> Mapping[str, frozenset[str]]:
-    """The fields that a kind has at each path, with those that only `v1beta2` has."""
+    """Return the fields that a kind has at each path, with those that only `v1beta2` has."""
     known = {path: set(names.split()) for path, names in _data()["fields"].get(kind, {}).items()}
     for path in removed_in_v1(kind):
         above, _, name = path.partition("=")[0].rpartition(".")
@@ -137,5 +137,5 @@ def fields(kind: str) -> Mapping[str, frozenset[str]]:
 
 
 def may_prefer_zones(candidates: Collection[str]) -> bool:
-    """Up to 0.48, `rack` also added an anti-affinity that prefers different zones."""
+    """Return whether `rack` may add a preferred zone anti-affinity, as it did up to 0.48."""
     return not candidates or any((parts(name) or ()) < (0, 49) for name in candidates)

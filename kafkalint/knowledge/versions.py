@@ -1,4 +1,4 @@
-"""Which versions of Apache Kafka there are, when they came out, and which still get fixes.
+"""Apache Kafka versions, their release dates and their support status.
 
 A version here is a minor one, "3.9"; for 0.x that is "0.10" and "0.11".
 """
@@ -17,7 +17,7 @@ AS_OF = date.fromisoformat(_TABLE["as_of"])
 """The day the table of releases was last brought up to date."""
 _RELEASED = {version: date.fromisoformat(day) for version, day in _TABLE["released"].items()}
 OLDEST = "2.8"
-"""The oldest version that must agree where a deployment does not say which one it runs."""
+"""The oldest version considered when a deployment's version is unknown."""
 
 NEWEST = max(_RELEASED, key=lambda version: tuple(map(int, version.split("."))))
 """The newest version that we know of."""
@@ -25,29 +25,29 @@ NEWEST = max(_RELEASED, key=lambda version: tuple(map(int, version.split("."))))
 FIRST = (0, 10)
 """The first version that we have data of, as numbers."""
 
-_MENDED_LINES = 3  # the project's own promise: bug fixes for the three newest releases
+_SUPPORTED_LINES = 3  # the project's own promise: bug fixes for the three newest releases
 _NUMBER = regex(r"\s*v?(\d{1,9})\.(\d{1,9})")
 
 
 def released() -> dict[str, date]:
-    """Every minor version, oldest first, and the day its first release came out."""
+    """Return every minor version, oldest first, and the day its first release came out."""
     return dict(_RELEASED)
 
 
 def supported(on: date = AS_OF) -> tuple[str, ...]:
-    """The minor versions that got bug fixes on the day `on`: the three newest lines."""
+    """Return the minor versions that got bug fixes on the day `on`: the three newest lines."""
     out = [version for version, day in _RELEASED.items() if day <= on]
-    return tuple(out[-_MENDED_LINES:])
+    return tuple(out[-_SUPPORTED_LINES:])
 
 
 def known_from(oldest: str) -> tuple[str, ...]:
-    """The minor versions from `oldest` to the newest, oldest first."""
+    """Return the minor versions from `oldest` to the newest, oldest first."""
     lowest = parts(oldest) or FIRST
     return tuple(version for version in _RELEASED if (parts(version) or FIRST) >= lowest)
 
 
 def before(version: str) -> str:
-    """The minor version before the minor `version`; "" before the first."""
+    """Return the minor version before the minor `version`; "" before the first."""
     line = list(_RELEASED)
     place = line.index(version)
     return line[place - 1] if place else ""
@@ -55,19 +55,19 @@ def before(version: str) -> str:
 
 @lru_cache(maxsize=1024)
 def parts(version: str) -> tuple[int, int] | None:
-    """(3, 9) of "3.9", "3.9.1" or "v3.9.1-rc0"; None for any other text."""
+    """Parse (major, minor) from text such as "v3.9.1-rc0", or return None."""
     match = _NUMBER.match(version)
     return (int(match[1]), int(match[2])) if match else None
 
 
 def minor(version: str) -> str:
-    """ "3.9" of "3.9.1"; "" for any other text."""
+    """Return the minor version ("3.9" for "3.9.1"), or "" for invalid text."""
     numbers = parts(version)
     return f"{numbers[0]}.{numbers[1]}" if numbers else ""
 
 
 def at_least(version: Value[str], lowest: str) -> Value[bool]:
-    """Whether `version` is `lowest` or newer; unknown where the version is not known."""
+    """Return whether `version` is `lowest` or newer; unknown where the version is not known."""
     if not version.is_known:
         return unknown(version.reason or "the Kafka version is not known", *version.origins)
     numbers = parts(version.data)

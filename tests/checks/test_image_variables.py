@@ -11,7 +11,7 @@ from kafkalint.checks.containers.variables import variable_mapping
 from kafkalint.core.values import Origin, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.knowledge.startup import StartupError
-from kafkalint.model import Container, Image, Node
+from kafkalint.model import Container, Image, Node, Variable
 from kafkalint.model.facts import load
 from kafkalint.model.facts.containers.image_variables import (
     EnvironmentVariable,
@@ -41,7 +41,9 @@ def kafka(repository: str, version: str = "3.7", **variables: str) -> Node:
         HERE,
         settings=applied.settings,
         version=release,
-        container=Container("kafka", image, variables=applied.variables),
+        container=Container(
+            "kafka", image, variables=tuple(Variable(*mapped) for mapped in applied.variables)
+        ),
         refusals=applied.refusals,
         discards_defaults=applied.discards_defaults,
         ignores_environment=applied.ignores_environment,

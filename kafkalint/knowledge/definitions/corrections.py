@@ -6,7 +6,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings, validation
 from kafkalint.knowledge.definitions.unknown_keys import distance
 
-_LONGEST = 80  # what is longer is no slip of the pen
+_LONGEST = 80  # longer values are not typos
 _AMOUNT = regex(r"([+-]?[0-9]{1,15}(?:\.[0-9]{1,6})?)\s*([A-Za-z]+)")
 _COMMENT = regex(r"(?<!\s)\s*(?:#|//|;|--).*")
 _QUOTED = regex(r"""(["'])(.*)\1""")
@@ -26,13 +26,13 @@ _BYTES = {
     for rest in (("b", "bytes", "byte") if not letter else ("", "b", "ib"))
 }
 _UNITS = {"ms": 1, "seconds": 1000, "minutes": 60_000, "hours": 3_600_000}
-"""How keys end that say their unit, in milliseconds."""
+"""Milliseconds per unit, by key suffix."""
 
 
 def meaning(key: str, text: str, version: str, scope: str = "broker") -> str:
-    """A value that Kafka `version` takes and that says what `text` seems to say; "" for no idea.
+    """Suggest a valid replacement for a rejected value, or return "".
 
-    "3" of "3 # three", "604800000" of "7d" for a key in milliseconds, "true" of "yes".
+    For example, "3 # three" becomes "3", "yes" becomes "true" and "7d" becomes "604800000".
     """
     definition = settings.definition(key, version, scope)
     if definition is None or len(text) > _LONGEST:
@@ -44,14 +44,14 @@ def meaning(key: str, text: str, version: str, scope: str = "broker") -> str:
 
 
 def is_commented(text: str) -> bool:
-    """Whether something like a comment stands behind a value."""
+    """Return whether a value has a trailing comment."""
     return (
         len(text) <= _LONGEST and bool(_COMMENT.search(text)) and not text.lstrip().startswith("#")
     )
 
 
 def _candidates(definition: settings.Definition, text: str) -> list[str]:
-    """In the order in which they are tried; none of them need be valid."""
+    """Return unvalidated corrections in order of preference."""
     bare = _COMMENT.sub("", text) if is_commented(text) else text
     quoted = _QUOTED.fullmatch(bare)
     bare = (quoted[2] if quoted else bare).strip().rstrip(";,").strip()
@@ -62,8 +62,10 @@ def _candidates(definition: settings.Definition, text: str) -> list[str]:
     elif definition.type in ("int", "long", "short"):
         candidates += _whole_numbers(definition.key, bare)
     choices = validation.choices(definition.valid)
-    candidates += [one for one in choices if one.lower() == word]
-    candidates += [one for one in choices if len(word) > 3 and distance(one.lower(), word, 2) <= 2]
+    candidates += [choice for choice in choices if choice.lower() == word]
+    candidates += [
+        choice for choice in choices if len(word) > 3 and distance(choice.lower(), word, 2) <= 2
+    ]
     return candidates
 
 
@@ -81,14 +83,14 @@ def _whole_numbers(key: str, text: str) -> list[str]:
 
 
 def _converted(key: str, number: str, unit: str) -> list[str]:
-    """An amount in the unit of the key, where that is a whole number."""
+    """Convert an amount to the key's unit; empty unless the result is an integer."""
     ending = key.rpartition(".")[2]
     if ending in _UNITS:
-        factor, own = _MILLISECONDS.get(unit.lower(), 0), _UNITS[ending]
+        factor, key_factor = _MILLISECONDS.get(unit.lower(), 0), _UNITS[ending]
     elif ending in ("bytes", "size"):
-        factor, own = _BYTES.get(unit.lower(), 0), 1
+        factor, key_factor = _BYTES.get(unit.lower(), 0), 1
     else:
         return []
     whole, _, part = number.partition(".")
     total = round(float(number) * factor) if part else int(whole) * factor
-    return [str(total // own)] if factor and total % own == 0 else []
+    return [str(total // key_factor)] if factor and total % key_factor == 0 else []

@@ -1,8 +1,7 @@
-"""What became of settings that Kafka gave up: what stands in for them, what comes of them now.
+"""Replacements for deprecated and removed Kafka settings.
 
-`schemas/data/kafka/history.json` has it by scope and key; "zookeeper.*" speaks for all keys that
-begin so and are not there themselves. When a setting came and went is in `settings`; keys that
-went before the first version we have data of are here alone.
+`schemas/data/kafka/history.json` lists them by scope and key; "zookeeper.*" covers all unlisted
+keys with that prefix. Versions come from `settings`, except for keys older than its data.
 """
 
 from __future__ import annotations
@@ -16,11 +15,14 @@ from kafkalint.knowledge.definitions import settings
 
 
 class Advice(NamedTuple):
-    """Notes on one setting; texts are "" where there is nothing to say.
+    """Migration notes for a setting. Missing texts are "".
 
-    `instead`: what to write ("advertised.listeners") or to do. `left_in`: what comes of it where
-    it is left in although Kafka has it no more. `is_harmless`: nothing that was asked for is
-    missed then. `deprecated`, `gone`: the versions, where `settings` does not have them.
+    Attributes:
+        instead: The replacement setting or action.
+        left_in: The effect of keeping the setting after its removal.
+        is_harmless: Whether keeping it loses no intended behaviour.
+        deprecated: The deprecating version, if `settings` lacks it.
+        gone: The removing version, if `settings` lacks it.
     """
 
     instead: str = ""
@@ -36,7 +38,7 @@ def _table(scope: str) -> dict[str, dict[str, Any]]:
 
 @cache
 def advice(key: str, scope: str = "broker") -> Advice:
-    """What is known of `key`; nothing for most."""
+    """Return the migration notes for a key, which are empty for most keys."""
     table = _table(scope)
     entry = table.get(key)
     if entry is None:
@@ -46,17 +48,17 @@ def advice(key: str, scope: str = "broker") -> Advice:
 
 
 def removed_in(key: str, scope: str = "broker") -> str:
-    """The first version without `key`, before the first we have data of too; "" where it lives."""
+    """Return the version that removed a key, or "" if it still exists."""
     return settings.removed_in(key, scope) or advice(key, scope).gone
 
 
 def deprecated_in(key: str, scope: str = "broker") -> str:
-    """The version that deprecated `key`; "" where none did."""
+    """Return the version that deprecated `key`; "" if none did."""
     return settings.deprecated_in(key, scope) or advice(key, scope).deprecated
 
 
 def predecessor(key: str, version: str, scope: str = "broker") -> str:
-    """What `version` has in the place of `key`, which came later; "" where it has nothing.
+    """Return the older equivalent of `key` in `version`, or "".
 
     `controller.quorum.voters` of `controller.quorum.bootstrap.servers` before 3.9.
     """
@@ -68,6 +70,6 @@ def predecessor(key: str, version: str, scope: str = "broker") -> str:
 
 
 def is_ancient(key: str) -> bool:
-    """A broker had it once, before the first version that we have data of."""
+    """Return whether a broker key was removed before the oldest version in the data."""
     gone = versions.parts(advice(key).gone)
     return gone is not None and gone < versions.FIRST

@@ -1,10 +1,8 @@
-"""What Kafka itself says of each of its settings, by version: type, default, what it takes.
+"""Kafka's setting definitions by version: type, default and valid values.
 
-The data in `schemas/data/kafka/` was asked of Kafka's own ConfigDefs, version by version (see
-docs/kafka-settings.md). Each scope is one file, read when first asked for: "broker", "topic",
-"producer", "consumer", "admin", "connect-worker", "connect-standalone", "mirrormaker". It has
-one line for each key: the versions that brought or changed it with what it says from then on,
-null where it went away.
+The data in `schemas/data/kafka/` is generated from Kafka's ConfigDefs (docs/kafka-settings.md).
+Each scope in `READERS` has one lazily loaded file with one line per key. The line maps each version
+that changed the key to its definition, or to null for a removal.
 """
 
 from __future__ import annotations
@@ -58,27 +56,24 @@ class Definition(NamedTuple):
 
 
 History = dict[str, Definition | None]
-"""By the versions that brought or changed a setting; None where it went away."""
+"""Definitions by the version that introduced them; None marks a removal."""
 
 
 @cache
 def _lines(scope: str) -> dict[str, str]:
-    """The history of each key as it is written: most are never asked for."""
+    """Return each key's history as unparsed JSON, since most are never needed."""
     lines = read_data("schemas", "data", "kafka", f"{scope}.json").decode().splitlines()
     pairs = (line.split('": ', 1) for line in lines if line.startswith('"'))
     return {key[1:]: history.rstrip(",") for key, history in pairs}
 
 
 def keys(scope: str = "broker") -> tuple[str, ...]:
-    """Every key of any version, sorted."""
+    """Return every key of any version, sorted."""
     return tuple(sorted(_lines(scope)))
 
 
 def base_key(key: str, scope: str = "broker") -> str:
-    """`ssl.client.auth` of `listener.name.internal.ssl.client.auth`; other keys themselves.
-
-    Of `listener.name.internal.plain.sasl.jaas.config` the mechanism goes too.
-    """
+    """Strip the `listener.name.<name>.` prefix and any SASL mechanism from a key."""
     if not key.startswith(_LISTENER):
         return key
     rest = key[len(_LISTENER) :].partition(".")[2]
@@ -92,7 +87,7 @@ def base_key(key: str, scope: str = "broker") -> str:
 
 @cache
 def history(key: str, scope: str = "broker") -> History:
-    """The definition of `key` from each version on, following its prefixes; None if undefined."""
+    """Return a key's definitions by version, resolving listener and client prefixes."""
     client, _, rest = key.partition(".")
     if scope.startswith("connect-") and client in _CLIENTS_OF_CONNECT and rest:
         line = _lines(client).get(rest, "{}")
@@ -112,11 +107,10 @@ def history(key: str, scope: str = "broker") -> History:
 
 @lru_cache(maxsize=8192)
 def definition(key: str, version: str, scope: str = "broker") -> Definition | None:
-    """`key` as Kafka `version` ("4.1", "3.9.1") defines it, None where it does not.
+    """Return a key's definition in a Kafka version, or None if it is undefined.
 
-    A listener's own key is defined as the unprefixed one, and `producer.acks` of a Connect
-    worker as the producer's. Versions beyond the newest we know take what that one says, and
-    versions before the first what the first says.
+    Listener prefixes and Connect's client prefixes are resolved. A version outside the data uses
+    the closest known version.
     """
     wanted = max(versions.parts(version) or versions.FIRST, versions.FIRST)
     current = None
@@ -127,13 +121,13 @@ def definition(key: str, version: str, scope: str = "broker") -> Definition | No
 
 
 def exists_in_any_version(key: str, scope: str = "broker") -> bool:
-    """Whether some version of Kafka knows `key`, with a listener's prefix or without."""
+    """Return whether some version of Kafka knows `key`, with a listener's prefix or without."""
     return bool(history(key, scope))
 
 
 @lru_cache(maxsize=256)
 def readers(key: str) -> tuple[str, ...]:
-    """The scopes that have `key` in some version; "connect-standalone" where no other has it."""
+    """Return the scopes that define a key; "connect-standalone" only if no other does."""
     if key.startswith(_LISTENER):
         return ("broker",) if exists_in_any_version(key) else ()
     known = [scope for scope in READERS if exists_in_any_version(key, scope)]
@@ -141,38 +135,38 @@ def readers(key: str) -> tuple[str, ...]:
 
 
 def since(key: str, scope: str = "broker") -> str:
-    """The version that brought `key`; "" for the first we have data of, and for no key."""
+    """Return the version that introduced a key, or "" if it is unknown or predates the data."""
     first = next(iter(history(key, scope)), "")
     return "" if (versions.parts(first) or (0, 0)) <= versions.FIRST else first
 
 
 def removed_in(key: str, scope: str = "broker") -> str:
-    """The first version that no longer has `key`; "" where the newest one has it."""
+    """Return the first version that no longer has `key`; "" if the newest one has it."""
     last, latest = next(reversed(history(key, scope).items()), ("", None))
     return last if latest is None else ""
 
 
 def deprecated_in(key: str, scope: str = "broker") -> str:
-    """The version whose Kafka calls `key` deprecated first; "" where none does."""
+    """Return the version that deprecated a key, or ""."""
     changes = history(key, scope).items()
     return next((version for version, change in changes if change and change.deprecated), "")
 
 
 @cache
 def type_of(key: str, scope: str = "broker") -> str:
-    """The type of `key` in the newest version that has it; "" where none has.
+    """Return the type of `key` in the newest version that has it; "" if none has.
 
     Values have this type whatever version runs, so that a rule sees one shape: what became
     a list (`listeners`) is one for older versions too.
     """
-    return next((each.type for each in reversed(history(key, scope).values()) if each), "")
+    return next((entry.type for entry in reversed(history(key, scope).values()) if entry), "")
 
 
 def default(key: str, version: Value[str], scope: str = "broker") -> Value[Any]:
-    """Kafka's default for `key`, typed, with no origins.
+    """Return Kafka's typed default for a key, without origins.
 
-    Absent where there is no default (null, or required, or no such key). Where the version is
-    not known, all supported ones that have the key must agree; unknown where they do not.
+    The result is absent if there is no default. For an unknown version, it is unknown unless all
+    supported versions that define the key agree.
     """
     minor = versions.minor(version.data) if version.is_known else ""
     return _default_at(key, minor, scope) if minor else _agreed_default(key, scope)
@@ -191,13 +185,13 @@ def _typed_default(entry: Definition | None, scope: str, speaker: str) -> Value[
 
 
 def default_reason(speaker: str, key: str, text: str) -> str:
-    """What explains a default to people: "Kafka 4.1 defaults to log.retention.hours=168"."""
+    """Describe a default, as in "Kafka 4.1 defaults to log.retention.hours=168"."""
     return f"{speaker} defaults to {key}={text}" if text else f"{speaker} leaves {key} empty"
 
 
 @cache
 def _agreed_default(key: str, scope: str) -> Value[Any]:
-    """What all supported versions that have `key` agree on; one without it does not read it."""
+    """Return the default shared by all supported versions that define the key."""
     agreed = absent()
     having = [v for v in versions.known_from(versions.OLDEST) if definition(key, v, scope)]
     for version in having:
@@ -211,10 +205,9 @@ def _agreed_default(key: str, scope: str) -> Value[Any]:
 
 
 def parse(key: str, value: Value[str], scope: str = "broker") -> Value[Any]:
-    """`value` as the type of `key`: bool, int, float, str or tuple of str; origins kept.
+    """Convert a text value to the type of `key`, keeping its origins.
 
-    Unknown where the text is not of the type, or holds a placeholder that something else
-    fills in. Text of a key that no version defines stays text.
+    Invalid text and placeholders give an unknown value. Values of undefined keys stay text.
     """
     if not value.is_known:
         return value
@@ -237,17 +230,17 @@ def _synonyms() -> dict[str, dict[str, int]]:
 
 
 def synonyms(topic_key: str) -> tuple[str, ...]:
-    """The broker keys that a topic takes `topic_key` from, the decisive one first."""
+    """Return the broker keys that supply a topic key's default, in order of precedence."""
     return tuple(_synonyms().get(topic_key, ()))
 
 
 def factor(topic_key: str, broker_key: str) -> int:
-    """What one unit of `broker_key` is in `topic_key`: 3600000 of `log.retention.hours`."""
+    """Return the multiplier that converts a value of `broker_key` to the unit of `topic_key`."""
     return _synonyms().get(topic_key, {}).get(broker_key, 1)
 
 
 def alternatives(broker_key: str) -> dict[str, int]:
-    """The broker keys that set the same as this one, the decisive one first, with their units.
+    """Return equivalent broker keys with their unit factors, in order of precedence.
 
     `log.retention.hours` is one of {log.retention.ms: 1, …, log.retention.hours: 3600000}.
     """
@@ -255,24 +248,24 @@ def alternatives(broker_key: str) -> dict[str, int]:
 
 
 def meaning(key: str) -> str:
-    """What `key` is for; "" where there is no description."""
+    """Return the description of a setting, or ""."""
     return str(json_table("kafka", "meanings.json").get(key, ""))
 
 
 def known_keys() -> tuple[str, ...]:
-    """The keys that have a sentence."""
+    """Return the keys that have a description."""
     return tuple(json_table("kafka", "meanings.json"))
 
 
 def relations() -> dict[str, Any]:
-    """What must hold between the values of several settings, or of several brokers.
+    """Return the constraints between settings and between brokers.
 
-    `of_brokers` has, by settings of clients, those of brokers for the same.
+    The entry `of_brokers` maps client settings to their broker equivalents.
     """
     return json_table("kafka", "relations.json")
 
 
 def hazards() -> list[dict[str, Any]]:
-    """Values that Kafka accepts although they stop or slow a cluster."""
+    """Return the values that Kafka accepts although they stop or slow a cluster."""
     entries: list[dict[str, Any]] = json_table("kafka", "hazards.json")["hazards"]
     return entries

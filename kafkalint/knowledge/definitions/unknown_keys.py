@@ -1,4 +1,4 @@
-"""Keys that Kafka's brokers do not know: whose they are, or what was probably meant."""
+"""Owners and spelling suggestions for keys that brokers do not define."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.knowledge.definitions import settings
 
 _JAVA = ("com.", "io.", "java.", "javax.", "net.", "org.", "sun.")
 
-_OF_LISTENERS = (  # valuesWithPrefixOverride in SocketServer; its ListenerReconfigurableConfigs
+_PER_LISTENER_KEYS = (  # valuesWithPrefixOverride in SocketServer; its ListenerReconfigurableConfigs
     "ssl.",
     "sasl.",
     "principal.builder.class",
@@ -24,7 +24,7 @@ _IMAGE_FILES = regex(r"(listener\.name\.\S+?\.)?ssl\.\w+\.(filename|credentials)
 
 
 def owner(key: str) -> str:
-    """The component that reads keys with this prefix; "" where none is known."""
+    """Return the component that reads keys with this prefix; "" if none is known."""
     if key.startswith(_JAVA):
         return "the code that uses this name"
     if _IMAGE_FILES.fullmatch(key):
@@ -35,13 +35,13 @@ def owner(key: str) -> str:
 
 
 def may_be_of_a_listener(key: str) -> bool:
-    """Whether Kafka reads `listener.name.<name>.<key>`, so that listeners may differ in it."""
+    """Return whether a key can be overridden as `listener.name.<name>.<key>`."""
     per_address = key.startswith("max.connections.per.ip")
-    return key.startswith(_OF_LISTENERS) and not per_address
+    return key.startswith(_PER_LISTENER_KEYS) and not per_address
 
 
 def clients(key: str) -> tuple[str, ...]:
-    """The programs beside brokers that have a setting of this name: "producers", "consumers"…"""
+    """Return the non-broker components that define a key, such as "producers"."""
     everybody = settings.readers(settings.base_key(key))
     readers = [scope for scope in everybody if scope not in ("broker", "topic")]
     prefix, _, rest = key.partition(".")
@@ -53,59 +53,57 @@ def clients(key: str) -> tuple[str, ...]:
 
 @lru_cache(maxsize=256)
 def nearest(key: str, scope: str = "broker") -> str:
-    """The broker's (or topic's) key that `key` was probably meant to be, "" where nothing is near.
+    """Return the defined key that `key` probably misspells, or "".
 
-    Near is: other separators or capitals, the same words in another order, a slip in one word, or
-    one word missing or too many.
+    A match may differ in separators, case, word order, one typo, or one missing or extra word.
     """
     if key.startswith("listener.name."):
         start, _, rest = key.removeprefix("listener.name.").partition(".")
         similar = nearest(rest) if rest else ""
         return f"listener.name.{start}.{similar}" if similar else ""
     words = _SEPARATORS.sub(".", key.strip(".")).lower().replace("..", ".").split(".")
-    slips: dict[str, int] = {}
+    typos: dict[str, int] = {}
     longer, shorter = [], []
-    for one, its in _known(scope).items():
-        strange = [word for word in words if word not in its]
-        missing = [word for word in its if word not in words]
-        if "".join(its) == "".join(words) or (len(its) == len(words) and not strange + missing):
-            return one
-        if len(strange) == len(missing) == 1 and len(key) >= 5:
-            slip = distance(strange[0], missing[0], 2)
-            is_begun = strange[0].startswith(missing[0]) or missing[0].startswith(strange[0])
-            if slip < 3 and (is_begun or 3 * slip <= max(len(strange[0]), len(missing[0]))):
-                slips[one] = slip
-        elif len(words) > 1 and [word for word in its if word not in missing[:1]] == words:
-            longer.append(one)
-        elif len(its) > 2 and len(strange) == 1 and not missing:
-            shorter.append(one)
-    least = min(slips.values(), default=0)
-    near = [one for one, slip in slips.items() if slip == least]
+    for name, parts in _words_by_key(scope).items():
+        extra = [word for word in words if word not in parts]
+        missing = [word for word in parts if word not in words]
+        if "".join(parts) == "".join(words) or (len(parts) == len(words) and not extra + missing):
+            return name
+        if len(extra) == len(missing) == 1 and len(key) >= 5:
+            edits = distance(extra[0], missing[0], 2)
+            is_begun = extra[0].startswith(missing[0]) or missing[0].startswith(extra[0])
+            if edits < 3 and (is_begun or 3 * edits <= max(len(extra[0]), len(missing[0]))):
+                typos[name] = edits
+        elif len(words) > 1 and [word for word in parts if word not in missing[:1]] == words:
+            longer.append(name)
+        elif len(parts) > 2 and len(extra) == 1 and not missing:
+            shorter.append(name)
+    least = min(typos.values(), default=0)
+    near = [name for name, edits in typos.items() if edits == least]
     text = ".".join(words)
-    split = [  # a slip at a dot
-        one
-        for one, its in _known(scope).items()
-        if len(its) != len(words) and abs(len(one) - len(text)) < 3 and len(text) >= 10
-        if distance(text, one, 2) < 3
+    split = [  # a typo involving a dot
+        name
+        for name, parts in _words_by_key(scope).items()
+        if len(parts) != len(words) and abs(len(name) - len(text)) < 3 and len(text) >= 10
+        if distance(text, name, 2) < 3
     ]
     return next((similar[0] for similar in (near, split, longer, shorter) if len(similar) == 1), "")
 
 
 @cache
-def _known(scope: str) -> dict[str, tuple[str, ...]]:
-    """Every key of any version, and its words."""
+def _words_by_key(scope: str) -> dict[str, tuple[str, ...]]:
     return {key: tuple(key.split(".")) for key in settings.keys(scope)}
 
 
-def distance(one: str, other: str, limit: int) -> int:
-    """How many letters to change, add, leave out or swap with the next; `limit` + 1 for more."""
+def distance(name: str, other: str, limit: int) -> int:
+    """Return the edit distance, counting transpositions, capped at `limit` + 1."""
     before: list[int] = []
     line = list(range(len(other) + 1))
-    for i, letter in enumerate(one, 1):
+    for i, letter in enumerate(name, 1):
         earlier, before, line = before, line, [i]
         for j, wanted in enumerate(other, 1):
             best = min(before[j] + 1, line[j - 1] + 1, before[j - 1] + (letter != wanted))
-            if i > 1 and j > 1 and letter == other[j - 2] and one[i - 2] == wanted:
+            if i > 1 and j > 1 and letter == other[j - 2] and name[i - 2] == wanted:
                 best = min(best, earlier[j - 2] + 1)
             line.append(best)
         if min(line) > limit:

@@ -1,7 +1,7 @@
 """Validation of values by the types and validators of Kafka's ConfigDef.
 
-Source: ConfigDef.parseType, ConfigDef.Range, ValidString, ValidList and their like in Kafka 0.10 to
-4.4, asked through `settings.definition`; tests/kafka holds this against Kafka's own classes.
+Source: ConfigDef.parseType, Range, ValidString, ValidList and similar validators in Kafka 0.10 to
+4.4. Tests compare the results with Kafka's classes.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ OF_OTHERS = frozenset(
     listener.security.protocol.map listeners
     """.split()
 )
-"""What is looked at as a whole elsewhere: listeners and voters."""
+"""Listener and voter keys, which have dedicated checks."""
 
 RANGE = regex(r"\[(-?[0-9.]+)?,?\.\.\.(?:,(-?[0-9.]+))?\]( or -1)?")
 _VERSION = regex(r"(0\.\d+\.\d+|\d+\.\d+)(?:\.\d+)*(-IV\d+)?")
@@ -30,14 +30,14 @@ _ANY_VALUE = ("", "non-null string", "non-empty list")
 
 
 _LENIENT = frozenset({"allow.everyone.if.no.acl.found"})
-"""What is read outside of ConfigDef: no word is refused."""
+"""Keys that Kafka parses outside ConfigDef, accepting any value."""
 
 _MORE_BOUNDS = {
     "offsets.topic.compression.codec": ("0.10", "", 0, 4),
     "share.coordinator.state.topic.compression.codec": ("4.0", "", 0, 4),
     "share.coordinator.snapshot.update.records.per.snapshot": ("4.0", "4.3", 0, 500),
 }
-"""What the classes behind ConfigDef take: from and to which version, the least and the most."""
+"""Bounds enforced outside ConfigDef: (since version, until version, minimum, maximum)."""
 
 _CLASS = regex(r"[A-Za-z_$][\w$]*(\.[A-Za-z_$][\w$]*)+")
 _REPLICA = regex(r"([0-9]+:[0-9]+)?")
@@ -83,16 +83,16 @@ def fault(key: str, text: str, version: str, scope: str = "broker") -> Rejection
             bound = f">= {-limit}" if "-" in text else f"<= {limit - 1}"
             return Rejection("out-of-range", (bound,))
         return Rejection("not-number", (definition.type,))
-    return _against(definition, data, version)
+    return _validate(definition, data, version)
 
 
 def is_class_name(text: str) -> bool:
-    """Whether `text` can be the full name of a class."""
+    """Return whether `text` can be the full name of a class."""
     return bool(_CLASS.fullmatch(text.strip()))
 
 
 def is_particular(key: str, version: str, scope: str = "broker") -> bool:
-    """Whether there is any text that Kafka refuses as the value of `key`."""
+    """Return whether Kafka restricts the values of a key."""
     definition = settings.definition(key, version, scope)
     if definition is None or key in OF_OTHERS or key in _LENIENT:
         return False
@@ -103,12 +103,12 @@ def is_particular(key: str, version: str, scope: str = "broker") -> bool:
     )
 
 
-def _against(definition: settings.Definition, data: object, version: str) -> Rejection | None:
+def _validate(definition: settings.Definition, data: object, version: str) -> Rejection | None:
     if isinstance(data, (int, float)) and not isinstance(data, bool):
         return _out_of_range(definition, data, version)
     if isinstance(data, tuple):
-        return _unlisted(definition, data, version)
-    return _unknown_word(definition, str(data), version) if isinstance(data, str) else None
+        return _validate_list(definition, data, version)
+    return _validate_string(definition, str(data), version) if isinstance(data, str) else None
 
 
 def _is_within(version: str, since: str, until: str) -> bool:
@@ -134,14 +134,14 @@ def _out_of_range(definition: settings.Definition, number: float, version: str) 
 
 
 def choices(valid: str) -> tuple[str, ...]:
-    """The words of "[a, b]" and of "(case insensitive) [a, b]"; none of anything else."""
+    """Return the values listed in a validator description such as "[a, b]", if any."""
     text = valid.removeprefix("(case insensitive) ")
     if not text.startswith("[") or ", ..., " in text or "]:[" in text or RANGE.fullmatch(valid):
         return ()
     return tuple(text.strip("[]").split(", "))
 
 
-def _unlisted(
+def _validate_list(
     definition: settings.Definition, items: tuple[str, ...], version: str
 ) -> Rejection | None:
     if definition.key.endswith(".throttled.replicas"):
@@ -168,7 +168,7 @@ def _unlisted(
     return None
 
 
-def _unknown_word(definition: settings.Definition, word: str, version: str) -> Rejection | None:
+def _validate_string(definition: settings.Definition, word: str, version: str) -> Rejection | None:
     if definition.key in _NEVER_EMPTY and not word:
         return Rejection("empty")
     if definition.type == "class" and not _CLASS.fullmatch(word):
@@ -184,7 +184,7 @@ def _unknown_word(definition: settings.Definition, word: str, version: str) -> R
     allowed = choices(definition.valid)
     if allowed:
         fold = definition.valid.startswith("(case")
-        if word in allowed or (fold and word.upper() in (one.upper() for one in allowed)):
+        if word in allowed or (fold and word.upper() in (choice.upper() for choice in allowed)):
             return None
         return Rejection("not-allowed", allowed)
     if ", ..., " in definition.valid:
@@ -193,9 +193,9 @@ def _unknown_word(definition: settings.Definition, word: str, version: str) -> R
 
 
 def _not_released(word: str, newest: str, version: str) -> Rejection | None:
-    """`inter.broker.protocol.version` and its like: a release up to the one that runs.
+    """Reject a protocol version that is not a release up to the running one.
 
-    What is being worked on has a name with IV alone.
+    Versions in development are valid only with an IV suffix.
     """
     match = _VERSION.fullmatch(word)
     last = versions.parts(newest if "-IV" in word else version) or versions.FIRST
@@ -213,7 +213,7 @@ _BITS = {"short": 15, "int": 31, "long": 63}
 
 
 class NotOfTypeError(ValueError):
-    """The text is not of the type; the message says so in a few words."""
+    """The text cannot be parsed as the setting's type."""
 
 
 def _boolean(text: str) -> bool:
@@ -253,7 +253,7 @@ _READERS: dict[str, Callable[[str], Any]] = {
 
 
 def read(text: str, type_name: str) -> Any:
-    """`text` as bool, int, float, tuple of str, or (string, class, password) trimmed str.
+    """Parse text as a ConfigDef type; strings, classes and passwords are only trimmed.
 
     Raises NotOfTypeError.
     """

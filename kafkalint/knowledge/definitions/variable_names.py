@@ -15,7 +15,7 @@ _SINGLE = regex("(?<=[^_])_(?=[^_])")
 
 @lru_cache(maxsize=4096)
 def confluent(name: str) -> str:
-    """One underscore is a dot, three are a dash, two are an underscore.
+    """Convert a variable name to a key: `_` becomes `.`, `__` becomes `_`, `___` becomes `-`.
 
     Source: env_to_props in confluentinc/confluent-docker-utils, docker_utils/dub.py.
     """
@@ -23,7 +23,7 @@ def confluent(name: str) -> str:
 
 
 def apache(name: str) -> str:
-    """The same for up to three underscores; more of them come out differently.
+    """Convert a variable name to a key; differs from `confluent` beyond three underscores.
 
     Source: getServerConfigsFromEnv in apache/kafka, KafkaDockerWrapper. The lenses.io
     fast-data-dev box does the same in config_kafka.sh.
@@ -32,7 +32,7 @@ def apache(name: str) -> str:
 
 
 def dotted(name: str) -> str:
-    """Every underscore is a dot: no way to write a dash or an underscore.
+    """Convert a variable name to a key, replacing every underscore with a dot.
 
     Source: start-kafka.sh of wurstmeister/kafka-docker, docker-entrypoint.sh of debezium/kafka.
     """
@@ -40,7 +40,7 @@ def dotted(name: str) -> str:
 
 
 def bitnami(name: str) -> str:
-    """Every underscore is a dot, but for the names of the SASL protocols.
+    """Convert a variable name to a dotted key, keeping underscores in SASL protocol names.
 
     Source: kafka_configure_from_environment_variables in bitnami/containers, libkafka.sh.
     """

@@ -1,7 +1,6 @@
-"""ZooKeeper's own settings, those of zoo.cfg, as far as they are known here.
+"""The known settings of zoo.cfg.
 
-ZooKeeper has no ConfigDef that could be asked: known is what images have variables for or write,
-and what `meanings` tells.
+ZooKeeper has no ConfigDef, so the keys come from the image data and `meanings.json`.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from kafkalint.knowledge.images import defaults
 
 @cache
 def known_keys() -> frozenset[str]:
-    """The keys of zoo.cfg; numbered ones (`server.1`) and those of system properties are not."""
+    """Return the keys of zoo.cfg, excluding numbered keys and system properties."""
     keys = {*settings.known_keys()}
     for family in defaults.known_families("zookeeper"):
         keys.update(family.keys.values())

@@ -1,4 +1,4 @@
-"""Container images: which they are, which Kafka is in them, and what they do with variables.
+"""Identification of container images and simulation of their start scripts.
 
     family = recognise("bitnami/kafka")
     version = kafka_version(family, "3.7.0")
@@ -38,7 +38,7 @@ __all__ = [
 
 
 def property_of(family: Family, variable: str, version: Value[str] | None = None) -> str | None:
-    """The key that the image makes of an environment variable, exactly; None where it makes none.
+    """Return the setting key that an image derives from an environment variable, or None.
 
     A variable that the image itself reads (KAFKA_JMX_PORT) may still come out as a key that
     means nothing ("jmx.port"); such names are in `family.own`.
@@ -51,10 +51,9 @@ def property_of(family: Family, variable: str, version: Value[str] | None = None
 
 
 def identify(role: str, environment: Iterable[str], targets: Iterable[str]) -> Family | None:
-    """The family that an image without a telling name gives away by its variables and mounts.
+    """Infer an image's family from its variables and mount targets.
 
-    None where one of the variables means nothing to that family. `targets` are the container's
-    paths that something is mounted at. The result has no `repository`.
+    Return None if a Kafka variable does not fit that family. The result has no `repository`.
     """
     names = tuple(environment)
     marked_family = marked(role, names, targets)
@@ -81,7 +80,7 @@ def apply(
     hostname: Value[str] | None = None,
     tag: str = "",
 ) -> ImageConfiguration:
-    """What the process in a container of this family finally reads.
+    """Simulate an image's start script and return the effective configuration.
 
     `environment` is all of the container's variables, absent ones counting as not set;
     `version` is Kafka's ("3.9"), unknown where it cannot be told; `mounted` maps container
@@ -106,7 +105,7 @@ def apply(
 
 
 def _behaviour(family: Family) -> ModuleType | None:
-    """The module that knows the image; for unknown broker images, the common conventions."""
+    """Return the module that simulates the image; `conventional` for unknown brokers."""
     return _module(family.behaviour or ("" if family.is_known else "conventional"))
 
 

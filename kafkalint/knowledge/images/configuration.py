@@ -1,18 +1,18 @@
-"""What an image makes of a container's variables and files: the result, and the pen for it."""
+"""The configuration that an image builds from a container's variables and files."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.images.family import Family
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.knowledge.startup import StartupError
-from kafkalint.model import Topic, Variable
 
 if TYPE_CHECKING:
+    from kafkalint.knowledge.images.created_topics import ImageTopic
     from kafkalint.syntax.properties import Property
 
 CONTAINER_ADDRESS = "${CONTAINER_ADDRESS}"
@@ -22,12 +22,19 @@ RANDOM_ID = "every start of a container makes up a cluster id"
 _YES = ("1", "y", "yes", "true")
 
 
-class ImageConfiguration:
-    """What the process in the container finally reads, and what else the image does.
+class MappedVariable(NamedTuple):
+    """An environment variable and its setting key, which is "" if the image derives none."""
 
-    The image writes it line by line; later writing of a key wins, as there. `settings` are
-    Kafka's keys (zoo.cfg's for ZooKeeper images) as Kafka reads them: written ones with their
-    places, and those that the image writes by itself with provenance IMAGE.
+    name: str
+    value: Value[str]
+    key: str
+
+
+class ImageConfiguration:
+    """The effective configuration and side effects of an image's start script.
+
+    The last write of a key wins. `settings` uses Kafka's keys (zoo.cfg's for ZooKeeper). Explicit
+    values keep their origins, and image defaults have the provenance IMAGE.
     """
 
     def __init__(
@@ -52,7 +59,7 @@ class ImageConfiguration:
         self.property_of = property_of  # the key that the image makes of a variable
         self.settings: dict[str, Value[str]] = {}
         self.metadata: dict[str, Value[str]] = {}  # "cluster.id", "myid"
-        self.topics: list[Topic] = []
+        self.topics: list[ImageTopic] = []
         self.jvm_options: list[Value[str]] = []
         self.refusals: list[StartupError] = []  # why it exits before Kafka starts
         self.needed_files: list[Value[str]] = []  # without which it exits as well
@@ -62,7 +69,7 @@ class ImageConfiguration:
         self.partial = ""  # why other keys cannot be known; "" where Kafka's defaults hold
 
     def first_set(self, *names: str) -> Value[str] | None:
-        """The first of these variables that is set and, as far as known, not empty."""
+        """Return the first of these variables that is set and, as far as known, not empty."""
         for name in names:
             value = self.environment.get(name)
             if value is not None and not (value.is_known and value.data == ""):
@@ -70,29 +77,29 @@ class ImageConfiguration:
         return None
 
     def text(self, otherwise: str, *names: str) -> str:
-        """The text of the first of these variables that is set; a placeholder if it is open."""
+        """Return the first set variable's text, a placeholder if unknown, or `otherwise`."""
         value = self.first_set(*names)
         if value is None:
             return otherwise
         return value.data.strip() if value.is_known else f"${{{names[-1]}}}"
 
     def is_on(self, name: str) -> bool:
-        """Whether a variable says yes."""
+        """Return whether a variable is set to a true value."""
         value = self.first_set(name)
         return value is not None and value.is_known and value.data.lower() in _YES
 
     @property
     def mounted_file(self) -> list[Property] | None:
-        """What is mounted where the image looks for its configuration first; None where nothing."""
+        """The mounted configuration file with the highest precedence, or None."""
         paths = self.family.config_files
         return next((self.mounted[path] for path in paths if path in self.mounted), None)
 
     def at_least(self, lowest: str) -> Value[bool]:
-        """Whether the image holds this Kafka or a newer one; unknown where its tag does not say."""
+        """Return whether the image's Kafka version is at least `lowest`; may be unknown."""
         return versions.at_least(self.version, lowest)
 
     def write(self, key: str, value: Value[str]) -> None:
-        """Write a line of the configuration from something that the user wrote."""
+        """Set a key from a user's value, applying Java's properties syntax."""
         from kafkalint.knowledge.images.property_lines import lines
 
         for name, line in lines(key, value):
@@ -105,12 +112,12 @@ class ImageConfiguration:
         self.settings[key] = self.own(text, reason, *origins)
 
     def default(self, key: str, text: str, reason: str = "", *origins: Origin) -> None:
-        """The same, where there is no such line yet."""
+        """Write an image default unless the key is already set."""
         if key not in self.settings:
             self.supply(key, text, reason, *origins)
 
     def own(self, text: str, reason: str, *origins: Origin) -> Value[str]:
-        """A value of the image's own."""
+        """Create a value with the provenance IMAGE."""
         return Value(text, origins or (self.anchor,), Provenance.IMAGE, reason)
 
     def write_or(self, otherwise: str, key: str, variable: str) -> None:
@@ -122,7 +129,7 @@ class ImageConfiguration:
             self.write(key, value)
 
     def obscure(self, key: str, reason: str, *origins: Origin) -> None:
-        """Write a line whose value cannot be known."""
+        """Set a key to an unknown value."""
         self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
 
     def refuse(self, kind: str, name: str, *values: Value[str] | None, **details: object) -> None:
@@ -136,7 +143,7 @@ class ImageConfiguration:
         self.refuse("variable-missing", variable, *causes)
 
     def refuse_lost_id(self, folder: str, variable: str) -> None:
-        """A ZooKeeper server of an ensemble exits if the image writes its myid somewhere else."""
+        """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
         identity, data = self.first_set(variable), self.settings.get("dataDir")
         others = [key for key in self.settings if key.startswith("server.")]
         is_elsewhere = data and data.is_known and data.data.rstrip("/") != folder.rstrip("/")
@@ -146,17 +153,17 @@ class ImageConfiguration:
             )
 
     def need_file(self, name: str, *values: Value[str] | None) -> None:
-        """The image would exit unless this file is mounted."""
+        """Record a file that must be mounted for the image to start."""
         origins = [origin for value in values if value for origin in value.origins]
         self.needed_files.append(Value(name, tuple(origins) or (self.anchor,)))
 
     def copy(self, properties: Iterable[Property]) -> None:
-        """Start from, or go on with, a file of the user's."""
+        """Add the entries of a properties file to the settings."""
         for item in properties:
             self.settings[item.key] = Value(item.value.strip(), (item.origin,))
 
     def takes(self, file: Iterable[Property] | None) -> bool:
-        """Whether the user has a file, which the image then reads in the place of variables."""
+        """Use `file` instead of the variables if it exists, and return whether it does."""
         if file is not None:
             self.copy(file)
             self.ignores_environment = True
@@ -173,13 +180,15 @@ class ImageConfiguration:
                 self.write(key, value)
 
     @property
-    def variables(self) -> tuple[Variable, ...]:
-        """All that are set, with the keys that they became."""
+    def variables(self) -> tuple[MappedVariable, ...]:
+        """The variables that are set, with their setting keys."""
         written = self.written.items()
-        return tuple(Variable(name, value, self.keys.get(name, "")) for name, value in written)
+        return tuple(
+            MappedVariable(name, value, self.keys.get(name, "")) for name, value in written
+        )
 
     def finish(self) -> ImageConfiguration:
-        """The whole configuration, with its secrets marked."""
+        """Mark secret settings as sensitive and return self."""
         from kafkalint.knowledge.images.property_lines import conceal
 
         self.settings = {key: conceal(key, value) for key, value in self.settings.items()}

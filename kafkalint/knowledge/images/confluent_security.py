@@ -18,7 +18,7 @@ _CONTROLLER = regex("CONTROLLER:(SSL|SASL_SSL)")
 
 
 def read_files(draft: ImageConfiguration, also_for_controllers: bool = False) -> None:
-    """Write the places and passwords of key and trust stores from the image's own variables."""
+    """Set the keystore and truststore locations and passwords from the image's variables."""
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     enabled = advertised is not None and advertised.is_known and "SSL://" in advertised.data
     if also_for_controllers and draft.at_least("4.0").or_else(False):
@@ -57,7 +57,7 @@ def _read_password(
 
 
 def refuse_without_options(draft: ImageConfiguration) -> None:
-    """A listener called SASL_… wants KAFKA_OPTS."""
+    """Record a startup error if a listener is named SASL_… and KAFKA_OPTS is unset."""
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is None or not advertised.is_known or draft.first_set("KAFKA_OPTS") is not None:
         return

@@ -2,14 +2,26 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.model import Topic
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.placeholders import placeholder
 
 
-def listed(value: Value[str], anchor: Origin, separator: str = ",") -> list[Topic]:
-    """The topics of "name:partitions:replicas[:cleanup.policy],…"; none where it is not known.
+@dataclass(frozen=True)
+class ImageTopic:
+    """A topic that an image creates at startup."""
+
+    name: str
+    anchor: Origin
+    partitions: Value[int]
+    replicas: Value[int]
+    settings: dict[str, Value[str]]
+
+
+def listed(value: Value[str], anchor: Origin, separator: str = ",") -> list[ImageTopic]:
+    """Parse topics from "name:partitions:replicas[:cleanup.policy],…"; empty if unknown.
 
     Source: create-topics.sh of wurstmeister/kafka-docker, docker-entrypoint.sh of debezium/kafka.
     """
@@ -19,10 +31,10 @@ def listed(value: Value[str], anchor: Origin, separator: str = ",") -> list[Topi
     return [_topic(value, anchor, entry.split(":")) for entry in entries if entry.strip(":")]
 
 
-def _topic(value: Value[str], anchor: Origin, parts: list[str]) -> Topic:
+def _topic(value: Value[str], anchor: Origin, parts: list[str]) -> ImageTopic:
     name, partitions, replicas, policy, *_ = [part.strip() for part in (*parts, "", "", "")]
     origins = value.origins
-    return Topic(
+    return ImageTopic(
         name,
         origins[0] if origins else anchor,
         partitions=_count(value, partitions or "0"),

@@ -1,4 +1,4 @@
-"""What images write by themselves: asked of their own code, with no variable set."""
+"""Image defaults, found by simulating each image without variables."""
 
 from __future__ import annotations
 
@@ -17,11 +17,13 @@ _HOST = "${HOSTNAME}"
 
 
 class ImageDefault(NamedTuple):
-    """What an image does about one key.
+    """An image's handling of one key.
 
-    `variable`: the one that sets it, "" where none does. `text`: what the image writes by
-    itself; None where it leaves the key to Kafka. `until_configured`: it writes that only while
-    no variable at all becomes a setting. `version`: the Kafka that was looked at.
+    Attributes:
+        version: The simulated Kafka version.
+        variable: The variable that sets the key, or "".
+        text: The image's default, or None if Kafka's applies.
+        until_configured: Whether the default is dropped once any variable becomes a setting.
     """
 
     key: str
@@ -34,7 +36,7 @@ class ImageDefault(NamedTuple):
 
 
 def known_families(role: str = "broker") -> list[Family]:
-    """Every image of that role whose ways with variables are known, each once."""
+    """Return the image families of a role whose start scripts are simulated."""
     families_ = (families.family(name) for name in families.names())
     return [family for family in families_ if family.role == role and family.behaviour]
 
@@ -42,10 +44,10 @@ def known_families(role: str = "broker") -> list[Family]:
 def image_defaults(
     key: str, version: str, exactly: bool = False, role: str = "broker"
 ) -> list[ImageDefault]:
-    """What each image does about `key` in the newest Kafka that it has, up to `version`.
+    """Return each image's default for a key, in its newest Kafka up to `version`.
 
-    With `exactly`, images that never had that version are left out; so are, always, those whose
-    Kafka does not know the key. ZooKeeper's images are asked whatever the version.
+    Images whose Kafka lacks the key are omitted; with `exactly`, so are those that never shipped
+    `version`. The version is ignored for ZooKeeper images.
     """
     defaults = []
     for family in known_families(role):
@@ -58,7 +60,7 @@ def image_defaults(
 
 
 def _version(family: Family, version: str, exactly: bool) -> str | None:
-    """The Kafka to look at; None where the image never had one like that."""
+    """Return the Kafka version to simulate, or None if the image has no suitable one."""
     wanted = versions.parts(version) or versions.FIRST
     newest = versions.parts(family.newest) or wanted
     shipped = min(wanted, newest)
@@ -70,19 +72,19 @@ def _version(family: Family, version: str, exactly: bool) -> str | None:
 def _image_defaults(family: Family, key: str, kafka_version: str) -> ImageDefault:
     version = Value(kafka_version) if kafka_version else absent()
     variable = naming.variable_of(family, key, version)
-    alone = _written(family.name, kafka_version, "").get(key)
+    alone = _simulate(family.name, kafka_version, "").get(key)
     if alone is None or alone.data is None:
         return ImageDefault(key, family, kafka_version, variable)
     other = _any_other(family, key, version)
-    with_variable = _written(family.name, kafka_version, other).get(key) if other else alone
+    with_variable = _simulate(family.name, kafka_version, other).get(key) if other else alone
     return ImageDefault(
         key, family, kafka_version, variable, str(alone.data), alone.reason, with_variable is None
     )
 
 
 @cache
-def _written(name: str, kafka_version: str, variable: str) -> dict[str, Value[str]]:
-    """What comes of a container without any variable, or with that one alone."""
+def _simulate(name: str, kafka_version: str, variable: str) -> dict[str, Value[str]]:
+    """Return the settings of an image started with at most one variable."""
     version: Value[str] = Value(kafka_version) if kafka_version else absent()
     environment = {variable: Value("1", (_HERE,))} if variable else {}
     applied = images.apply(
@@ -92,6 +94,6 @@ def _written(name: str, kafka_version: str, variable: str) -> dict[str, Value[st
 
 
 def _any_other(family: Family, key: str, version: Value[str]) -> str:
-    """A variable that sets something else."""
+    """Return a variable that sets a key other than `key`."""
     others = (name for name in ("background.threads", "num.io.threads") if name != key)
     return naming.variable_of(family, next(others), version)

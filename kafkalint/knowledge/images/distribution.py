@@ -31,10 +31,10 @@ def _file(name: str) -> dict[str, Entry]:
 
 
 def is_sample(written: Mapping[str, str]) -> bool:
-    """Whether these are the settings of one of the files, in any release."""
+    """Return whether the settings equal a sample file of any Kafka release."""
     names = [name for name, entries in _files().items() if entries.keys() >= written.keys()]
     return any(
-        _telling(written, version) == _sample(name, version)
+        _without_defaults(written, version) == _sample(name, version)
         for name in names
         for version in versions.known_from(versions.OLDEST)
     )
@@ -42,13 +42,15 @@ def is_sample(written: Mapping[str, str]) -> bool:
 
 @lru_cache(maxsize=512)
 def _sample(name: str, version: str) -> dict[str, str]:
-    """What tells a file of the release of a version."""
+    """Return the non-default settings of a release's sample file."""
     texts = {key: value_at(entry, version) for key, entry in _files()[name].items()}
-    return _telling({key: text for key, text in texts.items() if text is not None}, version)
+    return _without_defaults(
+        {key: text for key, text in texts.items() if text is not None}, version
+    )
 
 
-def _telling(texts: Mapping[str, str], version: str) -> dict[str, str]:
-    """Without the lines that change nothing: releases comment some of them out."""
+def _without_defaults(texts: Mapping[str, str], version: str) -> dict[str, str]:
+    """Drop settings that equal Kafka's defaults, which some releases comment out."""
     definitions = {key: settings.definition(key, version) for key in texts}
     return {
         key: text.strip()
@@ -58,7 +60,7 @@ def _telling(texts: Mapping[str, str], version: str) -> dict[str, str]:
 
 
 def go_on_from(draft: ImageConfiguration, file: Iterable[Property] | None, name: str) -> None:
-    """Write what the user's own file says, or where there is none, what Kafka's does."""
+    """Load the user's file into the draft, or else Kafka's sample file `name`."""
     if file is not None:
         draft.copy(file)
     else:
@@ -66,7 +68,7 @@ def go_on_from(draft: ImageConfiguration, file: Iterable[Property] | None, name:
 
 
 def start_from(draft: ImageConfiguration, name: str, *leaving_out: str) -> None:
-    """Write what Kafka's own file `name` ("server.properties") says.
+    """Load Kafka's sample file `name` into the draft, except the prefixes `leaving_out`.
 
     Where the version is not known, lines on which the possible versions differ are unknown.
     """
@@ -97,7 +99,7 @@ def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) ->
 
 
 def _possible(draft: ImageConfiguration) -> list[str]:
-    """The versions that it may be; a node that names ZooKeeper runs one that supports it."""
+    """Return the possible Kafka versions; only those before 4.0 if ZooKeeper is configured."""
     names_zookeeper = any(name.endswith("ZOOKEEPER_CONNECT") for name in draft.written)
     return [
         version
@@ -107,7 +109,7 @@ def _possible(draft: ImageConfiguration) -> list[str]:
 
 
 def value_at(entry: Entry, version: str) -> str | None:
-    """What stands in the file of that version; None where the line is not there."""
+    """Return a sample file entry's value in a version, or None if it is absent."""
     if isinstance(entry, str):
         return entry
     at = versions.parts(version) or (0, 0)

@@ -1,4 +1,4 @@
-"""Which image is which: from a repository to what is known of it.
+"""Lookup of image families by repository name.
 
 `schemas/data/images/index.json` lists repositories and costs a fraction of a millisecond to
 read; `schemas/data/images/<family>.json` is read when that family is met. They are JSON because
@@ -22,11 +22,9 @@ _NOTHING: Mapping[str, str] = MappingProxyType({})
 
 
 class Family(NamedTuple):
-    """Images that behave alike.
+    """A group of images with the same behaviour.
 
-    `role`: "broker", "zookeeper", "redpanda" (speaks Kafka's protocol, is not Kafka), or what
-    the program beside a cluster is (`model.Companion.role`). `is_known` where we know what
-    the image does with its variables; brokers that we only know by their name are not.
+    `role` is "broker", "zookeeper", "redpanda" or a `model.RelatedService.role`.
     """
 
     name: str
@@ -34,7 +32,7 @@ class Family(NamedTuple):
     title: str = ""  # "the bitnami image", for messages
     repository: str = ""  # as it was recognised: "bitnamilegacy/kafka"
     maintained: bool = True
-    since: str = ""  # the day (ISO) from which it is not; "" where we have none
+    since: str = ""  # the ISO date on which maintenance ended, if known
     for_development: bool = False  # its publisher advises against production use
     volumes: tuple[str, ...] = ()  # VOLUME paths
     data_directories: tuple[str, ...] = ()  # where data goes by default
@@ -67,10 +65,11 @@ class Family(NamedTuple):
 
     @property
     def is_known(self) -> bool:
+        """Whether the image's handling of variables is known."""
         return bool(self.behaviour) or self.role not in ("broker", "zookeeper")
 
     def starts_itself(self, command: str) -> bool:
-        """Whether this command (or entrypoint) still runs the image's own start."""
+        """Return whether this command (or entrypoint) still runs the image's own start."""
         words = command.split()
         return any(
             start in (command if "." in start or "/" in start else words) for start in self.starts
@@ -79,26 +78,24 @@ class Family(NamedTuple):
 
 @lru_cache(maxsize=512)
 def recognise(repository: str, tag: str = "") -> Family | None:
-    """The family of "quay.io/mirror/confluentinc/cp-kafka", by its last two components.
+    """Return the family of a repository by its last two components, or None if unrelated.
 
-    Names that no other program has ("cp-kafka", "kafka-ui") are enough by themselves, so
-    that a mirror with its own namespace, or one in a variable, is recognised too; an image
-    that is only called "kafka" is a broker of which nothing is known. None where nothing
-    says that it has to do with Kafka. `tag` matters to images with other paths in some tags.
+    A distinctive name ("cp-kafka") suffices, so mirrors are recognised too. An image named only
+    "kafka" is a broker with unknown behaviour. `tag` selects variants with different paths.
     """
     parts = [part for part in _PREFIX.sub("", repository.strip().lower()).split("/") if part]
     if not parts:
         return None
     last = parts[-1]
     pair = f"{parts[-2]}/{last}" if len(parts) > 1 else f"library/{last}"
-    recognised = _described(pair, last, tag)
+    recognised = _lookup(pair, last, tag)
     unmaintained = _index()["unmaintained"].get(pair)
     if recognised is None or unmaintained is None:
         return recognised
     return recognised._replace(maintained=False, since=unmaintained)
 
 
-def _described(pair: str, last: str, tag: str) -> Family | None:
+def _lookup(pair: str, last: str, tag: str) -> Family | None:
     index = _index()
     families = index["families"]
     name = families.get(f"{pair}:{tag}") or families.get(pair) or index["names"].get(last)
@@ -116,7 +113,7 @@ def _described(pair: str, last: str, tag: str) -> Family | None:
 
 
 def marked(role: str, variables: Iterable[str], targets: Iterable[str]) -> Family | None:
-    """The family that alone has one of these variables, or something mounted at such a path."""
+    """Return the family that one of the variables or mount targets identifies, or None."""
     variables, targets = tuple(variables), tuple(targets)
     for name, marks in _index()["marks"].items():
         for mark in marks:
@@ -131,7 +128,7 @@ def marked(role: str, variables: Iterable[str], targets: Iterable[str]) -> Famil
 
 @lru_cache(maxsize=64)
 def family(name: str) -> Family:
-    """The family that `schemas/data/images/<name>.json` describes.
+    """Return the family that `schemas/data/images/<name>.json` describes.
 
     Raises FileNotFoundError where there is none.
     """
@@ -139,25 +136,25 @@ def family(name: str) -> Family:
 
 
 def names() -> list[str]:
-    """The names of all families that are described."""
+    """Return the names of all families that are described."""
     return list(json_table("images", "index.json")["families"])
 
 
 @lru_cache(maxsize=1)
 def _index() -> dict[str, dict[str, Any]]:
-    """The index turned round: from repositories and names to what they are."""
+    """Return the image index, keyed by repository and name."""
     data = json_table("images", "index.json")
     return {
-        "families": _turned(data["families"]),
+        "families": _invert(data["families"]),
         "names": data["names"],
         "marks": data["marks"],
-        "companions": _turned(data["companions"]),
+        "companions": _invert(data["companions"]),
         "unmaintained": data["unmaintained"],
-        "demands": {name: each for each in data["demands"] for name in each["images"]},
+        "demands": {name: entry for entry in data["demands"] for name in entry["images"]},
         "broker": dict.fromkeys(data["brokers"]),
         "zookeeper": dict.fromkeys(data["ensembles"]),
     }
 
 
-def _turned(lists: Mapping[str, list[str]]) -> dict[str, str]:
+def _invert(lists: Mapping[str, list[str]]) -> dict[str, str]:
     return {member: name for name, members in lists.items() for member in members}

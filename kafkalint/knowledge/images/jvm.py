@@ -37,7 +37,7 @@ _REMOVED = {
     ),
     21: regex(r"-XX:[+-]?(?:UseBiasedLocking|BiasedLockingStartupDelay)\b"),
 }
-"""Options that Java refuses, each from one of the versions that images have."""
+"""Removed JVM options, by the first Java version in images that rejects them."""
 _NEEDS_JAVA_17 = "4.0"
 _OPEN = "-Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false"
 
@@ -54,8 +54,8 @@ def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> N
             value = draft.own(text, f"{draft.family.title} starts Java with {text}")
         if value is not None:
             draft.jvm_options.append(value)
-    _refuse_heap(draft)
-    _refuse_removed(draft)
+    _check_heap_sizes(draft)
+    _check_removed_options(draft)
     draft.refusals.extend(quoted(draft.environment))
     _open_port(draft, draft.first_set(*ports, "JMX_PORT"))
     if (debugs := draft.first_set("KAFKA_DEBUG")) is not None:
@@ -64,8 +64,7 @@ def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> N
         draft.jvm_options.append(draft.first_set("JAVA_DEBUG_OPTS") or options)
 
 
-def _refuse_heap(draft: ImageConfiguration) -> None:
-    """Sizes of the heap that Java does not take."""
+def _check_heap_sizes(draft: ImageConfiguration) -> None:
     sizes: dict[str, tuple[int, str, Value[str]]] = {}
     for value in draft.jvm_options:
         text = str(value.or_else(""))
@@ -80,10 +79,11 @@ def _refuse_heap(draft: ImageConfiguration) -> None:
         draft.refuse("heap-exceeds-limit", "", *explicit, initial=first, maximum=most)
 
 
-def _refuse_removed(draft: ImageConfiguration) -> None:
-    """Options that the Java of the image no longer has."""
+def _check_removed_options(draft: ImageConfiguration) -> None:
     versions = {_NEEDS_JAVA_17: 17, **draft.family.java}
-    java = max((each for kafka, each in versions.items() if draft.at_least(kafka).data), default=0)
+    java = max(
+        (major for kafka, major in versions.items() if draft.at_least(kafka).data), default=0
+    )
     texts = [(str(value.or_else("")), value) for value in draft.jvm_options]
     if any("-XX:+IgnoreUnrecognizedVMOptions" in text for text, _ in texts):
         return
@@ -94,9 +94,9 @@ def _refuse_removed(draft: ImageConfiguration) -> None:
 
 
 def quoted(environment: Mapping[str, Value[str]]) -> Iterator[StartupError]:
-    """Options in quotes that belong to the value, as in a list of Compose: `- KAFKA_OPTS="-D…"`,
-    and those without their dash.
+    """Yield errors for JVM options with literal quotes or without a leading dash.
 
+    Quotes are literal in a Compose list item such as `- KAFKA_OPTS="-D…"`.
     kafka-run-class.sh splits the value at spaces, so that Java takes `"-D…` for the main class.
     """
     for name, value in environment.items():

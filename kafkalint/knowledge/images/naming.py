@@ -1,4 +1,4 @@
-"""The way back: from a key to the variable that an image makes it of."""
+"""Reverse mapping from setting keys to environment variables."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _NAME = regex("[A-Za-z_][A-Za-z0-9_]*")
 
 
 def variable_of(family: Family, key: str, version: Value[str] | None = None) -> str:
-    """The variable that sets `key` in a container of this family; "" where none does.
+    """Return the variable that sets `key` in a container of this family; "" if none does.
 
     The image's own name for it where it has one, else the name by its convention. Names that no
     shell can set (with a dash) do not count.
@@ -36,5 +36,5 @@ def _candidates(family: Family, key: str) -> Iterator[str]:
     for name in dict.fromkeys((dotted, escaped, _CAMEL.sub("_", dotted))):
         yield f"KAFKA_{name.upper()}"
     yield dotted.upper()  # of images whose variables once had no prefix
-    yield from (name for name, own in family.keys.items() if own == key)
+    yield from (name for name, mapped in family.keys.items() if mapped == key)
     yield f"ZOO_CFG_{dotted}"

@@ -12,7 +12,7 @@ _UNUSUAL = regex(r"[\\\r\n]|\A[^= \t\f]*+[ \t\f]")
 
 
 def lines(key: str, value: Value[str]) -> list[tuple[str, Value[str]]]:
-    """The entries that Java reads where an image printed `key=value` without any escaping.
+    """Return the entries that Java parses from an unescaped `key=value` line.
 
     One, trimmed, as a rule. A backslash is an escape, though, and a line break ends an entry and
     begins another, in the key as well.
@@ -25,12 +25,12 @@ def lines(key: str, value: Value[str]) -> list[tuple[str, Value[str]]]:
         from kafkalint.syntax.text import Text
 
         with suppress(SyntaxProblem):
-            entries = [(each.key, each.value.strip()) for each in properties.read(Text("", line))]
+            entries = [(item.key, item.value.strip()) for item in properties.read(Text("", line))]
     return [(name, value.with_data(data) if value.is_known else value) for name, data in entries]
 
 
 def listen_everywhere(advertised: str) -> str:
-    """advertised.listeners with every host as 0.0.0.0, as images derive `listeners`.
+    """Derive `listeners` from `advertised.listeners` by replacing every host with 0.0.0.0.
 
     Source: get_kafka_listeners in confluentinc/confluent-docker-utils, docker_utils/cub.py;
     docker/resources/common-scripts/configure in apache/kafka.
@@ -40,7 +40,7 @@ def listen_everywhere(advertised: str) -> str:
 
 
 def _anywhere(address: str) -> str:
-    """ "host:9092,NEXT" with 0.0.0.0 before its first colon; a placeholder may hold colons."""
+    """Replace the leading host with 0.0.0.0, ignoring colons in placeholders."""
     depth = 0
     for index, character in enumerate(address):
         if character == ":" and depth == 0:
@@ -50,5 +50,5 @@ def _anywhere(address: str) -> str:
 
 
 def conceal(key: str, value: Value[str]) -> Value[str]:
-    """The value, marked where its key says that it is a secret."""
+    """Return the value, marked as sensitive if it is a secret."""
     return value.as_secret() if not value.sensitive and is_secret(key, value.data) else value

@@ -1,4 +1,4 @@
-"""Which Kafka an image's tag stands for."""
+"""Kafka versions of image tags."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ _CONFLUENT_TAG = regex(r"^cp-?(\d+\.\d+)")
 
 
 def kafka_version(family: Family, tag: str) -> str | None:
-    """Kafka's minor version, "3.9", of an image with this tag; None where the tag does not say.
+    """Return the minor Kafka version of an image tag, or None if unknown.
 
-    Floating tags ("latest", "3") do not say, unless the image gets no new versions.
+    Floating tags ("latest", "3") are unknown unless the image is no longer updated.
     """
     return versions.minor(kafka_release(family, tag) or "") or None
 
 
 def kafka_release(family: Family, tag: str) -> str | None:
-    """The same with the patch level, "3.9.1", if the tag has one."""
+    """Return the Kafka version of an image tag, with the patch level if it has one."""
     tag = tag.strip().lower()
     if tag in family.tag_versions:
         return family.tag_versions[tag]
@@ -33,7 +33,7 @@ def kafka_release(family: Family, tag: str) -> str | None:
 
 
 def newest_tag(family: Family) -> str:
-    """The tag of the first release with the newest Kafka; "" where the family gets none."""
+    """Return the tag of the first release with the newest Kafka; "" if the family gets none."""
     if not family.maintained or family.newest:
         return ""
     if family.behaviour == "apache":

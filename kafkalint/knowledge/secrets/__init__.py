@@ -1,0 +1,1 @@
+"""Detection of secrets in settings and source text."""

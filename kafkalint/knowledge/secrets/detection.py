@@ -1,8 +1,7 @@
-"""What is a secret: by the name that a value is set under, and by what the value looks like.
+"""Detection of secrets by key name and value.
 
-`is_sensitive` answers for rules, and knows exactly what Kafka and its images call secrets.
-`is_secret` answers for everything that is shown, and is wrong on the safe side: of a key that
-nothing here knows, it hides what may be a secret.
+`is_sensitive` is exact and is used by rules. `is_secret` is used for redaction and errs on the side
+of hiding values of unknown keys.
 """
 
 from __future__ import annotations
@@ -35,7 +34,7 @@ _WORDS = {
     "password": 2, "passwords": 2, "passphrase": 2, "credentials": 2, "secret": 1, "secrets": 1,
     "token": 1, "jaas": 1, "passwd": 1, "authorization": 2, "apikey": 1,
 }  # fmt: skip
-"""Words that name secrets, and how many letters may be wrong in them."""
+"""Words that indicate a secret, with the tolerated edit distance."""
 _SHORT = frozenset("creds pass pw pwd pswd pword pin bearer cookie storepass keypass".split())
 _ENDS = (
     "keystorekey", "keystorecertificatechain", "truststorecertificates", "privatekey", "masterkey",
@@ -47,13 +46,13 @@ _HINTS = regex(
     r"(?i)pas|swo|ord|phr|sec|cre|ret|tok|oke|ken|jaa|jas|jss|aas|wd|pw|thr|hor|riz|uth|lic|ens|nse|api|pik"
     r"|key|tor|cha|cer|cat|inf|con|fig|bea|coo|den|tia"
 )
-"""Some letters that are left of each of these, whatever slips are in it."""
-_POINTS = regex(
+"""Prefilter: fragments of those words that survive any tolerated typo."""
+_REFERENCE_SUFFIX = regex(
     r"(^|[._-]|(?<=[a-z])(?=[A-Z]))(?i:file|path|location|dir|url|uri|endpoint|type|class|name|enabled?|ms|seconds|algorithm"
     r"|sources?|providers?|id|arn|refs?|topic|length|iterations|mechanisms?|protocol|required|hosts?"
     r"|port|version|count|size|bytes|format|mode|handler|validator|store|exception|error)s?$"
 )
-"""Ends of names that only speak of a secret or point to one."""
+"""Suffixes of keys that describe or refer to a secret without containing it."""
 _PARTS = regex(r"[^a-z]+|(?<=[a-z])(?=[A-Z])")
 _CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")
 _BETWEEN = regex(r"[\"'\\\s]+")
@@ -86,11 +85,11 @@ CREDENTIALS = regex(
     r"|xox[abprs]-[\w-]{10,}|(?<!-)eyJ[\w-]{10,}+\.[\w-]{10,}+\.[\w-]*|sk_live_\w{16,})"
     r"|(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----[^\"'<>]{0,9999}))"
 )
-"""Secrets that show what they are wherever they stand; one group holds each."""
+"""Secrets recognisable without a key; each alternative captures the secret in a group."""
 _USER_AND_PASSWORD = regex(r"(?:digest:)?[\w.@+-]{1,80}:(?!\d{1,5}$)(?![A-Z_]+$)[^\s:/,;]{4,200}")
 LONGEST = 0x7FFF
 """Characters of a text that Kafka's protocol can carry; patterns take long for more."""
-_OF_AWS = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
+_AWS_ID = regex(r"\barn:[\w:/.-]+|\b[a-z]+-[0-9a-f]{8,17}\b")
 """Names and IDs of resources, which are random and no secrets."""
 _DESCRIPTIVE = regex(
     r"""(?x) [a-z]{0,11} | [A-Z_]{1,30} (?: :[A-Z_]{1,30} )? | [\d.:/]{1,21} | [a-z]{2,3}\d
@@ -107,14 +106,14 @@ UUID = r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}"
 _HEX = regex(
     rf"(?<![0-9a-f])(?<!sha256:)(?=[a-f]{{0,31}}\d)(?=\d{{0,31}}[a-f])[0-9a-f]{{32}}|\A{UUID}\Z"
 )
-_OF_VAULT = regex(r"(?i)secret[._-]?id\Z")
-"""The password of an AppRole, which points to nothing."""
+_VAULT_SECRET_ID = regex(r"(?i)secret[._-]?id\Z")
+"""Vault's AppRole secret ID, which is a password despite its suffix."""
 _CHANGES = regex(r"[a-z](?=[A-Z0-9])|[A-Z](?=[a-z0-9])|[0-9](?=[A-Za-z])")
 
 
 @lru_cache(maxsize=4096)
 def is_sensitive(key: str) -> bool:
-    """Whether the value of a property or an environment variable called `key` is a secret.
+    """Return whether the value of a property or an environment variable called `key` is a secret.
 
     Every setting that Kafka types as a password is one, with any prefix and written as a
     variable too; so is everything that is called a password, a secret, a token, a private
@@ -125,15 +124,15 @@ def is_sensitive(key: str) -> bool:
 
 
 def is_of_user(key: str) -> bool:
-    """`user_alice` is how a login module writes a password; `user_data` is a machine's script."""
+    """Return whether a key is a JAAS password option such as `user_alice`, not `user_data`."""
     return key.startswith("user_") and not key.startswith("user_data")
 
 
 def is_secret(key: str, text: object = "") -> bool:
-    """Whether `text`, to which `key` is set, must not be shown.
+    """Return whether the value `text` of `key` must be redacted.
 
-    Beside what is sensitive: what a misspelt key of a secret holds, what carries credentials
-    whatever its key, and under a key that Kafka does not have all that looks like a secret.
+    This covers sensitive keys, their misspellings, embedded credentials, and secret-like values of
+    keys that Kafka does not define.
     """
     if len(key) + len(text if isinstance(text, str) else "") > LONGEST or is_sensitive(key):
         return True
@@ -148,20 +147,20 @@ def is_secret(key: str, text: object = "") -> bool:
     if text.startswith(("http://", "https://")):  # a part of it may be a token
         is_suspect = _is_random(text.replace("/", " "))
     else:
-        is_password = _OF_VAULT.search(key) is not None and not _OF_AWS.match(text)
-        is_suspect = _looks_secret(text) and (is_password or not _points(key))
+        is_password = _VAULT_SECRET_ID.search(key) is not None and not _AWS_ID.match(text)
+        is_suspect = _looks_secret(text) and (is_password or not _is_reference(key))
     return resembles_sensitive(key) or (is_suspect and not _is_known(key))
 
 
 def without_secret(name: str, text: str) -> str:
-    """The value of a variable, or an unresolvable expression in place of a secret.
+    """Return the value of a variable, or an unresolvable expression in place of a secret.
 
     Files that use it may be a stranger's, and could show it in pieces. What only points to
     something (`webhook_url`, `host_id`) may be a secret here, too.
     """
     whole = _BETWEEN.sub("", text)
-    is_random = _is_random(_OF_AWS.sub("", text)) and not _is_known(name)
-    is_key = _KEY_NAME.search(name) is not None and not _OF_AWS.search(text)
+    is_random = _is_random(_AWS_ID.sub("", text)) and not _is_known(name)
+    is_key = _KEY_NAME.search(name) is not None and not _AWS_ID.search(text)
     is_hidden = (
         is_random
         or is_key
@@ -173,58 +172,60 @@ def without_secret(name: str, text: str) -> str:
 
 
 def stand_in(name: str) -> str:
-    """What a variable holds in place of a value that is not to be used."""
+    """Return the placeholder `${name}` that replaces a withheld value."""
     return f"${{{name}}}"
 
 
 def describes_deployment(text: str) -> bool:
-    """Whether a text has only short words, numbers, versions, addresses, images and IDs of AWS."""
-    items = (each.strip('[]" ') for each in text.split(","))
-    return all(_DESCRIPTIVE.fullmatch(each) or _OF_AWS.fullmatch(each) for each in items)
+    """Return whether text has only short words, numbers, versions, addresses, images or AWS IDs."""
+    items = (item.strip('[]" ') for item in text.split(","))
+    return all(_DESCRIPTIVE.fullmatch(item) or _AWS_ID.fullmatch(item) for item in items)
 
 
 def is_distinct(text: str) -> bool:
-    """Whether a secret is no word or number as others are, which cannot be hidden everywhere."""
+    """Return whether a secret is distinctive enough to be redacted wherever it occurs."""
     return not _ORDINARY.fullmatch(text) and placeholder(text) is None
 
 
 @lru_cache(maxsize=65536)
 def resembles_sensitive(key: str) -> bool:
-    """Whether `key` is not a Kafka setting, and may be a misspelt key of a secret."""
+    """Return whether `key` is not a Kafka setting, and may be a misspelt key of a secret."""
     if not _HINTS.search(key) or key == "PWD":
         return False
-    if _FILE_NAMES.search(key.lower().replace("_", ".")) or _points(key):
+    if _FILE_NAMES.search(key.lower().replace("_", ".")) or _is_reference(key):
         return False
     words = [word for word in _PARTS.split(_CAPITALS.sub(".", key).lower()) if word]
     joined = "".join(words)
-    alike = any(word in _SHORT or _is_near(word) for word in words) or any(
+    alike = any(word in _SHORT or _resembles_secret_word(word) for word in words) or any(
         _ends_like(joined, end) for end in _ENDS
     )
     return (alike or joined.endswith(("pw", "pwd", "passcode"))) and not _is_known(key)
 
 
-def _points(key: str) -> bool:
-    return _POINTS.search(key) is not None
+def _is_reference(key: str) -> bool:
+    return _REFERENCE_SUFFIX.search(key) is not None
 
 
 @lru_cache(maxsize=65536)
-def _is_near(word: str) -> bool:
+def _resembles_secret_word(word: str) -> bool:
     if len(word) < 3:
         return False
-    return any(_differ(word, one, limit) <= limit for one, limit in _WORDS.items())
+    return any(_edit_distance(word, one, limit) <= limit for one, limit in _WORDS.items())
 
 
 @lru_cache(maxsize=65536)
 def _ends_like(joined: str, end: str) -> bool:
-    """Whether the last letters are those of `end`, but for one slip."""
+    """Return whether `joined` ends with `end`, allowing one typo."""
     length, half = len(end), len(end) // 2
     if end[: half - 1] not in joined[-length - 1 :] and not joined.endswith(end[half + 1 :]):
         return False
-    return any(_differ(joined[-most:], end, 1) <= 1 for most in range(length - 1, length + 2))
+    return any(
+        _edit_distance(joined[-most:], end, 1) <= 1 for most in range(length - 1, length + 2)
+    )
 
 
-def _differ(one: str, other: str, limit: int) -> int:
-    """How many slips lie between two words; more than `limit` for many."""
+def _edit_distance(one: str, other: str, limit: int) -> int:
+    """Return the edit distance, capped at `limit` + 1."""
     if abs(len(one) - len(other)) > limit or len(set(one) ^ set(other)) > 2 * limit:
         return limit + 1
     from kafkalint.knowledge.definitions.unknown_keys import distance
@@ -233,7 +234,7 @@ def _differ(one: str, other: str, limit: int) -> int:
 
 
 def _looks_secret(text: str) -> bool:
-    """`user:password`, or letters and digits that look random."""
+    """Return whether text looks like `user:password` or a random token."""
     return bool(_USER_AND_PASSWORD.fullmatch(text) or _HEX.search(text)) or _is_random(text)
 
 
@@ -242,7 +243,7 @@ def _is_random(text: str) -> bool:
 
 
 def random_words(text: str, start: int = 0) -> Iterator[re.Match[str]]:
-    """The words of `text` from `start` on in which letters and digits change as by chance."""
+    """Yield the random-looking alphanumeric words from offset `start` on."""
     for match in _RANDOM.finditer(text, start):
         word = match[0]
         if 3 * len(_CHANGES.findall(word)) > len(word) and any(map(str.isdigit, word)):
@@ -250,7 +251,7 @@ def random_words(text: str, start: int = 0) -> Iterator[re.Match[str]]:
 
 
 def _is_known(key: str) -> bool:
-    """Whether Kafka or a client of it has such a setting, with any prefix."""
+    """Return whether Kafka or a client of it has such a setting, with any prefix."""
     words = key.lower().replace("_", ".").split(".")
     ends = [".".join(words[start:]) for start in range(max(1, len(words) - 1))]
     return not _known().isdisjoint(ends)

@@ -1,12 +1,13 @@
-"""Where secrets stand in the lines of a file, whatever its language and whether or not it is valid.
+"""Location of secrets in source lines of any format, valid or not.
 
-A key tells what follows it, up to the end of its line and over all lines that go on with it.
+A secret key covers the rest of its line and all continuation lines.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import takewhile
+from re import Pattern
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.secrets.detection import (
@@ -57,16 +58,16 @@ _SETTING = regex(
 """A setting or variable in YAML, JSON or a sentence, which Kafka may not know."""
 _PROPERTY = regex(r"""(?<![\w-])-D([\w.-]{1,200})=["']?([^\s"'@]{8,}+)(?!@)""")
 """The same as an option of Java."""
-_OF_JAVA = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
+_JVM_OPTION = regex(r"(?<![\w-])-(?:D[\w.-]{1,200}=|agent(?:path|lib):|javaagent:)(\S+)")
 _TOKEN = regex(
     r"(?<![A-Za-z\d])(?:(?=[A-Za-z]*+\d|[a-z]*+(?:[A-Z]++[a-z]{1,2}+){4})[A-Za-z\d]{16,}"
     rf"|{UUID})"
 )
-"""What agents of monitoring services log in with, under whichever name."""
+"""Tokens of monitoring agents, under any option name."""
 _KEY_BLOCK = regex(r"-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----((?:[^-]|-(?!----)){0,20000}+)")
 _BASE64 = regex(r"(?m)^[ \t]{0,80}([A-Za-z0-9+/]{5,200})={0,2}[ \t\r\\]{0,9}$")
 _ESCAPED_BREAK = regex(r"\\{1,2}[nr]")
-_SLIPPED = regex(
+_DETACHED_VALUE = regex(
     r"""(?m)^[ \t"'-]{0,80}(?P<key>[\w.-]{1,200})"""
     r"""(?:[ \t]{0,9}[=:][ \t]{0,9}\r?\n[ \t]{0,80}|[ \t]{1,9})"""
     r"""(?=(?P<value>[^\s#!\[\]{}<=:"'$|>-][^\s"']{0,200})["']?[ \t]{0,9}\r?$)"""
@@ -74,7 +75,7 @@ _SLIPPED = regex(
 """A value on the line after its key, or without an equals sign before it."""
 _GLUED = regex(r"(?m)^[\w.-]{1,200}?\.password(?![\w.-]{0,200}[ \t]{0,9}[=:])(\S{4,200})")
 """A value without anything between it and its key."""
-_BEHIND = regex(
+_TRAILING_SECRET = regex(
     r"(?m)^[ \t-]{0,80}[\w.-]{1,200}(?: ?=|: )[^\n]{1,200}?[ \t#]"
     r"[\w.-]{0,200}(?i:password|secret|token|\bpwd?|\bpass): ?([^\s\"',]{1,200})"
 )
@@ -89,7 +90,7 @@ _FREE_TEXT = regex(
 )
 """Keys and instructions whose texts can hold a secret that no key of its own announces."""
 COMMENT = regex(r"(?<!\S)(?:#|//).*")
-"""So can a comment."""
+"""A comment, which can also contain a secret without a key."""
 _PASSWORDS = regex(r"""(?i)(?<![\w.-])[\w.-]{0,80}passwords["']?\s*:\s*$""")
 _CLUSTER_ID = regex(r"(?i)cluster.?id|kafka-storage")
 _ID_LENGTH = 22
@@ -104,10 +105,10 @@ Continues = Callable[[str], bool]
 
 
 def find(lines: Sequence[str]) -> Iterator[Place]:
-    """Every stretch of `lines` that may be a secret; they may overlap."""
+    """Yield the spans that may contain secrets. Spans can overlap."""
     text = "\n".join(lines)
     if _SEALED.search(text) or _SEALING.search(text):
-        yield from _sealed(lines)
+        yield from _declared_sensitive(lines)
     if _SECRET.search(text):
         yield from _secret_data(lines)
     yield from _below_keys(lines)
@@ -125,15 +126,8 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
             yield number, start, len(line.rstrip())
             continues = _continuation(line[start:].strip(), column)
             named = named if line[start:].strip(" {") else number
-        for pattern in (_VARIABLE, _SETTING, _PROPERTY):
-            secrets = (each for each in pattern.finditer(line) if is_secret(*each.groups()))
-            yield from ((number, *each.span(2)) for each in secrets)
-        for option in _OF_JAVA.finditer(line):
-            yield from ((number, *each.span()) for each in _TOKEN.finditer(line, *option.span(1)))
-        for pattern in rare:
-            for match in pattern.finditer(line):
-                yield number, *match.span(match.lastindex or 0)
-        if any(_is_secrets(match[1]) for match in _NAME.finditer(line)):
+        yield from _inline_secrets(number, line, rare)
+        if any(_is_secret_key(match[1]) for match in _NAME.finditer(line)):
             named = number
         is_named = number - named <= _NEAR or _is_named_later(lines, number)
         value = _VALUE.search(line) if is_named else None
@@ -143,21 +137,32 @@ def find(lines: Sequence[str]) -> Iterator[Place]:
         if has_private_key and _PRIVATE_KEY.search(line):
             continues = _next_while(lambda line: "-----END" not in line)
         last = _LAST_OPTION.search(line)
-        if last is not None and _is_secrets(last[1]):
+        if last is not None and _is_secret_key(last[1]):
             continues = _next_while(lambda line: False)
 
 
+def _inline_secrets(number: int, line: str, patterns: Sequence[Pattern[str]]) -> Iterator[Place]:
+    for pattern in (_VARIABLE, _SETTING, _PROPERTY):
+        secrets = (match for match in pattern.finditer(line) if is_secret(*match.groups()))
+        yield from ((number, *match.span(2)) for match in secrets)
+    for option in _JVM_OPTION.finditer(line):
+        yield from ((number, *token.span()) for token in _TOKEN.finditer(line, *option.span(1)))
+    for pattern in patterns:
+        for match in pattern.finditer(line):
+            yield number, *match.span(match.lastindex or 0)
+
+
 def _is_named_later(lines: Sequence[str], number: int) -> bool:
-    """Whether an item begins with its value in this line, and the name of a secret follows."""
+    """Return whether a list item starts with `value` here and has a secret's name below."""
     if not lines[number].lstrip().startswith("- value"):
         return False
     later = lines[number + 1 : number + _FAR]
     item = takewhile(lambda line: _indent(line) > _indent(lines[number]), later)
-    return any(_is_secrets(match[1]) for line in item for match in _NAME.finditer(line))
+    return any(_is_secret_key(match[1]) for line in item for match in _NAME.finditer(line))
 
 
 def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
-    """The items of lists of passwords, and random words in commands, values and comments."""
+    """Yield the spans of password list items and of random words in free text and comments."""
     margin, is_list = -1, False  # the column of the key, -1 where there is none above
     for number, line in enumerate(lines):
         column, start = _indent(line), 0
@@ -177,22 +182,22 @@ def _below_keys(lines: Sequence[str]) -> Iterator[Place]:
 
 
 def misplaced(text: str) -> Iterator[str]:
-    """Secrets that Kafka or an image takes for keys, which messages name.
+    """Yield secrets that are parsed as keys by mistake and could thus appear in messages.
 
-    These are the lines of a private key that no backslash joins, and passwords after a slip.
-    Their breaks may be escaped, as in a file that YAML has in quotes.
+    These are private key lines without continuation backslashes, and passwords after a typo. Line
+    breaks may be escaped, as in a quoted YAML string.
     """
-    for each in {text, _ESCAPED_BREAK.sub("\n", text)}:
-        yield from _misplaced(each)
+    for variant in {text, _ESCAPED_BREAK.sub("\n", text)}:
+        yield from _misplaced(variant)
 
 
 def _misplaced(text: str) -> Iterator[str]:
     for block in _KEY_BLOCK.findall(text):
         yield from _BASE64.findall(block)
     yield from _GLUED.findall(text)
-    yield from _BEHIND.findall(text)
+    yield from _TRAILING_SECRET.findall(text)
     yield from _DOLLAR.findall(text)
-    for match in _SLIPPED.finditer(text):
+    for match in _DETACHED_VALUE.finditer(text):
         is_setting = "." in match["key"] or match["key"].isupper()
         if is_setting and is_sensitive(match["key"]) and not _NEXT_SETTING.match(match["value"]):
             for part in _SEPARATORS.split(match["value"]):
@@ -200,7 +205,7 @@ def _misplaced(text: str) -> Iterator[str]:
 
 
 def _secret_data(lines: Sequence[str]) -> Iterator[Place]:
-    """The values of Secrets of Kubernetes, encoded or not; their keys stay."""
+    """Yield the spans of the values in Kubernetes Secrets."""
     start = 0
     for end in range(1, len(lines) + 1):
         if end < len(lines) and not lines[end].startswith("---"):
@@ -227,22 +232,22 @@ def _below_data(lines: Sequence[str], start: int, end: int) -> Iterator[Place]:
 
 
 def _starts(line: str) -> Iterator[Columns]:
-    """Where values of secrets begin, and the columns of their keys."""
+    """Yield the start columns of secret values and of their keys."""
     for pattern in (_KEY, _OPTION, _OF_DOCKERFILE):
         for match in pattern.finditer(line):
-            if _is_secrets(match[1]):
+            if _is_secret_key(match[1]):
                 yield match.end(), match.start(1)
                 break  # the rest of the line is hidden
 
 
-def _is_secrets(key: str) -> bool:
-    """`user_alice` is how a login module writes a password."""
+def _is_secret_key(key: str) -> bool:
+    """Return whether a key introduces a secret, including JAAS options such as `user_alice`."""
     is_known = key.startswith("user_") or key.endswith(_OPTION_ENDS)
     return is_known or is_sensitive(key) or resembles_sensitive(key)
 
 
-def _sealed(lines: Sequence[str]) -> Iterator[Place]:
-    """Defaults of what is declared as secret, and what `sensitive()` is given."""
+def _declared_sensitive(lines: Sequence[str]) -> Iterator[Place]:
+    """Yield the spans of sensitive parameters' defaults and of `sensitive()` arguments."""
     previous = (-_NEAR, 0)
     for number, line in enumerate(lines):
         for match in _SEALING.finditer(line):
@@ -265,7 +270,7 @@ def _sealed(lines: Sequence[str]) -> Iterator[Place]:
 
 
 def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterator[int]:
-    """The lines around line `number` that are indented as it is, or more."""
+    """Yield the numbers of adjacent lines that are indented by at least `margin`."""
     for near in range(number, number + step * _FAR, step):
         if not 0 <= near < len(lines) or (lines[near].strip() and _indent(lines[near]) < margin):
             return
@@ -273,7 +278,7 @@ def _block(lines: Sequence[str], number: int, margin: int, step: int) -> Iterato
 
 
 def _continuation(value: str, column: int) -> Continues:
-    """Whether a later line goes on with `value`, whose key stands in `column`."""
+    """Return a predicate for the continuation lines of a value whose key is at `column`."""
     heredoc, quote = _HEREDOC.match(value), value[:1]
     if heredoc is not None:
         return _next_while(lambda line: line.strip() != heredoc[1])
@@ -287,7 +292,7 @@ def _continuation(value: str, column: int) -> Continues:
 
 
 def _next_while(goes_on: Callable[[str], bool]) -> Continues:
-    """The next line, and the one behind each line that `goes_on`."""
+    """Return a predicate that accepts lines up to and including the first to fail `goes_on`."""
     is_open = True
 
     def continues(line: str) -> bool:

@@ -81,7 +81,16 @@ def member(
         node.container,
         applied.metadata,
         node,
-        topics=tuple(applied.topics),
+        topics=tuple(
+            Topic(
+                topic.name,
+                topic.anchor,
+                partitions=topic.partitions,
+                replicas=topic.replicas,
+                settings=topic.settings,
+            )
+            for topic in applied.topics
+        ),
         created=created,
         links=links,
         incomplete=incomplete,

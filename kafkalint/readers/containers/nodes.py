@@ -13,7 +13,7 @@ from kafkalint.knowledge.images import Family, ImageConfiguration
 from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.knowledge.images.property_lines import conceal
 from kafkalint.knowledge.startup import StartupError
-from kafkalint.model import Container, Image, Node
+from kafkalint.model import Container, Image, Node, Variable
 from kafkalint.readers.containers import (
     command_lines,
     manual_starts,
@@ -66,7 +66,7 @@ def build(
     declared = described.family.volumes if described.family else ()
     container = replace(
         container,
-        variables=applied.variables,
+        variables=tuple(Variable(*mapped) for mapped in applied.variables),
         emptied=tuple(map(described.expand, container_files.read(described.start))),
         volumes_from_image=tuple(dict.fromkeys((*declared, *described.image_volumes))),
     )

@@ -20,7 +20,7 @@ _PREFIX = "KAFKA_"
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None where it is left out.
+    """Return the key that a variable becomes; None if it is left out.
 
     Before 4.0 the prefix is taken out wherever it stands: no variable sets `kafka.metrics.…`.
     """
@@ -31,7 +31,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as `KafkaDockerWrapper setup` does."""
+    """Simulate `KafkaDockerWrapper setup` on the draft configuration."""
     file = draft.mounted.get(MOUNTED) or []
     mapped = any(draft.property_of(name) is not None for name in draft.environment)
     # ExcludeServerPropsEnv of 3.7.0 misspells it (apache/kafka#15345), so it becomes a setting
@@ -45,7 +45,7 @@ def apply(draft: ImageConfiguration) -> None:
     if draft.first_set("KAFKA_PROCESS_ROLES") is None or not _is_controller(draft):
         _derive_listeners(draft)
     confluent_security.read_files(draft)
-    _refuse(draft)
+    _validate(draft)
     cp_kafka.identify(draft)
     jvm.read(draft, "KAFKA_JMX_PORT")
 
@@ -56,13 +56,13 @@ def _is_controller(draft: ImageConfiguration) -> bool:
 
 
 def _derive_listeners(draft: ImageConfiguration) -> None:
-    """The image exports KAFKA_LISTENERS, which then wins over a mounted file's line too."""
+    """Derive KAFKA_LISTENERS as the image does, overriding a mounted file."""
     if draft.first_set("KAFKA_LISTENERS") is None and draft.first_set("KAFKA_ADVERTISED_LISTENERS"):
         draft.settings.pop("listeners", None)
         cp_kafka.derive_listeners(draft)
 
 
-def _refuse(draft: ImageConfiguration) -> None:
+def _validate(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None and _is_controller(draft):
         draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)

@@ -61,7 +61,7 @@ _FIRST_BUILDS = regex(r"3\.(?:2\.[0-2]|3\.1|4\.0|5\.0)(?![.\d])")
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None for the image's own and for those it drops.
+    """Return the key that a variable becomes; None for the image's own and for those it drops.
 
     KAFKA_CFG_* become keys; KAFKA_* only where an older name of the image was the same.
     """
@@ -76,7 +76,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def _is_no_alias(variable: str, version: Value[str]) -> bool:
-    """With 4.1 the bootstrap servers took the place of the voters among the aliases."""
+    """Return whether a version lacks the alias; 4.1 replaced voters with bootstrap servers."""
     late = versions.at_least(version, "4.1")
     if variable == "KAFKA_CONTROLLER_QUORUM_VOTERS":
         return late.or_else(False) is True
@@ -86,22 +86,22 @@ def _is_no_alias(variable: str, version: Value[str]) -> bool:
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as the image's setup.sh does."""
-    first = _is_first(draft)
-    if draft.takes(_mounted(draft, first)):
+    """Simulate the image's setup.sh on the draft configuration."""
+    legacy = _has_legacy_scripts(draft)
+    if draft.takes(_mounted(draft, legacy)):
         pass
-    elif first:
+    elif legacy:
         configure(draft)
         _write_variables(draft)
     else:
         _configure(draft)
-        _refuse(draft)
-    _identify(draft)
+        _validate(draft)
+    _set_cluster_id(draft)
     jvm.read(draft)
 
 
-def _is_first(draft: ImageConfiguration) -> bool:
-    """The first scripts, which ran by themselves; the new ones refuse to without a mode."""
+def _has_legacy_scripts(draft: ImageConfiguration) -> bool:
+    """Return whether the image has the scripts from before mid-2023, which need no mode."""
     if f"{_CONFIG}/server.properties" in draft.mounted:
         return False  # only the new ones have that folder
     if draft.version.is_known and not draft.at_least("3.2").data:
@@ -116,9 +116,9 @@ def _is_first(draft: ImageConfiguration) -> bool:
     return not late and has_mode is None
 
 
-def _mounted(draft: ImageConfiguration, first: bool) -> list[Property] | None:
+def _mounted(draft: ImageConfiguration, legacy: bool) -> list[Property] | None:
     place = draft.text("/bitnami/kafka/config", "KAFKA_MOUNTED_CONF_DIR").rstrip("/")
-    inside = "/opt/bitnami/kafka/conf" if first else _CONFIG
+    inside = "/opt/bitnami/kafka/conf" if legacy else _CONFIG
     for path in (f"{place}/server.properties", f"{inside}/server.properties"):
         if path in draft.mounted:
             return draft.mounted[path]
@@ -135,7 +135,7 @@ def _configure(draft: ImageConfiguration) -> None:
 
 
 def _write_variables(draft: ImageConfiguration) -> None:
-    """KAFKA_CFG_* first, then the older names, which the image copies over them."""
+    """Apply KAFKA_CFG_* variables, then the legacy aliases that override them."""
     of_the_image = {name for name in draft.environment if name.startswith(_PREFIX)}
     for names in (of_the_image, draft.environment.keys() - of_the_image):
         draft.map_environment(names)
@@ -145,7 +145,7 @@ def _write_variables(draft: ImageConfiguration) -> None:
             draft.obscure(key, f"{name} computes the value at container start", *command.origins)
 
 
-def _identify(draft: ImageConfiguration) -> None:
+def _set_cluster_id(draft: ImageConfiguration) -> None:
     if draft.ignores_environment or "process.roles" not in draft.settings:
         return
     written = draft.first_set("KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
@@ -155,8 +155,8 @@ def _identify(draft: ImageConfiguration) -> None:
     )
 
 
-def _refuse(draft: ImageConfiguration) -> None:
-    """What kafka_validate refuses, as far as these inputs show it."""
+def _validate(draft: ImageConfiguration) -> None:
+    """Record the startup errors that kafka_validate would report."""
     roles, zookeeper = setting(draft, "PROCESS_ROLES"), setting(draft, "ZOOKEEPER_CONNECT")
     only_kraft = draft.at_least("4.0").or_else(False)
     if roles is None and (only_kraft or zookeeper is None):
@@ -169,10 +169,10 @@ def _refuse(draft: ImageConfiguration) -> None:
     if setting(draft, "NODE_ID") is None and draft.first_set("KAFKA_NODE_ID_COMMAND") is None:
         draft.refuse_unset("KAFKA_CFG_NODE_ID", roles)
     if roles.is_known and "controller" in roles.data:
-        _refuse_controller(draft, roles)
+        _validate_controller(draft, roles)
 
 
-def _refuse_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
+def _validate_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
     names = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     listeners = setting(draft, "LISTENERS")
     if names is None:
@@ -196,7 +196,7 @@ _BEFORE_KRAFT = regex(
 
 
 def configure(draft: ImageConfiguration) -> None:
-    """Write what stands there before the variables are written over it."""
+    """Write the defaults and record the startup errors of the scripts from before mid-2023."""
     kraft = _is_kraft(draft)
     distribution.start_from(draft, "kraft/server.properties" if kraft else "server.properties")
     draft.supply("log.dirs", "/bitnami/kafka/data")
@@ -237,7 +237,7 @@ def configure(draft: ImageConfiguration) -> None:
 
 
 def _refuse_zookeeper(draft: ImageConfiguration) -> None:
-    """Listeners for a broker with ZooKeeper, which lack the one that KRaft needs."""
+    """Record an error if KRaft is on by default but the listeners are meant for ZooKeeper."""
     listeners, connect = setting(draft, "LISTENERS"), setting(draft, "ZOOKEEPER_CONNECT")
     if listeners is None or connect is None or "CONTROLLER" in str(listeners.data):
         return
@@ -246,7 +246,7 @@ def _refuse_zookeeper(draft: ImageConfiguration) -> None:
 
 
 def _is_kraft(draft: ImageConfiguration) -> bool:
-    """Later builds from 3.3 on ran in KRaft mode unless they were told not to."""
+    """Return whether KRaft is enabled, which is the default in later builds from 3.3 on."""
     wanted = draft.first_set("KAFKA_ENABLE_KRAFT")
     if wanted is not None and wanted.is_known:
         return bool(_YES.match(wanted.data))

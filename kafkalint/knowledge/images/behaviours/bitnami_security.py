@@ -1,4 +1,4 @@
-"""What the bitnami image writes for TLS and SASL out of variables of its own."""
+"""The TLS and SASL settings that the bitnami image derives from its variables."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def configure(draft: ImageConfiguration) -> None:
 
 
 def _configure_zookeeper(draft: ImageConfiguration) -> None:
-    """KAFKA_ZOOKEEPER_PROTOCOL says how the broker talks to ZooKeeper."""
+    """Enable TLS to ZooKeeper if KAFKA_ZOOKEEPER_PROTOCOL requests it."""
     protocol = draft.first_set("KAFKA_ZOOKEEPER_PROTOCOL")
     if protocol is None or setting(draft, "ZOOKEEPER_CONNECT") is None:
         return
@@ -56,7 +56,7 @@ def _configure_zookeeper(draft: ImageConfiguration) -> None:
 
 
 def need_truststore_for_zookeeper(draft: ImageConfiguration, protocol: Value[str]) -> None:
-    """The file without which a broker that uses TLS with ZooKeeper does not start."""
+    """Record the truststore file that TLS to ZooKeeper requires."""
     kind = draft.first_set("KAFKA_ZOOKEEPER_TLS_TYPE")
     if protocol.is_known and not (kind and kind.is_unknown):
         name = (kind.data if kind else "JKS").lower()
@@ -64,7 +64,7 @@ def need_truststore_for_zookeeper(draft: ImageConfiguration, protocol: Value[str
 
 
 def setting(draft: ImageConfiguration, name: str) -> Value[str] | None:
-    """KAFKA_CFG_<name> as the script sees it: an older name of it wins."""
+    """Return the value of KAFKA_<name>, or else of KAFKA_CFG_<name>."""
     return draft.first_set(f"KAFKA_{name}", f"KAFKA_CFG_{name}")
 
 
@@ -77,7 +77,7 @@ def _protocols(draft: ImageConfiguration) -> list[tuple[str, str]]:
 
 
 def _has_listener(draft: ImageConfiguration, *protocols: str) -> Value[bool]:
-    """Whether a listener has one of these protocols, as far as the script looks."""
+    """Return whether a listener has one of these protocols, as far as the script looks."""
     listeners = setting(draft, "LISTENERS")
     if listeners is None:
         return known(False)
@@ -144,7 +144,7 @@ def _mechanisms(draft: ImageConfiguration) -> list[str]:
 
 
 def write_logins(draft: ImageConfiguration) -> None:
-    """The JAAS file of the first scripts, for the two listeners whose names they know."""
+    """Mark the JAAS settings that legacy scripts generate for INTERNAL and CLIENT as unknown."""
     for listener, protocol in _protocols(draft):
         if listener in ("INTERNAL", "CLIENT") and protocol.startswith("SASL_"):
             for mechanism in _mechanisms(draft):
@@ -153,8 +153,8 @@ def write_logins(draft: ImageConfiguration) -> None:
 
 
 def secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
-    """What builds up to July 2020 set as soon as one listener uses SASL, for brokers as well."""
-    protocol = next((each for each in ("SASL_SSL", "SASL_PLAINTEXT") if each in listeners), "")
+    """Enable inter-broker SASL if any listener uses SASL, as builds up to July 2020 do."""
+    protocol = next((name for name in ("SASL_SSL", "SASL_PLAINTEXT") if name in listeners), "")
     if not protocol:
         return
     draft.supply("sasl.mechanism.inter.broker.protocol", "PLAIN")
@@ -188,11 +188,12 @@ def _write_users(
     users: tuple[str, ...],
     login: tuple[str, ...] = (),
 ) -> None:
-    """The users of a listener, and the node's own login where nodes use it too.
+    """Write a listener's JAAS settings.
 
-    Both are the variables of names and of passwords.
+    `users` (accepted clients) and `login` (the node itself) are pairs of variable names, for user
+    names and passwords.
     """
-    values = [_own(draft, name) for name in (*users, *login)]
+    values = [_credential(draft, name) for name in (*users, *login)]
     for mechanism in mechanisms:
         is_plain = mechanism == "PLAIN"
 
@@ -209,7 +210,7 @@ def _write_users(
             draft.settings[key] = _jaas(draft, line, *values)
 
 
-def _own(draft: ImageConfiguration, name: str) -> Value[str]:
+def _credential(draft: ImageConfiguration, name: str) -> Value[str]:
     file = draft.first_set(f"{name}_FILE")
     if file is not None:
         return unknown(f"{name} is read from {file.data or 'a file'}", *file.origins)

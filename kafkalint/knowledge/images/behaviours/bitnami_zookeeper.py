@@ -24,17 +24,17 @@ _STORES = {
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The zoo.cfg key that a variable becomes; ZOO_CFG_ keeps the case of what follows."""
+    """Return the zoo.cfg key that a variable becomes; ZOO_CFG_ keeps the case of what follows."""
     if variable.startswith(_PREFIX):
         return variable[len(_PREFIX) :].replace("_", ".")
     return family.keys.get(variable)
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as zookeeper_generate_conf does."""
+    """Simulate zookeeper_generate_conf on the draft configuration."""
     if not draft.takes(draft.mounted_file):
         _generate(draft)
-    draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.own(
+    draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.server_id(
         "1", f"{draft.family.title} writes 1 to myid if ZOO_SERVER_ID is not set"
     )
     draft.refuse_lost_id("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
@@ -67,7 +67,7 @@ def _generate(draft: ImageConfiguration) -> None:
 
 
 def _list_servers(draft: ImageConfiguration) -> None:
-    """host:port:port[::id] between commas, semicolons or blanks; one alone is no ensemble."""
+    """Write `server.N` for each host:port:port[::id] in ZOO_SERVERS, if there are several."""
     servers = draft.first_set("ZOO_SERVERS")
     if servers is None:
         return
@@ -77,9 +77,11 @@ def _list_servers(draft: ImageConfiguration) -> None:
     entries = [entry for entry in _BETWEEN.split(servers.data) if entry]
     port = draft.settings["clientPort"].data
     for index, entry in enumerate(entries, start=1):
-        address, _, own = entry.partition("::")
+        address, _, server_id = entry.partition("::")
         if len(entries) > 1:
-            draft.settings[f"server.{own or index}"] = Value(f"{address};{port}", servers.origins)
+            draft.settings[f"server.{server_id or index}"] = Value(
+                f"{address};{port}", servers.origins
+            )
 
 
 def _configure_tls(draft: ImageConfiguration) -> None:

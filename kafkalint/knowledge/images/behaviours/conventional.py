@@ -1,4 +1,4 @@
-"""Brokers and ZooKeeper servers of images whose start script is not told here.
+"""Fallback for broker and ZooKeeper images with an unknown start script.
 
 Most images read KAFKA_* by the conventions of apache/kafka, or KAFKA_CFG_* by bitnami's; what
 such an image writes by itself is not known, so everything that is not written stays unknown.
@@ -30,7 +30,7 @@ _WITHOUT_PREFIX = {
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes, or most probably does."""
+    """Return the key that a variable becomes, or most probably does."""
     if variable in family.keys:
         return family.keys[variable]
     if family.role != "broker" or variable in _NEVER | family.excluded:
@@ -45,7 +45,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write what is written, and say that there may be more."""
+    """Apply mounted files and variables, and mark the configuration as partial."""
     for file in draft.mounted.values():
         draft.copy(file)
     draft.map_environment()

@@ -29,7 +29,7 @@ _PREFIXES["cp-enterprise-kafka"] = _PREFIXES["cp-server"]
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None where the template leaves it out."""
+    """Return the key that a variable becomes; None if the template leaves it out."""
     if variable in family.excluded:
         return None
     if variable == _CAMEL and _knows_camel(family, version):
@@ -45,7 +45,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def _knows_camel(family: Family, version: Value[str]) -> bool:
-    """Templates had a line for the one key with an upper-case letter from 5.5 to 7.9."""
+    """Return whether the template maps zookeeper.clientCnxnSocket, as 5.5 to 7.9 do."""
     if family.name == "cp-enterprise-kafka":
         return False
     low, high = versions.at_least(version, "2.5"), versions.at_least(version, "4.0")
@@ -57,7 +57,7 @@ def _key(variable: str) -> str:
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as the image's `configure` does."""
+    """Simulate the image's `configure` on the draft configuration."""
     draft.map_environment()
     for variable, text in draft.family.defaults.items():
         if draft.first_set(variable) is None:
@@ -65,13 +65,13 @@ def apply(draft: ImageConfiguration) -> None:
     derive_listeners(draft)
     confluent_security.read_files(draft, also_for_controllers=draft.family.name == "cp-server")
     if draft.family.name == "cp-server":
-        _balance(draft)
-    _refuse(draft)
+        _add_server_defaults(draft)
+    _validate(draft)
     identify(draft)
     jvm.read(draft, "KAFKA_JMX_PORT")
 
 
-def _balance(draft: ImageConfiguration) -> None:
+def _add_server_defaults(draft: ImageConfiguration) -> None:
     """Write the defaults of Confluent Server's own features, whose topics want three brokers."""
     topics = ["license"]
     if draft.at_least("2.6").or_else(True):
@@ -85,7 +85,7 @@ def _balance(draft: ImageConfiguration) -> None:
 
 
 def derive_listeners(draft: ImageConfiguration) -> None:
-    """Listen where the advertised listeners say, on every address, unless told otherwise."""
+    """Default `listeners` to the advertised listeners, bound to 0.0.0.0."""
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if draft.first_set("KAFKA_LISTENERS") is not None or "KAFKA_LISTENERS" in draft.family.defaults:
         return
@@ -104,7 +104,7 @@ def _everywhere(draft: ImageConfiguration, advertised: Value[str]) -> Value[str]
 
 
 def identify(draft: ImageConfiguration) -> None:
-    """The id with which the image formats the storage of a KRaft node."""
+    """Record the cluster ID with which the image formats a KRaft node's storage."""
     if "process.roles" not in draft.settings:
         return
     written = draft.first_set(draft.family.cluster_id)
@@ -116,16 +116,16 @@ def identify(draft: ImageConfiguration) -> None:
         draft.metadata["cluster.id"] = draft.own(text, reason)
 
 
-def _refuse(draft: ImageConfiguration) -> None:
+def _validate(draft: ImageConfiguration) -> None:
     roles = draft.settings.get("process.roles", absent())
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if roles.is_known and roles.data == "controller":
         if advertised is not None:
             draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
-    elif advertised is None and not roles.is_unknown and not _has_all(draft.family):
+    elif advertised is None and not roles.is_unknown and not _needs_no_variables(draft.family):
         draft.refuse_unset("KAFKA_ADVERTISED_LISTENERS")
-    if not roles.is_unknown and not _has_all(draft.family):
-        _refuse_mode(draft, roles)
+    if not roles.is_unknown and not _needs_no_variables(draft.family):
+        _validate_mode(draft, roles)
     for variable in _REMOVED:
         value = draft.first_set(variable)
         if value is not None:
@@ -133,12 +133,11 @@ def _refuse(draft: ImageConfiguration) -> None:
     confluent_security.refuse_without_options(draft)
 
 
-def _has_all(family: Family) -> bool:
-    """confluent-local starts without any variable."""
+def _needs_no_variables(family: Family) -> bool:
     return "KAFKA_PROCESS_ROLES" in family.defaults
 
 
-def _refuse_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
+def _validate_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
     kraft = bool(roles.data)
     knows_kraft = draft.at_least("3.4").or_else(True)
     if kraft and knows_kraft:

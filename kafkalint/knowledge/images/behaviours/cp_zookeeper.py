@@ -39,11 +39,11 @@ def _generate(draft: ImageConfiguration) -> None:
         value = draft.first_set(variable)
         if value is not None:
             _number(draft, key, value)
-    _join(draft)
+    _configure_ensemble(draft)
 
 
 def _number(draft: ImageConfiguration, key: str, value: Value[str]) -> None:
-    """Entries between semicolons become key.1, key.2… by their order."""
+    """Write semicolon-separated entries as `key.1`, `key.2` and so on."""
     text = value.or_else("") or ""
     if not value.is_known or placeholder(text) == text.strip():
         draft.settings[f"{key}.1"] = literal(value)
@@ -52,8 +52,8 @@ def _number(draft: ImageConfiguration, key: str, value: Value[str]) -> None:
         draft.settings[f"{key}.{index}"] = Value(entry.strip(), value.origins)
 
 
-def _join(draft: ImageConfiguration) -> None:
-    """A member of an ensemble needs an id, and gets limits that one alone does not."""
+def _configure_ensemble(draft: ImageConfiguration) -> None:
+    """Set the server ID and the default limits of an ensemble member."""
     identity = draft.first_set("ZOOKEEPER_SERVER_ID")
     if identity is not None:
         draft.metadata["myid"] = identity

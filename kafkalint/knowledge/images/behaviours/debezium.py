@@ -20,7 +20,7 @@ _IDS = ("NODE_ID", "BROKER_ID")
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None where it is left out or overwritten."""
+    """Return the key that a variable becomes; None if it is left out or overwritten."""
     if variable in family.keys:
         return family.keys[variable]
     if _is_old(version) and variable.removeprefix("KAFKA_") in _OLD_LISTENERS:
@@ -31,17 +31,17 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as the entrypoint's `start` does."""
+    """Simulate the entrypoint's `start` on the draft configuration."""
     role = _role(draft)
     _start_from(draft, role)
     draft.map_environment()
     _convert_voters(draft)
-    _number(draft, bool(role))
+    _set_ids(draft, bool(role))
     if not role and draft.first_set("ZOOKEEPER_CONNECT") is None:
         draft.supply("zookeeper.connect", "0.0.0.0:2181")
     if role:
         draft.settings.pop("zookeeper.connect", None)
-        _identify(draft)
+        _set_cluster_id(draft)
     _listen(draft, role)
     created = draft.first_set("CREATE_TOPICS")
     if created is not None:
@@ -50,7 +50,7 @@ def apply(draft: ImageConfiguration) -> None:
 
 
 def _is_old(version: Value[str]) -> bool:
-    """Up to Kafka 2.5 the variables of the listeners had no KAFKA_ before them."""
+    """Return whether listener variables lack the KAFKA_ prefix, as they do up to Kafka 2.5."""
     return versions.at_least(version, "2.6").or_else(True) is False
 
 
@@ -59,7 +59,7 @@ def _is_kraft_alone(draft: ImageConfiguration) -> bool:
 
 
 def _role(draft: ImageConfiguration) -> str:
-    """ "broker", "controller" or "server" (both) in KRaft mode; "" with ZooKeeper."""
+    """Return the KRaft role, "broker", "controller" or "server" (both), or "" for ZooKeeper."""
     if not _is_kraft_alone(draft) and draft.first_set("CLUSTER_ID") is None:
         return ""
     role = draft.first_set("NODE_ROLE")
@@ -74,8 +74,8 @@ def _start_from(draft: ImageConfiguration, role: str) -> None:
     distribution.go_on_from(draft, draft.mounted.get(f"/kafka/config/{name}"), name)
 
 
-def _number(draft: ImageConfiguration, kraft: bool) -> None:
-    """One id for the node and the broker, which also names the data folder."""
+def _set_ids(draft: ImageConfiguration, kraft: bool) -> None:
+    """Set the node and broker IDs and the data directory named after them."""
     number = draft.first_set(*_IDS) or draft.own("1", f"{draft.family.title} defaults to NODE_ID=1")
     for key in ("broker.id", *(("node.id",) if kraft else ())):
         draft.settings[key] = number.map(str.strip)
@@ -87,7 +87,7 @@ def _number(draft: ImageConfiguration, kraft: bool) -> None:
 
 
 def _convert_voters(draft: ImageConfiguration) -> None:
-    """Images with Kafka 4.2 make the first voter the bootstrap server, and forget the others.
+    """Replace the voters with the first as bootstrap server, as images from Kafka 4.2 do.
 
     Where bootstrap servers are given too, both are written as they are.
     """
@@ -101,14 +101,14 @@ def _convert_voters(draft: ImageConfiguration) -> None:
         draft.keys["KAFKA_CONTROLLER_QUORUM_VOTERS"] = key
 
 
-def _identify(draft: ImageConfiguration) -> None:
+def _set_cluster_id(draft: ImageConfiguration) -> None:
     written = draft.first_set("CLUSTER_ID")
     reason = f"{draft.family.title} uses a fixed cluster ID if CLUSTER_ID is not set"
     draft.metadata["cluster.id"] = written or draft.own(_CLUSTER_ID, reason)
 
 
 def _listen(draft: ImageConfiguration, role: str) -> None:
-    """PLAINTEXT on the container's own address, where nothing is said of listeners."""
+    """Default the listeners to PLAINTEXT on the container's address."""
     host = draft.text(CONTAINER_ADDRESS, "KAFKA_HOST_NAME", "HOST_NAME")
     port = draft.text("9092", "KAFKA_PORT", "PORT")
     controller = draft.text("9093", "CONTROLLER_PORT")

@@ -33,7 +33,7 @@ _TLS = {  # setup-and-run.sh, below "Setup the broker with SSL"
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None where it is left out."""
+    """Return the key that a variable becomes; None if it is left out."""
     if not variable.startswith("KAFKA_") or variable.startswith(("KAFKA_REST_", "KAFKA_CONNECT_")):
         return None
     if variable in family.excluded or "KAFKA_PORT" in variable or _SUPERVISOR.match(variable):
@@ -42,7 +42,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """Write the draft as setup-and-run.sh and config_kafka.sh do."""
+    """Simulate setup-and-run.sh and config_kafka.sh on the draft configuration."""
     number = draft.text("9092", "BROKER_PORT")
     listener = f"PLAINTEXT://:{number}"
     if draft.takes(draft.mounted.get(_FILE)):
@@ -81,7 +81,7 @@ def _advertise(draft: ImageConfiguration, port: str) -> None:
 
 
 def _encrypt(draft: ImageConfiguration) -> None:
-    """ENABLE_SSL adds a listener with a certificate that the box makes for itself."""
+    """Add an SSL listener with a generated certificate if ENABLE_SSL is set."""
     if not draft.is_on("ENABLE_SSL"):
         return
     number = draft.text("9093", "BROKER_SSL_PORT")
@@ -92,7 +92,7 @@ def _encrypt(draft: ImageConfiguration) -> None:
 
 
 def _read_options(draft: ImageConfiguration) -> None:
-    """The broker's own names of Java's options; remote JMX is always open."""
+    """Collect JVM options from BROKER_* variables; remote JMX is on by default."""
     names = {"BROKER_JMX_OPTS": "KAFKA_JMX_OPTS", "BROKER_HEAP_OPTS": "KAFKA_HEAP_OPTS"}
     for name, common in names.items():
         value = draft.first_set(name)

@@ -12,7 +12,7 @@ from kafkalint.syntax.numbers import whole_number
 
 
 def apply(draft: ImageConfiguration) -> None:
-    """The file of the image or a mounted one, and the servers that Debezium's entrypoint adds."""
+    """Load the mounted or bundled zoo.cfg, and add the servers of Debezium's entrypoint."""
     file = draft.mounted_file
     if file is not None:
         draft.copy(file)
@@ -24,7 +24,7 @@ def apply(draft: ImageConfiguration) -> None:
 
 
 def _list_servers(draft: ImageConfiguration) -> None:
-    """SERVER_COUNT servers called zookeeper-1, zookeeper-2…, itself among them."""
+    """Add SERVER_COUNT servers named zookeeper-N, including this one."""
     identity, count = draft.first_set("SERVER_ID"), draft.first_set("SERVER_COUNT")
     number = draft.text("1", "SERVER_ID")
     if identity is not None:

@@ -16,7 +16,7 @@ _COMMANDS = {"HOSTNAME_COMMAND": "_{HOSTNAME_COMMAND}", "PORT_COMMAND": "_{PORT_
 
 
 def property_of(family: Family, variable: str, version: Value[str]) -> str | None:
-    """The key that a variable becomes; None where it is left out."""
+    """Return the key that a variable becomes; None if it is left out."""
     if not variable.startswith("KAFKA_") or variable in family.excluded:
         return None
     return variable_names.dotted(variable[len("KAFKA_") :])
@@ -30,9 +30,9 @@ def apply(draft: ImageConfiguration) -> None:
     for variable, text in draft.family.defaults.items():
         if draft.first_set(variable) is None:
             draft.supply(variable_names.dotted(variable[len("KAFKA_") :]), text)
-    _find_out(draft)
+    _mark_computed(draft)
     _store_logs(draft)
-    _refuse(draft)
+    _validate(draft)
     created = draft.first_set("KAFKA_CREATE_TOPICS")
     if created is not None:
         separator = draft.first_set("KAFKA_CREATE_TOPICS_SEPARATOR")
@@ -41,7 +41,7 @@ def apply(draft: ImageConfiguration) -> None:
 
 
 def _substitute(draft: ImageConfiguration) -> None:
-    """_{HOSTNAME_COMMAND} in a value is what the command prints: a placeholder to us."""
+    """Replace references such as _{HOSTNAME_COMMAND} with placeholders."""
     for command, mark in _COMMANDS.items():
         if draft.first_set(command) is None:
             continue
@@ -51,8 +51,8 @@ def _substitute(draft: ImageConfiguration) -> None:
                 draft.environment[name] = Value(text, value.origins, value.provenance)
 
 
-def _find_out(draft: ImageConfiguration) -> None:
-    """Keys that commands find out when the container starts."""
+def _mark_computed(draft: ImageConfiguration) -> None:
+    """Mark the settings that commands compute at startup as unknown."""
     for command, variable, key in (
         ("BROKER_ID_COMMAND", "KAFKA_BROKER_ID", "broker.id"),
         ("RACK_COMMAND", "KAFKA_BROKER_RACK", "broker.rack"),
@@ -76,7 +76,7 @@ def _find_out(draft: ImageConfiguration) -> None:
 
 
 def _store_logs(draft: ImageConfiguration) -> None:
-    """The data directory bears the container's host name, a new one for each container."""
+    """Default `log.dirs` to a directory named after the container's host name."""
     if draft.first_set("KAFKA_LOG_DIRS") is not None:
         return
     name = draft.hostname.data if draft.hostname.is_known else "${HOSTNAME}"
@@ -92,7 +92,7 @@ def _separator(value: Value[str] | None) -> str:
     return "\n" if value.data in ("$'\\n'", "$$'\\n'") else value.data[:1]
 
 
-def _refuse(draft: ImageConfiguration) -> None:
+def _validate(draft: ImageConfiguration) -> None:
     if draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
         draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT")
     if draft.first_set("KAFKA_LISTENERS", "KAFKA_ADVERTISED_HOST_NAME") is not None:
