@@ -7,8 +7,8 @@ from kafkalint.core.regex import regex
 
 _ANY = 1 << 40
 _BURSTS = [
-    (regex(each["type"]), each.get("below", _ANY))
-    for each in json_table("cloud", "machines.json")["bursts"]
+    (regex(entry["type"]), entry.get("below", _ANY))
+    for entry in json_table("cloud", "machines.json")["bursts"]
 ]
 
 

@@ -1,6 +1,6 @@
-"""The deployment as Kafka engineers speak of it: clusters, nodes, listeners, topics.
+"""The entities of a deployment: clusters, nodes, listeners and topics.
 
-These classes hold what was read; what follows from it is in `kafkalint.model.facts`.
+These classes hold the readers' results. Derived properties are in `kafkalint.model.facts`.
 """
 
 from kafkalint.model.cluster import (

@@ -1,4 +1,4 @@
-"""What the bootstrap addresses of a client lead to."""
+"""The destinations of a client's bootstrap addresses."""
 
 from __future__ import annotations
 

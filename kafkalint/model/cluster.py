@@ -1,4 +1,4 @@
-"""A cluster: the nodes that serve one set of topics, and what else is known of it."""
+"""A cluster with its topics, ACLs, quorum and related services."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ class Topic(Part):
     partitions: Value[int] = absent()
     replicas: Value[int] = absent()  # as declared; -1 means the default
     settings: dict[str, Value[str]] = field(default_factory=dict)
-    partial: str = ""  # why keys that are not here may be set all the same
-    kind: str = "declared"  # "declared", "default" (topics that say nothing), "internal"
-    placement: Value[tuple[Partition, ...]] = absent()  # only a running cluster tells it
+    partial: str = ""  # why other keys may be set as well
+    kind: str = "declared"  # "declared", "default" (a topic without overrides), "internal"
+    placement: Value[tuple[Partition, ...]] = absent()  # live clusters only
     newest: Value[float] = absent()  # the latest timestamp of its records, in seconds since 1970
     producer_ids: Value[int] = absent()  # how many a running cluster keeps in memory for it
-    defaults: Mapping[str, Value[str]] | None = None  # what a running broker says of the rest
+    defaults: Mapping[str, Value[str]] | None = None  # reported by a live broker for unset keys
     is_protected: Value[bool] = absent()  # against a tool that deletes what it manages
     unnamed: str = ""  # why its name is not known; `name` is then what its source calls it
 
@@ -54,7 +54,7 @@ class ChangeStream(Record):
 
 
 class RelatedService(Part):
-    """Something beside the nodes that rules ask about: an exporter, a UI, Connect, a client.
+    """A service related to the cluster, such as an exporter, a UI, Connect or a client.
 
     `role`: "exporter", "ui", "connect", "schema-registry", "rest-proxy", "ksqldb", "init",
     "cruise-control", "operator", "client", "host" (a file beside the brokers' own).
@@ -77,7 +77,7 @@ class RelatedService(Part):
 
 
 class Mirror(Entity):
-    """What MirrorMaker 2 copies to a cluster; `name` is its own: "orders->analytics"."""
+    """A MirrorMaker 2 flow into a cluster, with a name such as "orders->analytics"."""
 
     source: Cluster = field(kw_only=True)
     largest_request: Value[str] = absent()  # max.request.size of its producer
@@ -113,10 +113,12 @@ class Voter(NamedTuple):
 
 
 class Quorum(Entity):
-    """`kind`: "zookeeper", "kraft-static" (voters listed) or "kraft-dynamic" (bootstrap servers).
+    """The ZooKeeper ensemble or KRaft quorum of a cluster.
 
-    `size` is the number of voters; unknown where the configuration cannot tell it.
-    `voters` are those that are listed; their hosts and zones decide what a failure takes.
+    Attributes:
+        kind: "zookeeper", "kraft-static" (listed voters) or "kraft-dynamic" (bootstrap servers).
+        size: The number of voters; unknown if the configuration does not determine it.
+        voters: The listed voters, whose hosts and zones determine fault tolerance.
     """
 
     cluster: Cluster = field(kw_only=True)
@@ -138,11 +140,11 @@ class DeclaredResource(Entity):
 
 
 class Cluster(Entity):
-    """One Kafka cluster (or a ZooKeeper ensemble alone), as one or more sources describe it.
+    """A Kafka cluster or standalone ZooKeeper ensemble, described by one or more sources.
 
-    `id` is stable over runs and unlike line numbers ("infra/compose.yml#kafka1,kafka2").
-    `unknown_nodes_reason` says why there may be more nodes than these ("one server.properties shows
-    one node of an unknown number"); "" where all nodes are here.
+    Attributes:
+        id: Stable across runs and independent of line numbers: "infra/compose.yml#kafka1,kafka2".
+        unknown_nodes_reason: Why more nodes may exist; "" if `nodes` is complete.
     """
 
     id: str = ""
@@ -155,7 +157,7 @@ class Cluster(Entity):
     unknown_topics_reason: str = ""
     """Why a running cluster may have more topics than these; files never list them all."""
     files: tuple[str, ...] = ()
-    value_files: tuple[str, ...] = ()  # those that its own chart is rendered with
+    value_files: tuple[str, ...] = ()  # the values files of a local chart
     acls: tuple[Acl, ...] = ()
     unknown_acls_reason: str = (
         "these files show no ACLs"  # why there may be more; "": these are all
@@ -166,36 +168,36 @@ class Cluster(Entity):
     unknown_alerts_reason: str = "these files define no alerts"
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     consumer_groups: tuple[ConsumerGroup, ...] = ()
-    sought: tuple[Value[str], ...] = ()  # where programs on other machines look for Kafka
-    managed: Managed | None = None  # how a cloud runs it, where one does
-    ingress: tuple[Ingress, ...] = ()  # whom the firewall of its machines lets in
-    mirrors: tuple[Mirror, ...] = ()  # what is copied here from other clusters of these files
-    is_job_service: bool = False  # a job of a GitHub workflow starts it, and ends it
+    sought: tuple[Value[str], ...] = ()  # bootstrap addresses of clients on other hosts
+    managed: Managed | None = None  # set for a managed cloud service
+    ingress: tuple[Ingress, ...] = ()  # the firewall rules of its hosts
+    mirrors: tuple[Mirror, ...] = ()  # flows from other clusters in these files
+    is_job_service: bool = False  # a service container of a GitHub workflow job
     resources: tuple[DeclaredResource, ...] = ()
-    running: Running | None = None  # what it tells by running, where it was asked
-    described: Cluster | None = None  # the same cluster, as files that it is held against say
-    earlier: Cluster | None = None  # the same one before a change that is checked
-    moved: tuple[str, ...] = ()  # where Terraform moves resources to, in such a change
+    running: Running | None = None  # live state, if it was queried
+    described: Cluster | None = None  # the declared cluster that a live one is compared with
+    earlier: Cluster | None = None  # the same cluster in the base revision
+    moved: tuple[str, ...] = ()  # the targets of Terraform `moved` blocks in the change
     is_sample: bool = False  # the unchanged files of a Kafka release, whose nodes are left out
     zones: Mapping[str, str] = field(default_factory=dict)
-    """The zones of machines that the user names; * in a name stands for any text."""
+    """User-supplied zones by host name, in which * is a wildcard."""
     required_min_isr: int = 2  # the lowest acceptable min.insync.replicas; the user can lower it
     metadata: dict[str, Value[str]] = field(default_factory=dict)
     """Not settings: "cluster.id" (the first one) and "cluster.id@kafka1" (a node's own)."""
 
     @property
     def path(self) -> str:
-        """The file that describes it, or the folder where several do; "" where none does."""
+        """The describing file, or the directory if there are several; "" if there is none."""
         place = self.id.partition("#")[0]
         is_there = any(file == place or file.startswith(f"{place}/") for file in self.files)
         return place if is_there else self.anchor.path
 
     @property
     def own_files(self) -> list[str]:
-        """Those of its files that are at its `path`: no modules, and none that it includes."""
+        """The files directly at `path`, excluding modules and includes."""
         path = self.path
-        own = [file for file in self.files if path in (file, file.rpartition("/")[0] or ".")]
-        return own or [*self.files[:1]]
+        direct = [file for file in self.files if path in (file, file.rpartition("/")[0] or ".")]
+        return direct or [*self.files[:1]]
 
     @property
     def used_files(self) -> set[str]:
@@ -205,11 +207,13 @@ class Cluster(Entity):
         return {*self.files, *self.value_files, *origins}
 
     def member(self, host: str) -> Node | RelatedService | None:
-        """What runs under a host name in its containers' network, None if that is not described."""
+        """Return the node or service with this container host name, or None."""
         members: tuple[Node | RelatedService, ...] = (*self.nodes, *self.related_services)
-        for each in members:
-            if each.container and host.lower() in [name.lower() for name in each.container.names]:
-                return each
+        for member in members:
+            if member.container and host.lower() in [
+                name.lower() for name in member.container.names
+            ]:
+                return member
         return None
 
     def __post_init__(self) -> None:

@@ -9,9 +9,10 @@ from kafkalint.core.values import Origin, Value, absent
 class Image(Record):
     """A container image reference.
 
-    `repository` is "confluentinc/cp-kafka": registry host and tag taken off; `family` is the
-    name of the file in `schemas/data/images/` that describes it, "" where we do not know it.
-    `is_base` where the project builds on it what it runs.
+    Attributes:
+        repository: The name without registry and tag, such as "confluentinc/cp-kafka".
+        family: The name of its file in `schemas/data/images/`, or "" if unknown.
+        is_base: Whether it is the base of an image that the project builds.
     """
 
     reference: Value[str]
@@ -23,14 +24,15 @@ class Image(Record):
 
 
 class Mount(Record):
-    """Something mounted into a container.
+    """A container mount.
 
-    `kind`: "volume" (named), "bind" (host path), "anonymous", "tmpfs", "secret", "config", "pod"
-    (a volume that ends with the pod).
-    `source`: the volume's name (with project scope resolved), the host path, or "".
-    `driver`: the volume's driver, "local" by default; `shared_storage` where its options
-    make it one place for every host (NFS, a cluster driver). `file_server` is "nfs" or the like
-    where it is a folder of a file server. `size` is that of a volume of its own, in bytes.
+    Attributes:
+        kind: "volume" (named), "bind", "anonymous", "tmpfs", "secret", "config" or "pod" (deleted
+            with the pod).
+        source: The volume name with its project scope resolved, the host path, or "".
+        shared_storage: Whether all hosts see the same data (NFS, a cluster driver).
+        file_server: The network file system, such as "nfs".
+        size: The size of a dedicated volume in bytes.
     """
 
     kind: str
@@ -43,11 +45,11 @@ class Mount(Record):
     shared_storage: bool = False
     file_server: Value[str] = absent()
     size: Value[int] = absent()
-    disk_type: Value[str] = absent()  # what its storage class is called, or makes: "gp2"
+    disk_type: Value[str] = absent()  # the storage class or its disk type: "gp2"
     file_system: str = ""  # "ext4" where the volume is a disk of its own
-    is_declared: bool = True  # else Compose refuses the project
-    is_scoped: bool = False  # the name of its project, which is not known, stands before `source`
-    neighbour: str = ""  # what nearly has the name of `source`, which does not exist
+    is_declared: bool = True  # Compose rejects undeclared volumes
+    is_scoped: bool = False  # `source` is prefixed with an unknown project name
+    neighbour: str = ""  # a similar name, if `source` does not exist
 
 
 class Port(Record):
@@ -81,23 +83,23 @@ class Container(Record):
     """How Docker Compose or Swarm runs a node. Absent values are what Docker defaults."""
 
     service: str
-    image: Image | None  # what it is built from where the project builds it itself
+    image: Image | None  # the base image if `is_built`
     is_built: bool = False
     emptied: tuple[Value[str], ...] = ()  # folders that its command empties before each start
-    partial: str = ""  # why options that are not here may be set all the same
+    partial: str = ""  # why other options may be set as well
     variables: tuple[Variable, ...] = ()
     mounts: tuple[Mount, ...] = ()
     ports: tuple[Port, ...] = ()
-    hostname: Value[str] = absent()  # `hostname:`; names reach it below
+    hostname: Value[str] = absent()  # `hostname:`; see `names` for all DNS names
     names: tuple[str, ...] = ()  # service, container_name, hostname, network aliases
     virtual_names: frozenset[str] = frozenset()
-    """Those in lower case that lead it to the address of a service, which it cannot bind."""
+    """Lower-case names that resolve to a service's virtual IP, which it cannot bind."""
     other_hosts: tuple[str, ...] = ()  # names that it alone resolves: extra_hosts, links
     sent_home: dict[str, Value[str]] = field(default_factory=dict)
     """Names that `extra_hosts` gives to a loopback address, and so to the container itself."""
-    resolves: frozenset[str] | None = None  # the names of all in its networks; None if unclear
+    resolves: frozenset[str] | None = None  # all names in its networks; None if unknown
     service_ports: dict[str, Value[tuple[int, ...]]] = field(default_factory=dict)
-    """Of the Services that its variables name, by that name; none where one selects no pod."""
+    """The ports of the Services in its variables, by name; empty if one selects no pod."""
     awaited_by: tuple[str, ...] = ()  # the project's own programs that wait until it runs
     healthy_for: Value[str] = absent()  # the first service that waits until it is healthy
     waits_for_readiness: bool = False  # until a dependency is healthy or has completed
@@ -119,26 +121,26 @@ class Container(Record):
     max_replicas_per_node: Value[int] = absent()
     ignored_options: dict[str, Value[str]] = field(default_factory=dict)  # by `docker stack deploy`
     unpassed: dict[str, Value[str]] = field(default_factory=dict)
-    """Variables that stand beside the project and reach none of its containers."""
+    """Variables defined next to the project but not passed to any container."""
     profiles: tuple[str, ...] = ()
     labels: dict[str, Value[str]] = field(default_factory=dict)
     volumes_from_image: tuple[str, ...] = ()  # VOLUME paths that the image declares
 
 
 class Pod(Record):
-    """The pod of a node that a plain manifest describes.
+    """The pod of a node in a plain Kubernetes manifest.
 
-    `evictable` is how many pods of the workload a disruption budget allows to evict at once, absent
-    without a budget; its origins after the first are then the budgets of other pods.
-    `ready_port` has to answer before the pod counts as ready.
-    `patience` is how many seconds it may take to open a port until Kubernetes starts it again;
-    `lives_by` is another server, without whose answer Kubernetes does so too. `is_autoscaled` where
-    its workload gets more and fewer pods with the load.
-    `starts_one_by_one`: the next pod waits until this one is ready.
-    `late_names` lead to it only once it is ready, each with the Service that it comes from.
-    `renewed` is a mounted secret with a certificate that is renewed while nothing restarts the pod.
-    `unresolved` are variables with a reference that Kubernetes does not resolve, each with that
-    reference.
+    Attributes:
+        evictable: How many pods a disruption budget allows to evict at once. Absent without a
+            budget; origins after the first then point to budgets of other pods.
+        ready_port: The port of the readiness probe.
+        patience: Seconds allowed for opening a port before Kubernetes restarts the container.
+        lives_by: Another server on which the liveness probe depends.
+        is_autoscaled: Whether the workload scales with load.
+        starts_one_by_one: Whether the next pod waits until this one is ready.
+        late_names: Names that resolve only once the pod is ready, with their Services.
+        unresolved: Variables with references that Kubernetes does not resolve, and the references.
+        renewed: A mounted certificate secret that is renewed without a restart of the pod.
     """
 
     workload: Value[str]  # "StatefulSet", "Deployment"…

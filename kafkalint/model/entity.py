@@ -1,4 +1,4 @@
-"""What all subjects of rules have in common."""
+"""Base classes for the subjects of rules."""
 
 from __future__ import annotations
 
@@ -14,10 +14,11 @@ if TYPE_CHECKING:
 
 
 class Entity(Record):
-    """A thing that rules speak about; compared by identity.
+    """A subject of rules, compared by identity.
 
-    `anchor` is the closest thing that exists in the text (a service's key, the first line
-    of a file): where a finding about something missing points. `memo` keeps derived facts.
+    Attributes:
+        anchor: The location for findings about missing settings, such as a service's key.
+        memo: The cache of derived facts.
     """
 
     name: str
@@ -32,12 +33,12 @@ class Entity(Record):
         return f"{type(self).__name__}({self.name!r})"
 
     def __str__(self) -> str:
-        """Its name as it stands in a sentence."""
+        """Return the name, quoted as needed for messages."""
         return quoted_name(self.name)
 
 
 class Part(Entity):
-    """Something of a cluster, which the cluster tells it when it takes it in."""
+    """An entity that belongs to a cluster and refers back to it."""
 
     cluster: Cluster = field(init=False)
 

@@ -1,4 +1,4 @@
-"""How a cloud runs a cluster, and who gets to it: network rules, policies, credentials."""
+"""Managed cloud clusters with their network rules, policies and credentials."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class Ingress(Entity):
 
 
 class Grant(Entity):
-    """What a policy or a role binding allows; one statement of it.
+    """One statement of an access policy, or a role binding.
 
     `kind`: "iam-policy" (of principals elsewhere), "cluster-policy" (of the cluster, with
     principals), "role-binding". `actions` and `resources` are as they are written, with their
@@ -37,7 +37,7 @@ class Grant(Entity):
 
 
 class Credential(Entity):
-    """Something to log in with: a SCRAM secret, an API key, credentials written in a resource.
+    """A SCRAM secret, an API key or inline credentials.
 
     `kind`: "scram-secret", "api-key", "inline". `owner_kind` is "User" or "ServiceAccount",
     `encryption_key` the customer's own key that keeps it, absent where it is the platform's.
@@ -65,11 +65,10 @@ class Connector(Entity):
 
 
 class Managed(Record):
-    """How a cloud is asked to run a cluster.
+    """The declared configuration of a managed cluster.
 
-    `service` is the cluster's platform ("msk", "msk-express", "msk-serverless",
-    "confluent-cloud", …). What a platform does by itself has the provenance PLATFORM, with
-    the reason; absent is what this platform does not have.
+    `service` is the platform, such as "msk-express" or "confluent-cloud". Platform defaults have
+    the provenance PLATFORM. Fields that the platform lacks are absent.
     """
 
     service: str
@@ -82,18 +81,18 @@ class Managed(Record):
     zones: Value[int] = absent()
     encryption_key: Value[str] = absent()  # the customer's own; absent: the platform's
     authentication: dict[str, Value[bool]] = field(default_factory=dict)
-    """ "iam", "scram", "mtls", "unauthenticated", "oauth", "api-key" to whether it is on."""
+    """Whether each of "iam", "scram", "mtls", "unauthenticated", "oauth", "api-key" is enabled."""
     public: Value[bool] = absent()  # reachable from the internet
-    network: Value[str] = absent()  # a private network of the platform's that it stands in
+    network: Value[str] = absent()  # the platform's private network that contains it
     client_encryption: Value[str] = absent()  # MSK's word for it: "TLS", "TLS_PLAINTEXT"…
-    configuration: Value[bool] = absent()  # it has one of its own, not just the platform's
+    configuration: Value[bool] = absent()  # whether it has a custom configuration
     configuration_name: Value[str] = absent()
     pinned_revision: Value[int] = absent()  # a number, of a configuration in the same files
     monitoring_level: Value[str] = absent()
     open_monitoring: Value[bool] = absent()
     logs_delivered: Value[bool] = absent()
-    storage_size: Value[int] = absent()  # bytes a broker
-    storage_throughput: Value[bool] = absent()  # it asks for more of it than others get
+    storage_size: Value[int] = absent()  # bytes per broker
+    storage_throughput: Value[bool] = absent()  # whether throughput is provisioned
     storage_autoscaling: Value[bool] = absent()
     enforces_storage_size: bool = False  # Terraform applies the declared size again
     storage_arguments: dict[str, tuple[Origin, ...]] = field(default_factory=dict)
@@ -102,7 +101,7 @@ class Managed(Record):
     tiered_storage: Value[bool] = absent()
     deletion_protection: Value[bool] = absent()
     fixed: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """Arguments that the platform replaces the cluster for; references begin with "$"."""
+    """Arguments whose change replaces the cluster; references begin with "$"."""
     overridden_settings: dict[str, Value[str]] = field(default_factory=dict)
     """The settings in its configuration for which the platform uses a fixed value."""
     open_ports: Value[tuple[tuple[int, int], ...]] = absent()

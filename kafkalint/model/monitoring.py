@@ -1,4 +1,4 @@
-"""What watches a cluster: alerts, and where Prometheus collects metrics."""
+"""Alerts and Prometheus scrape targets."""
 
 from __future__ import annotations
 
@@ -8,19 +8,22 @@ from kafkalint.model.entity import Part
 
 
 class Alert(Part):
-    """One alarm of CloudWatch, alerting rule of Prometheus or Grafana, or monitor of Datadog.
+    """A CloudWatch alarm, Prometheus or Grafana alerting rule, or Datadog monitor.
 
-    An alerting rule is one alert for each metric in its `expression`: `dimensions` are the labels
-    that this must have, and `functions` are applied to it before the comparison, the outermost
-    first. What the metric stands for (under-replicated partitions, lag…) is a fact, not a field.
-    `comparison` is "gt", "gte", "lt", "lte", "eq" or "ne"; `condition` is another one with its
-    threshold, which Grafana applies to what the first one leaves; `period` and `duration` (how long
-    it has to hold) are seconds.
+    A rule yields one alert per metric in its `expression`.
+
+    Attributes:
+        dimensions: The label filters of the metric.
+        functions: The functions applied before the comparison, outermost first.
+        comparison: "gt", "gte", "lt", "lte", "eq" or "ne".
+        condition: A second comparison and threshold, which Grafana applies to the result.
+        period: The evaluation period in seconds.
+        duration: How many seconds the condition must hold.
     """
 
     system: str = "prometheus"  # or "grafana", "datadog", "cloudwatch"
     metric: Value[str] = absent()
-    reported_as: Value[str] = absent()  # what its exporter calls the metric, if not so
+    reported_as: Value[str] = absent()  # the exporter's name for the metric, if different
     namespace: Value[str] = absent()
     dimensions: dict[str, Value[str]] = field(default_factory=dict)
     unknown_dimensions_reason: str = ""  # why there may be others
@@ -41,11 +44,11 @@ class Alert(Part):
     is_combined: bool = False  # one of several metrics that decide together
     is_shared: bool = False  # it watches several clusters
     unknown_cluster_reason: str = ""  # why it may watch another cluster instead of this one
-    part_of: str = ""  # the alarm that is made of it and others, and acts for them
+    part_of: str = ""  # the composite alarm that includes it and acts for it
 
 
 class ScrapeTarget(Part):
-    """An address in a job of Prometheus ("kafka-1:7071"); unknown where it finds them itself.
+    """A Prometheus target such as "kafka-1:7071"; unknown with service discovery.
 
     A `monitor` of the operator ("PodMonitor" or "ServiceMonitor") finds what has all `labels`
     and one of the `ports`, by name or number.

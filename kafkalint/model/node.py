@@ -13,11 +13,11 @@ from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
 
 LONGEST = 10_000
-"""Characters of a setting that is judged: real ones have a third of it at most."""
+"""The maximum length of a checked value; real values reach a third of it at most."""
 
 
 class OverriddenSetting(NamedTuple):
-    """A key that a node's own file sets and that was changed while the node ran."""
+    """A static setting that a dynamic setting overrides."""
 
     key: str
     static: Value[str]
@@ -25,7 +25,7 @@ class OverriddenSetting(NamedTuple):
 
 
 class KeysUnder(Record):
-    """All keys that begin with one of these: {"server."} has server.1 in it."""
+    """The set of all keys that start with one of the prefixes."""
 
     prefixes: tuple[str, ...]
 
@@ -61,7 +61,7 @@ class Node(Part):
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""
     open_keys: Keys[str] | None = None  # what `partial` is about; None: any key at all
-    supplied: frozenset[str] = frozenset()  # what a platform sets, known to what or not
+    supplied: frozenset[str] = frozenset()  # keys that a platform sets, possibly to unknown values
     version: Value[str] = absent()  # Kafka's "3.9"
     patch_release: Value[str] = absent()  # with its patch level, "3.9.1", where no image has it
     container: Container | None = None
@@ -75,29 +75,27 @@ class Node(Part):
     memory_limit: Value[int] = absent()  # of its pod, where an operator makes the container
     restart: Value[str] = absent()  # when systemd restarts it: "on-failure"
     reserves_memory: Value[bool] = absent()  # whether Kubernetes keeps memory free for its pod
-    settings_anchor: Origin | None = None  # where a setting that is missing would stand
+    settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
     certificates: dict[str, Value[float]] = field(default_factory=dict)
-    """Settings to when the certificates expire that they name, in seconds since 1970."""
-    jaas: Value[str] = absent()  # the JAAS file; see facts.sasl
+    """Certificate expiry times in Unix seconds, by setting key."""
+    jaas: Value[str] = absent()  # the JAAS file
     client_logins: tuple[Value[str], ...] = ()  # the sasl.jaas.config of client files beside it
     refusals: tuple[StartupError, ...] = ()  # why its image exits before Kafka starts
     not_found: tuple[StartupError, ...] = ()  # files and classes that Java cannot load
     discards_defaults: bool = False  # a variable made its image drop the settings that it ships
     ignores_environment: bool = False  # no variable becomes a setting: a file is read instead
     replaced: dict[str, Value[str]] = field(default_factory=dict)
-    """What is written for a setting and has no effect, because another place or line wins."""
+    """Declared values that have no effect because another declaration overrides them."""
     files: tuple[str, ...] = ()
-    explicit_listeners: tuple[Listener, ...] | None = None  # a platform's; else settings tell them
-    is_up: Value[bool] = absent()  # only a running cluster tells it
+    explicit_listeners: tuple[Listener, ...] | None = None  # from a platform; None: use settings
+    is_up: Value[bool] = absent()  # live clusters only
     defaults: Mapping[str, Value[str]] | None = None
     """The defaults that a running node reports for unset keys; absent is null. With these and
     without `partial`, a key that is in neither is absent."""
     overridden_settings: tuple[OverriddenSetting, ...] = ()
-    changed: frozenset[str] = frozenset()  # the keys that were set while it ran
-    explicit_directories: tuple[Directory, ...] | None = (
-        None  # a running node's; else settings tell
-    )
+    changed: frozenset[str] = frozenset()  # dynamically configured keys
+    explicit_directories: tuple[Directory, ...] | None = None  # live nodes only
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -124,14 +122,14 @@ class Directory(Entity):
     node: Node = field(kw_only=True)
     purpose: str = "log"
     path: Value[str] = absent()
-    folder: str = ""  # the one that it is in, where just the end of `path` is not known
+    folder: str = ""  # the parent directory, if only the end of `path` is unknown
     kept_by: Value[str] = absent()  # "volume" or "pod", where Kubernetes provides it
-    claim: Value[str] = absent()  # one that there is already, and that all pods of its node get
+    claim: Value[str] = absent()  # an existing claim that all pods of the node share
     file_server: Value[str] = absent()  # "nfs" or the like, where its volume is a folder of one
-    disk_type: Value[str] = absent()  # what its storage class is called, or makes: "gp2"
+    disk_type: Value[str] = absent()  # the storage class or its disk type: "gp2"
     is_deleted_with_cluster: Value[bool] = absent()  # its volume is; known on Kubernetes alone
     total: Value[int] = absent()  # the size of its disk in bytes
-    is_offline: Value[bool] = absent()  # this and what follows: a running node's alone
+    is_offline: Value[bool] = absent()  # this and the following fields: live nodes only
     usable: Value[int] = absent()
     sizes: dict[str, int] = field(default_factory=dict)  # of its largest replicas, by folder
 
@@ -156,12 +154,12 @@ class Listener(Entity):
 
     @property
     def prefix(self) -> str:
-        """What the keys of its own settings begin with."""
+        """The key prefix of this listener's settings."""
         return f"listener.name.{self.name.lower()}."
 
     @property
     def described(self) -> str | None:
-        """What stands for listeners without a known name; None for all others."""
+        """The description in findings if the name is unknown; otherwise None."""
         return f"the unknown listeners of {self.node.name}" if self.name == "?" else None
 
 
@@ -173,10 +171,12 @@ class Setting(Entity):
 
     @property
     def key(self) -> str:
+        """The setting's key."""
         return self.name
 
     @property
     def described(self) -> str:
+        """The description in findings."""
         return f"setting {self.name} of {self.node.name}"
 
 
@@ -191,6 +191,7 @@ class NamedCertificate(Entity):
 
     @property
     def described(self) -> str:
+        """The description in findings."""
         return f"setting {self.name} of {self.node.name}"
 
 
@@ -207,4 +208,5 @@ class Secret(Entity):
 
     @property
     def described(self) -> str:
+        """The description in findings."""
         return f"secret {self.name} of {self.owner.name}"

@@ -1,4 +1,4 @@
-"""What only a running cluster tells: replicas, consumer groups, its quorum, what it answers."""
+"""The state of a live cluster: replicas, consumer groups, quorum and endpoints."""
 
 from __future__ import annotations
 
@@ -10,11 +10,13 @@ from kafkalint.model.entity import Part
 
 
 class Partition(NamedTuple):
-    """One partition; replicas are brokers' ids, the preferred leader first.
+    """A partition. Replicas are broker IDs, with the preferred leader first.
 
-    `leader` is -1 where it has none. `eligible` are eligible leader replicas (KIP-966).
-    `settled` is false where its health changed while it was looked at: a moment, not a state.
-    `is_stuck`: a replica that is gone still counts as in sync, as no controller can take it out.
+    Attributes:
+        leader: The leader's ID, or -1.
+        eligible: The eligible leader replicas (KIP-966).
+        settled: False if its health changed during the audit.
+        is_stuck: Whether a lost replica stays in the ISR because no controller can remove it.
     """
 
     id: int
@@ -31,12 +33,14 @@ class Partition(NamedTuple):
 
 
 class ConsumerGroup(Part):
-    """One group; `lag` is topic to records that it has not committed, over all partitions.
+    """A consumer group.
 
-    `written` is topic to all records that were ever written to the partitions that it reads;
-    `near_start` is topic to unread records in partitions whose oldest records are deleted already,
-    and of whose rest the group has read less than a quarter. `growing` tells whether the lag grew
-    between two looks.
+    Attributes:
+        lag: Uncommitted records by topic.
+        written: Records ever written to the consumed partitions, by topic.
+        near_start: Unread records, by topic, in partitions that have already deleted records and of
+            which the group has read less than a quarter of the remainder.
+        growing: Whether the lag grew between two samples.
     """
 
     state: Value[str] = absent()  # "stable", "empty", "dead"…
@@ -60,11 +64,10 @@ class Feature(NamedTuple):
 
 
 class Member(Part):
-    """A voter or an observer of the metadata quorum; `name` is its id.
+    """A voter or observer of the metadata quorum; `name` is its ID.
 
-    `lag` is in records behind the leader; `silent` and `behind` are seconds since it last
-    fetched, and since it last had all. They are absent where it never did, unknown where the
-    version of Kafka does not report them. `host` and `port` are where it listens.
+    `lag` counts records behind the leader. `silent` and `behind` are the seconds since it last
+    fetched and last caught up: absent if it never did, unknown if Kafka does not report them.
     """
 
     id: int = -1
@@ -91,9 +94,9 @@ class Certificate(NamedTuple):
 
 
 class Endpoint(Part):
-    """An advertised listener, as it answers from where the audit runs; `name` is host:port.
+    """The result of probing an advertised listener; `name` is host:port.
 
-    Absent is what was not tried or does not apply, as TLS on a plain listener.
+    A field is absent if it was not probed or does not apply.
     """
 
     broker: int = -1
@@ -121,15 +124,17 @@ class OpenPort(Part):
 
 
 class Running(Record):
-    """What a running cluster reports about itself.
+    """The state that a live cluster reports.
 
-    `authorizer` is whether it has one. `scram_users` are the users whose credentials it keeps.
-    `operations` are what the auditor (`principal`, by `protocol`) may do to the cluster.
-    `bootstrap` and `command_config` are what it was reached with.
-    `taken_at` is in seconds since 1970; `members` is empty and `has_quorum` false in
-    ZooKeeper mode and where the quorum could not be asked. `has_controller` is false where no
-    controller answers the brokers: their view of each other is then stale. `moving` is how
-    many partitions a reassignment is moving.
+    Attributes:
+        taken_at: The time of the snapshot in Unix seconds.
+        authorizer: Whether an authorizer is configured.
+        has_quorum: False, with no `members`, in ZooKeeper mode or if the query failed.
+        has_controller: False if no controller responds, so that broker metadata is stale.
+        moving: The number of partitions being reassigned.
+        operations: The cluster operations allowed to the auditing `principal` over `protocol`.
+        bootstrap: The addresses used to connect.
+        command_config: The client configuration used to connect.
     """
 
     taken_at: float | None = None

@@ -1,1 +1,1 @@
-"""From text to nodes with positions; nothing in here knows about Kafka."""
+"""Parsers that turn text into trees with source positions, independent of Kafka."""

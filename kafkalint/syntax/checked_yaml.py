@@ -1,4 +1,4 @@
-"""YAML files written for kafkalint: checked against a schema, mistakes with their place."""
+"""Loading and schema validation of kafkalint's YAML files, with located errors."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ Mapping = dict[str, Any]
 Path = tuple[str | int, ...]
 
 _ORDER = ("additionalProperties", "required", "", "oneOf", "anyOf", "contains")
-"""A misspelt key comes before the key that is missing for it, and both before the vague rest."""
+"""Error priority: a misspelt key, then the missing key it causes, then vaguer errors."""
 _KINDS = {"object": "a mapping", "array": "a list", "string": "a text", "number": "a number"}
 _SHORT = "too short, or empty"
-_SAYINGS = {
+_MESSAGES = {
     "minLength": _SHORT,
     "minItems": _SHORT,
     "minProperties": _SHORT,
@@ -34,7 +34,7 @@ _SAYINGS = {
 
 
 def whole(path: str, content: str) -> Mapping:
-    """Everything in the file. Raises FileError where it is not one YAML mapping."""
+    """Parse a file without validation. Raises FileError unless it is one YAML mapping."""
     value = tree_node.plain(_root(path, content))
     if not isinstance(value, dict):
         raise FileError("must be a YAML mapping", path=path, line=1, column=1)
@@ -42,51 +42,51 @@ def whole(path: str, content: str) -> Mapping:
 
 
 def schema(name: str) -> Mapping:
-    """The schema of the files called `name`: "rule", "config"."""
+    """Load a bundled JSON Schema by name, such as "rule" or "config"."""
     content: Mapping = json.loads(read_data("schemas", f"{name}.schema.json"))
     return content
 
 
 def validate(path: str, content: str, schema_name: str) -> Mapping:
-    """Everything in the file.
+    """Parse a file, validate it against a schema and return its data.
 
-    Raises FileError, at its place in the file, for the most telling thing that is wrong.
+    Raises FileError with the location of the most specific violation.
     """
     from jsonschema import Draft202012Validator
 
     values = whole(path, content)
-    for repeated in _repeated(_root(path, content)):
+    for repeated in _duplicate_keys(_root(path, content)):
         name = str(repeated[-1])
         raise error(path, content, repeated, f"key '{name}' is set twice", -len(name))
     validator = Draft202012Validator(schema(schema_name))
-    for mistake in sorted(validator.iter_errors(values), key=_vagueness):
-        message, *key = _message_of(mistake)
-        where = (*mistake.absolute_path, *key)
-        end = len(mistake.instance) if isinstance(mistake.instance, str) else 0
+    for violation in sorted(validator.iter_errors(values), key=_vagueness):
+        message, *key = _message_of(violation)
+        where = (*violation.absolute_path, *key)
+        end = len(violation.instance) if isinstance(violation.instance, str) else 0
         raise error(path, content, where, message, -len("".join(key)), end)
     return values
 
 
-def _repeated(node: Node | None, where: Path = ()) -> Iterator[Path]:
-    """The keys that are more than once in one mapping: only the last would count."""
+def _duplicate_keys(node: Node | None, where: Path = ()) -> Iterator[Path]:
+    """Yield the paths of duplicate mapping keys."""
     if isinstance(node, tree_node.Mapping):
         yield from ((*where, entry.key.text) for entry in node.duplicates)
         for entry in node:
-            yield from _repeated(entry.value, (*where, entry.key.text))
+            yield from _duplicate_keys(entry.value, (*where, entry.key.text))
     elif isinstance(node, Sequence):
         for index, item in enumerate(node):
-            yield from _repeated(item, (*where, index))
+            yield from _duplicate_keys(item, (*where, index))
 
 
-def _vagueness(mistake: Any) -> int:
-    return _ORDER.index(mistake.validator if mistake.validator in _ORDER else "")
+def _vagueness(violation: Any) -> int:
+    return _ORDER.index(violation.validator if violation.validator in _ORDER else "")
 
 
-def _message_of(mistake: Any) -> tuple[str, ...]:
-    """What is wrong, and the key that should not be there."""
-    rule, wanted, actual = mistake.validator, mistake.validator_value, mistake.instance
+def _message_of(violation: Any) -> tuple[str, ...]:
+    """Return a violation's message, followed by the unknown key if there is one."""
+    rule, wanted, actual = violation.validator, violation.validator_value, violation.instance
     if rule == "additionalProperties":
-        allowed = mistake.schema.get("properties", {})
+        allowed = violation.schema.get("properties", {})
         key = next(key for key in actual if key not in allowed)
         hint = did_you_mean(key, allowed) or f"allowed: {', '.join(allowed)}"
         return f"unknown key '{key}'; {hint}", key
@@ -102,17 +102,17 @@ def _message_of(mistake: Any) -> tuple[str, ...]:
     if rule == "type":
         kinds = [wanted] if isinstance(wanted, str) else wanted
         return (f"expected {' or '.join(_KINDS.get(kind, kind) for kind in kinds)}",)
-    return (_SAYINGS.get(rule, str(mistake.message)),)
+    return (_MESSAGES.get(rule, str(violation.message)),)
 
 
 def error(
     path: str, content: str, where: Path, message: str, start: int = 0, end: int = 0
 ) -> FileError:
-    """A FileError that shows the line of the value at `where`, with a caret below the offsets.
+    """Build a FileError that quotes the value at `where` and underlines `start` to `end`.
 
     Offsets below 0 mean the key itself.
     """
-    line, column = _place(_root(path, content), where, start)
+    line, column = _position(_root(path, content), where, start)
     lines = content.split("\n")
     shown = lines[line - 1] if 0 < line <= len(lines) else ""
     width = max(1, min(end - start, len(shown) - column + 1))
@@ -121,8 +121,8 @@ def error(
 
 
 def line_of(path: str, content: str, where: Path) -> int:
-    """The line of the value at `where`, from 1."""
-    return _place(_root(path, content), where, 0)[0]
+    """Return the line of the value at `where`, from 1."""
+    return _position(_root(path, content), where, 0)[0]
 
 
 @lru_cache(maxsize=1)  # each entry of a file asks for its line
@@ -138,8 +138,8 @@ def _root(path: str, content: str) -> Node | None:
     return documents[0].root
 
 
-def _place(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
-    """Line and column, from 1, of an offset into the scalar at `where` or what is closest to it."""
+def _position(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
+    """Return the 1-based line and column of an offset in the value at `where`, or its parent."""
     if node is None:
         return 1, 1
     place = node.span
@@ -154,6 +154,6 @@ def _place(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
             return place[:2]
     if offset < 0 or not isinstance(node, Scalar):
         return place[:2]
-    text = node.read_on()  # at no true positions where it is folded or escaped
+    text = node.read_on()  # positions are approximate in folded or escaped scalars
     before = node.text[:offset].split("\n")
     return text.span(len(before), len(before[-1]) + 1, len(before), len(before[-1]) + 1)[:2]

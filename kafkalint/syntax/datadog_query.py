@@ -1,4 +1,4 @@
-"""What the query of a Datadog monitor compares, with which number.
+"""Extraction of metrics and thresholds from Datadog monitor queries.
 
 docs.datadoghq.com/api/latest/monitors, section on the syntax of queries.
 """
@@ -18,7 +18,7 @@ _HARMLESS = regex(r"default_zero|[()\s]")
 
 
 def read(text: str) -> tuple[Term, ...]:
-    """The metrics of a query. Raises SyntaxProblem."""
+    """Parse a query into one term per metric. Raises SyntaxProblem."""
     match = _QUERY.fullmatch(text)
     if match is None or match[2] not in COMPARISONS:
         raise SyntaxProblem("its query is not understood")
@@ -33,7 +33,7 @@ def read(text: str) -> tuple[Term, ...]:
             metric,
             tuple(_labels(tags)),
             functions=(function,),
-            by=tuple(each.strip() for each in by.split(",") if each.strip()),
+            by=tuple(label.strip() for label in by.split(",") if label.strip()),
             comparison=COMPARISONS[sign],
             threshold=threshold,
             is_combined=is_combined,

@@ -1,7 +1,7 @@
-"""What a Dockerfile makes of its final stage: base, environment, volumes, copied files.
+"""Dockerfile parser for a stage's base image, environment, volumes and copied files.
 
-Small and our own: the one Python library for it (dockerfile-parse) gives lines but no
-columns, takes the lines of a heredoc for instructions, and wants a file to write to.
+dockerfile-parse is not used because it reports no columns, treats heredoc lines as instructions and
+needs a writable file.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ MAX_EXPANSION = 4_000_000  # characters that all variables of a file may become
 MAX_STAGES = 200
 
 _FILLER = "\0"
-"""Stands for comments and for what continues a line, so that all else keeps its place."""
+"""Replaces comments and line continuations so that offsets are preserved."""
 _BLANK = f" \t\r{_FILLER}"
 _FILLED = regex(
     r"^[ \t]*#[^\n]*|(?<!\\)\\[ \t]*(?:\r?\n(?:[ \t]*(?:#[^\n]*)?\n|[ \t]*\r\n)*|\Z)", re.MULTILINE
@@ -46,10 +46,10 @@ _PATTERN = regex(r"[*?\[]")
 
 
 class Copy(NamedTuple):
-    """A file or folder that COPY or ADD takes from the build context.
+    """A file or directory that COPY or ADD takes from the build context.
 
-    `source` is as written, `target` a path in the image. A file copied into a folder has its own
-    name there, while a folder or pattern gives its files: what may be either is listed as both.
+    `source` is as written and `target` is a path in the image. A source that could be a file or a
+    directory is listed once per interpretation.
     """
 
     source: str
@@ -58,12 +58,12 @@ class Copy(NamedTuple):
 
 @dataclass
 class Dockerfile:
-    """A stage, with what it has from earlier stages of the same file.
+    """A build stage, including what it inherits from earlier stages.
 
-    `base` is the image that it starts from in the end: its value has every ARG with a
-    default filled in. `environment` is in order, and the last of a name counts. What no
-    line of the file sets stays in the text as `${NAME}`. `variables` are those of ENV, then those
-    of ARG.
+    Attributes:
+        base: The ultimate base image, with ARG defaults substituted.
+        environment: ENV entries in order; the last wins. Unset variables stay as `${NAME}`.
+        variables: ENV variables, falling back to ARG variables.
     """
 
     base: Property
@@ -78,17 +78,17 @@ class Dockerfile:
     variables: ChainMap[str, str] = field(default_factory=lambda: ChainMap({}, {}))
 
     def inside(self, path: str) -> str:
-        """An absolute path in the image; one that begins with a variable stays as it is."""
+        """Resolve a path against WORKDIR, unless it starts with a variable."""
         if path.startswith("$"):
             return path
         return posixpath.normpath(posixpath.join(self.folder, path))
 
 
 def read(text: Text, target: str = "", arguments: Mapping[str, str] | None = None) -> Dockerfile:
-    """The stage `target` of a Dockerfile, the last one where that is "".
+    """Parse a Dockerfile and return the stage `target`, by default the last.
 
-    `arguments` are the values that a build gives to ARG. Raises SyntaxProblem where there is
-    no such stage, LimitExceeded where there is more than anything honest.
+    `arguments` are the build arguments. Raises SyntaxProblem if the stage does not exist, and
+    LimitExceeded for oversized input.
     """
     check_size(text, MAX_CHARACTERS)
     reader = _Reader(text, arguments or {})
@@ -104,7 +104,7 @@ def read(text: Text, target: str = "", arguments: Mapping[str, str] | None = Non
 
 
 class _Word(NamedTuple):
-    """A stretch of the file, with its quotes, and where it begins and ends."""
+    """Source text, including quotes, with its offsets."""
 
     text: str
     start: int
@@ -132,10 +132,10 @@ class _Reader:
                 end = rf"^\t*{delimiter}\r?$" if dash else rf"^{delimiter}\r?$"
                 closing = re.compile(end, re.MULTILINE).search(self.content, position)
                 position = closing.end() if closing else len(self.content)
-            self._read(match[1].upper(), match.start(1), _stretch(match[2], match.start(2)))
+            self._read(match[1].upper(), match.start(1), _trimmed_word(match[2], match.start(2)))
 
     def _read(self, name: str, start: int, rest: _Word) -> None:
-        """Read an instruction; what says nothing about the final image is passed over."""
+        """Apply an instruction, ignoring those that are irrelevant to the audit."""
         stage = self.last
         if name == "FROM":
             self._from(start, rest)
@@ -163,14 +163,14 @@ class _Reader:
 
     def _words(self, rest: _Word) -> Iterator[_Word]:
         for match in _WORD.finditer(self.content, rest.start, rest.end):
-            word = _stretch(match[0], match.start())
+            word = _trimmed_word(match[0], match.start())
             if word.text:
                 self.read_words += 1
                 check_entries(self.text, self.read_words)
                 yield word
 
     def _paths(self, rest: _Word) -> list[_Word]:
-        """The words of an instruction without its flags."""
+        """Return the words of an instruction without its flags."""
         return [word for word in self._words(rest) if not word.text.startswith("--")]
 
     def _property(self, name: str, value: str, start: int, place: _Word) -> Property:
@@ -178,9 +178,9 @@ class _Reader:
         return Property(name, value, whole, self.lines.origin(place.start, place.end))
 
     def expand(self, word: str, variables: Mapping[str, str]) -> str:
-        """`word` without its quotes and escapes, its variables filled in where they are known.
+        """Remove quotes and escapes from a word and substitute known variables.
 
-        What no variable is known for stays as it is written. Raises LimitExceeded.
+        Unknown variables are kept as written. Raises LimitExceeded.
         """
 
         def part(match: re.Match[str]) -> str:
@@ -205,7 +205,7 @@ class _Reader:
         return _PART.sub(part, word.replace(_FILLER, ""))
 
     def _listed(self, stage: Dockerfile, rest: _Word) -> list[str]:
-        """The paths of an instruction that takes a JSON list or plain words, without its flags."""
+        """Return the paths of an instruction in JSON or plain form, without flags."""
         words = self._paths(rest)
         texts = [word.text for word in words]
         if texts and texts[0].startswith("["):
@@ -240,18 +240,18 @@ class _Reader:
 
     def _arg(self, rest: _Word) -> None:
         known = self.last.variables if self.last else self.arguments
-        own = self.last.variables.maps[1] if self.last else self.arguments
+        declared = self.last.variables.maps[1] if self.last else self.arguments
         for word in self._words(rest):
             name, equals, default = word.text.partition("=")
             if name in self.build_arguments:
-                own[name] = self.build_arguments[name]
+                declared[name] = self.build_arguments[name]
             elif equals:
-                own[name] = self.expand(default, known)
+                declared[name] = self.expand(default, known)
             elif name in self.arguments:
-                own[name] = self.arguments[name]
+                declared[name] = self.arguments[name]
 
     def _env(self, stage: Dockerfile, rest: _Word) -> None:
-        """Both forms: `ENV NAME=value …`, and `ENV NAME value` to the end of the line."""
+        """Apply `ENV NAME=value …` or `ENV NAME value`."""
         words = [*self._words(rest)]
         if words and "=" not in words[0].text:
             start = words[1].start if len(words) > 1 else rest.end
@@ -270,7 +270,7 @@ class _Reader:
             stage.environment.append(self._property(name, value, start, place))
 
     def _copy(self, stage: Dockerfile, rest: _Word) -> None:
-        """Files of other stages and images, and heredocs, are not of the context: left out."""
+        """Record copies from the build context, skipping `--from` and heredocs."""
         if any(word.text.startswith("--from") for word in self._words(rest)):
             return
         *sources, target = self._listed(stage, rest) or [""]
@@ -286,8 +286,8 @@ class _Reader:
                 stage.copies.append(Copy(source, stage.inside(posixpath.join(target, name))))
 
 
-def _stretch(text: str, start: int) -> _Word:
-    """What is written between the blanks and fillers around it."""
+def _trimmed_word(text: str, start: int) -> _Word:
+    """Return the word without surrounding whitespace and filler, with adjusted offsets."""
     written = text.strip(_BLANK)
     start += len(text) - len(text.lstrip(_BLANK))
     return _Word(written, start, start + len(written))

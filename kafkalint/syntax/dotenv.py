@@ -1,8 +1,7 @@
-"""Env files, in the syntax that Docker Compose gives them.
+"""Parser for env files in Docker Compose syntax.
 
-Follows compose-go's own reader, which is more than a shell's: `KEY: value` is one, too, and
-a quoted value may go on over lines. `docker run --env-file` reads the same files more
-simply, and so does Compose with `format: raw`.
+Like compose-go, it accepts `KEY: value` and multi-line quoted values. `docker run --env-file` and
+Compose's `format: raw` use a simpler syntax.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ _ESCAPES = dict(zip('abfnrtv"\\', '\a\b\f\n\r\t\v"\\', strict=True)) | {"$": "$$
 
 
 def read(text: Text) -> list[Property]:
-    """The variables in order, duplicates kept (Compose takes the last one).
+    """Parse the variables in order, keeping duplicates (Compose uses the last).
 
     Nothing is interpolated: that is for the caller, with `$$` for a dollar sign, in every
     value but a single-quoted one. Raises SyntaxProblem as Compose does, and LimitExceeded.
@@ -61,7 +60,7 @@ def read(text: Text) -> list[Property]:
 
 
 def read_raw(text: Text) -> list[Property]:
-    """The same of a file with `format: raw`: each line is one, and as if in single quotes."""
+    """Parse a `format: raw` env file: one literal variable per line."""
     check_size(text, MAX_CHARACTERS)
     lines = Lines(text)
     variables: list[Property] = []
@@ -73,7 +72,7 @@ def read_raw(text: Text) -> list[Property]:
 
 
 def _value(lines: Lines, start: int) -> tuple[str, int, int, int, str]:
-    """The value at `start`, where its text begins and ends, where to go on, and its quote."""
+    """Parse a value and return (text, start, end, next offset, quote)."""
     content = lines.text.content
     quote = content[start : start + 1]
     if quote not in _QUOTED:
@@ -101,8 +100,7 @@ def _problem(lines: Lines, index: int, message: str) -> SyntaxProblem:
 
 
 def _unescape(match: re.Match[str]) -> str:
-    """What an escape in double quotes stands for; Compose keeps a dollar sign from its own
-    interpolation by doubling it."""
+    """Decode a double-quoted escape; a dollar sign becomes `$$` to prevent interpolation."""
     escape = match[1]
     if escape[0] != "0":
         return _ESCAPES.get(escape, match[0])

@@ -18,10 +18,10 @@ _BINARY = regex(rb"[!:]binary\W*([A-Za-z0-9+/\s]*)")
 
 
 def unescaped(content: bytes) -> bytes:
-    """`content` with the ASCII characters that its escapes stand for.
+    """Decode ASCII escapes and `!!binary` values so that the content can be searched.
 
-    What stands in Base64 (`!!binary`) is there in clear, too. All of it follows once more with its
-    folded lines as one: whether a backslash folds them, or ends a comment, only a parser knows.
+    A second copy with continuation lines joined is appended, because only a parser can decide
+    whether a trailing backslash continues a line or ends a comment.
     """
     if b"\\" in content:
         content = _ESCAPE.sub(_character, content)

@@ -1,4 +1,4 @@
-"""Configuration files as settings, whatever their format: `spring.kafka.producer.acks`."""
+"""Flattening of properties, JSON and YAML files into dotted keys."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 
 def read(text: Text, name: str) -> list[dict[str, Value[str]]]:
-    """The settings of each document as they are written; none of a file that cannot be read.
+    """Return the flattened settings of each document in a file.
 
-    Its program knows the file by this name.
-    The text of a template has conditions, and so is none yet.
+    The extension of `name` selects the format. Invalid files and Jinja templates give an empty
+    list.
     """
     if "{%" in text.content:
         return []
     try:
         if name.endswith(".properties"):
             entries = properties.read(text)
-            return [{each.key: Value(each.value.strip(), (each.origin,)) for each in entries}]
+            return [{item.key: Value(item.value.strip(), (item.origin,)) for item in entries}]
         if name.endswith(".json"):
             from kafkalint.syntax import json
 
@@ -37,7 +37,7 @@ def _values(root: Node) -> dict[str, Value[str]]:
 
 
 def below(node: Node, name: str = "") -> Iterator[tuple[str, Scalar]]:
-    """The scalars below a node, each by the keys and numbers that lead to it."""
+    """Yield each scalar below a node with its dotted path."""
     parts: Iterable[tuple[str, Node]] = ()
     if isinstance(node, Scalar):
         yield name, node

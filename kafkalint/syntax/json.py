@@ -1,7 +1,7 @@
-"""JSON to the same nodes as YAML, for files that are JSON and nothing else.
+"""JSON parser that produces the same positioned nodes as the YAML parser.
 
-A YAML reader fails at surrogate pairs (`"\\ud83d\\ude00"`), and `json.loads` forgets where it
-found things; its own scanner of strings is what reads them here.
+YAML parsers reject escaped surrogate pairs, and `json.loads` discards positions. Strings are
+decoded with the standard library's scanner.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ _LITERAL = regex(r"-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?|true|false|null",
 
 
 def read(text: Text) -> Node:
-    """The value of a JSON text; a string is a scalar in double quotes, any other a plain one.
+    """Parse JSON into nodes; strings become double-quoted scalars, other literals plain ones.
 
     The last of duplicate keys wins. Raises SyntaxProblem and LimitExceeded.
     """
@@ -46,7 +46,7 @@ class _Reader:
         self.values = 0
 
     def value(self, depth: int) -> Node:
-        """The next value, with all that is in it."""
+        """Parse the next value."""
         character = self.character()
         self.values += 1
         if self.values > MAX_VALUES:
@@ -64,7 +64,7 @@ class _Reader:
         return self.scalar(literal.end(), literal[0])
 
     def collection(self, kind: type[Mapping | Sequence], depth: int) -> Node:
-        """The object or list that begins here."""
+        """Parse the object or array at the current position."""
         node = kind(self.text.path, Offset(self.lines, self.index))
         closing = "}" if isinstance(node, Mapping) else "]"
         self.index += 1
@@ -104,13 +104,13 @@ class _Reader:
         return self.scalar(end, value, '"')
 
     def scalar(self, end: int, text: str, style: str = "") -> Scalar:
-        """The scalar from here to `end`."""
+        """Consume the text up to `end` as a scalar."""
         start, self.index = self.index, end
         places = Offset(self.lines, start), Offset(self.lines, end)
         return Scalar(self.text.path, places[0], text, style, places[1])
 
     def character(self) -> str:
-        """The next character that is not blank, "" at the end."""
+        """Skip whitespace and return the next character, or "" at the end."""
         blank = _BLANK.match(self.content, self.index)
         self.index = blank.end() if blank else self.index
         return self.content[self.index : self.index + 1]

@@ -8,8 +8,8 @@ _WHOLE = regex(r"[+-]?[0-9]{1,30}")
 
 
 def whole_number(text: str) -> int | None:
-    """The number that `text` writes in decimal digits, None for any other text.
+    """Parse a decimal integer, or return None.
 
-    `int` raises for digits by the thousand, and `str.isdigit` takes "²" for one.
+    `int` alone raises for thousands of digits, and `str.isdigit` accepts "²".
     """
     return int(text) if _WHOLE.fullmatch(text) else None

@@ -41,9 +41,9 @@ _BRACED = regex(r"\{[^{}]*\}")
 
 
 def placeholder(text: str) -> str | None:
-    """The first placeholder in `text` that nothing here can resolve, None for literal text.
+    """Return the first template placeholder in the text, or None.
 
-    References to Kafka's config providers are among them: only the running broker knows.
+    References to Kafka's config providers count, since only a running broker resolves them.
     """
     if _HINT.search(text) is None:
         return None
@@ -59,7 +59,7 @@ def placeholder(text: str) -> str | None:
 
 
 def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> Value[Any]:
-    """`value` read by `parse`; unknown where a placeholder is open or it is no `what`."""
+    """Convert a value with `parse`; unknown if it has a placeholder or is not a valid `what`."""
     if not value.is_known:
         return value
     unresolved = placeholder(value.data)
@@ -72,12 +72,12 @@ def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> V
 
 
 def literal(value: Value[str]) -> Value[str]:
-    """`value`, unknown where a placeholder in it is open."""
+    """Return the value, or an unknown value if it contains a placeholder."""
     return typed(value, str, "text")
 
 
 def split_list(text: str) -> list[str]:
-    """The parts of `text` between commas; a comma inside braces belongs to a placeholder."""
+    """Split text at commas outside braces."""
     if "{" not in text:
         return text.split(",")
     commas = [match.start() for match in _COMMA.finditer(text) if match[1]]
@@ -86,7 +86,7 @@ def split_list(text: str) -> list[str]:
 
 
 def partition(text: str, separator: str) -> tuple[str, str, str]:
-    """`text.partition(separator)`, but for what stands inside a placeholder's braces."""
+    """Partition text at the first separator outside braces."""
     if "{" not in text:
         return text.partition(separator)
     place = _BRACED.sub(lambda match: "\0" * len(match[0]), text).find(separator)

@@ -1,4 +1,4 @@
-"""What an alert expression of Prometheus compares, with which number."""
+"""Extraction of metrics and thresholds from PromQL alert expressions."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from kafkalint.syntax.placeholders import placeholder
 
 MAX_LENGTH = 4_000
 MAX_SYMBOLS = 400
-"""Of what makes an expression deep or long to parse; published alerts have less than 100."""
+"""The limit on operators and parentheses; published alerts have fewer than 100."""
 
 _TAG = "808080808080808080"
 FILLED_IN = float(_TAG)
@@ -34,13 +34,15 @@ class Label(NamedTuple):
 
 
 class Term(NamedTuple):
-    """A metric in an expression, and the comparison that it decides.
+    """A metric in an expression and the comparison applied to it.
 
-    `functions` are applied to it before, the outermost first, aggregations among them; `by` and
-    `without` are the labels of the outermost aggregation. `comparison` is "gt", "lte"…, "" where
-    the alert fires as soon as there is a result; `threshold` is None unless it is a number.
-    `is_combined` if other metrics or comparisons decide as well; what follows `unless` has to be
-    absent.
+    Attributes:
+        functions: Functions and aggregations, outermost first; "absent" after `unless`.
+        by: The `by` labels of the outermost aggregation.
+        without: Its `without` labels.
+        comparison: "gt", "lte" and so on; "" if any result fires the alert.
+        threshold: The number compared with, if any.
+        is_combined: Whether the result also depends on other metrics or comparisons.
     """
 
     metric: str
@@ -57,9 +59,9 @@ _START = Term("", ())
 
 
 def read(text: str) -> tuple[Term, ...]:
-    """The metrics of an expression. Raises SyntaxProblem and LimitExceeded.
+    """Parse an expression into one term per metric. Raises SyntaxProblem and LimitExceeded.
 
-    What a template fills in is FILLED_IN as a threshold, and "" as the value of a label.
+    A template placeholder becomes FILLED_IN in a threshold and "" in a label value.
     """
     text = _INTERVAL.sub("5m", text)
     while (tag := placeholder(text)) is not None:
@@ -75,7 +77,7 @@ def read(text: str) -> tuple[Term, ...]:
 
 
 def seconds(text: str) -> float:
-    """The length of "5m" or "1h30m". Raises SyntaxProblem."""
+    """Parse a duration such as "1h30m" into seconds. Raises SyntaxProblem."""
     try:
         return promql.parse_duration(text).total_seconds()
     except ValueError as problem:
@@ -83,11 +85,11 @@ def seconds(text: str) -> float:
 
 
 def _terms(node: Any, around: Term) -> Iterator[Term]:
-    """The metrics below `node`, where `around` holds what is made of them."""
+    """Yield the terms below `node`; `around` holds the enclosing operations."""
     if isinstance(node, promql.VectorSelector):
         matchers = node.matchers
-        labels = [_label(each) for each in matchers.matchers]
-        name = next((each.value for each in labels if each.name == "__name__"), "")
+        labels = [_label(matcher) for matcher in matchers.matchers]
+        name = next((label.value for label in labels if label.name == "__name__"), "")
         yield around._replace(metric=node.name or name, labels=tuple(labels))
     elif isinstance(node, promql.MatrixSelector):
         yield from _terms(node.vector_selector, around)

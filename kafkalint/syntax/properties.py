@@ -1,7 +1,7 @@
-"""Java's .properties: keys and values as `java.util.Properties` loads them, and where they stand.
+"""Parser for Java properties files, with source positions.
 
-The javaproperties library does the reading (escapes, continuations, separators); the places
-come from the exact source text that it keeps for every element.
+The javaproperties library handles escapes, continuations and separators. Positions are computed
+from the source text that it keeps for each element.
 """
 
 from __future__ import annotations
@@ -25,12 +25,13 @@ _GAP = regex(r"(?:[ \t\f]|\\(?:\r\n|\r|\n))*")
 
 
 class Property(NamedTuple):
-    """One key and its value, both unescaped; trailing blanks belong to a value, as in Java.
+    """An unescaped key and value. Trailing whitespace is part of the value, as in Java.
 
-    `origin` reaches from the key to the end of the value, `value_origin` is the value's own
-    place (empty, behind the separator, where there is no value). The rest is for env files:
-    `quote` is how the value is quoted ("" not, "'" or '"'), and `is_set` is false for a name
-    alone, which takes its value from around.
+    Attributes:
+        origin: The location from the key to the end of the value.
+        value_origin: The location of the value; empty, after the separator, if there is none.
+        quote: The quote character around an env file's value, or "".
+        is_set: False for a bare name in an env file, which inherits its value.
     """
 
     key: str
@@ -40,7 +41,7 @@ class Property(NamedTuple):
     quote: str = ""
     is_set: bool = True
     later_lines: tuple[str, ...] = ()
-    """Those that go on with the value, as they are written."""
+    """The raw continuation lines of the value."""
 
     @property
     def line(self) -> int:
@@ -49,10 +50,10 @@ class Property(NamedTuple):
 
 
 def read(text: Text) -> list[Property]:
-    """The entries in order, duplicates kept (Java takes the last one).
+    """Parse the entries in order, keeping duplicates (Java uses the last).
 
-    Raises SyntaxProblem where a unicode escape is not one, for which Java refuses the whole
-    file, or as `check_mark` does, and LimitExceeded where there is more than anything honest.
+    Raises SyntaxProblem for an invalid Unicode escape, which makes Java reject the file, or a
+    harmful byte order mark. Raises LimitExceeded for oversized input.
     """
     from javaproperties import InvalidUEscapeError, KeyValue, parse  # imports urllib: only here
 
@@ -74,7 +75,7 @@ def read(text: Text) -> list[Property]:
 
 
 def check_mark(text: Text) -> None:
-    """Raises SyntaxProblem where a byte order mark costs settings.
+    """Raise SyntaxProblem if a byte order mark makes Java lose settings.
 
     `Properties.load` takes each byte for a character (Kafka 4.1, `Utils.loadProps`).
     """
@@ -89,13 +90,13 @@ def check_mark(text: Text) -> None:
 
 
 def check_entries(text: Text, number: int) -> None:
-    """Raises LimitExceeded for more entries than anything honest."""
+    """Raise LimitExceeded if `number` exceeds MAX_ENTRIES."""
     if number > MAX_ENTRIES:
         raise too_much(text, f"more than {MAX_ENTRIES:,} entries")
 
 
 def _check(text: Text) -> None:
-    """The library copies a value anew for each line that continues it: what that comes to."""
+    """Limit the size and the library's quadratic copying of continued values."""
     check_size(text, MAX_CHARACTERS)
     content = text.content
     copied, behind, start = 0, -1, 0
@@ -110,7 +111,7 @@ def _check(text: Text) -> None:
 
 
 def _located(lines: Lines, key: str, value: str, source: str, offset: int) -> Property:
-    """The property with its place; `source` is all its lines, which begin at `offset`."""
+    """Build a positioned property from its `source` text, which starts at `offset`."""
     body = source.rstrip("\r\n")
     start = _skip(body, 0)
     begin = _KEY.match(body, start)
@@ -133,7 +134,7 @@ def _skip(body: str, index: int) -> int:
 
 
 def _bad_escape(text: Text, lines: Lines, content: str, escape: str, offset: int) -> SyntaxProblem:
-    """The element from `offset` on holds `escape`, which is not one, and may be a password's."""
+    """Build the error for an invalid escape without quoting it, as it may be in a password."""
     index = max(content.find(escape, offset), offset)
     span = lines.span(index, index)
     return SyntaxProblem(

@@ -1,8 +1,7 @@
-"""The types that a scalar's text can have; the readers leave every scalar untyped.
+"""Type conversion for scalars, which the parsers leave as text.
 
-YAML 1.2's core schema, and what the tools that read these files take beside it: Compose and
-Kubernetes accept YAML 1.1's words for booleans, and a number or a boolean in quotes where
-they expect one. None is the answer for text of another type.
+Follows YAML 1.2's core schema and, like Compose and Kubernetes, also accepts YAML 1.1 booleans and
+quoted numbers and booleans. Conversions return None for text of another type.
 """
 
 from __future__ import annotations
@@ -23,19 +22,19 @@ _MOST_EXACT = 2**53  # above this, not every whole number is a float
 
 
 def boolean(scalar: Scalar) -> bool | None:
-    """True or False for the words of either YAML, in any case."""
+    """Parse a YAML 1.1 or 1.2 boolean, ignoring case."""
     return _BOOLEANS.get(scalar.text.strip().lower())
 
 
 def text(scalar: Scalar) -> str:
-    """The text that Kubernetes gets: Helm writes 86400000 as 8.64e+07, which is a number."""
+    """Return the trimmed text, expanding Helm's exponent notation (8.64e+07) to an integer."""
     written = scalar.text.strip()
     is_large = not scalar.style and _LARGE.fullmatch(written) and float(written) < _MOST_EXACT
     return str(int(float(written))) if is_large else written
 
 
 def integer(scalar: Scalar) -> int | None:
-    """A whole number: decimal, 0x1F, 0o17, and 017, which YAML 1.1 and Go take for octal."""
+    """Parse a decimal, hexadecimal or octal integer; 017 is octal, as in YAML 1.1 and Go."""
     match = _INTEGER.fullmatch(_without_separators(scalar))
     if match is None:
         return None
@@ -46,13 +45,13 @@ def integer(scalar: Scalar) -> int | None:
 
 
 def number(scalar: Scalar) -> float | None:
-    """A number, with or without a fraction; infinities and NaN are none."""
+    """Parse a finite number."""
     written = _without_separators(scalar)
     return float(written) if _NUMBER.fullmatch(written) else None
 
 
 def data(scalar: Scalar) -> str | int | float | bool | None:
-    """Text, a number, a boolean or nothing, as which a reader of YAML or JSON gets it."""
+    """Convert a scalar to the string, number, boolean or None that it represents."""
     if scalar.style or scalar.is_null:
         return scalar.text if scalar.style else None
     for read in (boolean, integer, number):
@@ -63,13 +62,13 @@ def data(scalar: Scalar) -> str | int | float | bool | None:
 
 
 def is_text(scalar: Scalar) -> bool:
-    """Whether YAML takes it for a text, and not for a number, a boolean or nothing."""
+    """Return whether YAML resolves the scalar to a string."""
     if scalar.style or scalar.tag == "!!str":
         return True
     return not scalar.is_null and all(read(scalar) is None for read in (boolean, integer, number))
 
 
 def _without_separators(scalar: Scalar) -> str:
-    """Its text without the underscores between digits; `_1` is text, and stays so."""
+    """Remove digit separators, unless a leading underscore makes the scalar a string."""
     written = text(scalar)
     return written if written.startswith("_") else written.replace("_", "")

@@ -1,7 +1,7 @@
-"""Where the parts of a text come from that was put together from several files.
+"""Source maps for text that is rendered from several files.
 
-While such a text is made, invisible marks in it say where what follows them is written. They are
-characters for private use, so they stay where they are when lines are indented or joined.
+During rendering, marks in the text record the origin of what follows. Marks are private-use
+characters, so they survive indentation and concatenation.
 """
 
 from __future__ import annotations
@@ -14,13 +14,12 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 
 _FIRST = 0xF0000
-_MOST = 0x1FFFE
+_MAX_MARKS = 0x1FFFE
 _MARK = regex("[\U000f0000-\U0010ffff]")
 _MARKS = regex("[\U000f0000-\U0010ffff]+")
 
 Kind = Literal["text", "action", "value"]
-"""Text of a file goes on behind its place; what an action makes is all at one place; and so is a
-value, which ends with its text."""
+""""text" maps character by character; "action" output and a "value" map to one location."""
 
 
 class _Place(NamedTuple):
@@ -29,30 +28,30 @@ class _Place(NamedTuple):
 
 
 class Marks:
-    """The marks of all texts that are made from the same files."""
+    """The registry of source marks for one set of files."""
 
     def __init__(self) -> None:
         self._marks: dict[_Place, str] = {}
         self._places: list[_Place] = []
 
     def copy(self) -> Marks:
-        """The same marks, to which others can be added."""
+        """Return an independent copy of the registry."""
         marks = Marks()
         marks._marks, marks._places = self._marks.copy(), self._places.copy()
         return marks
 
     def mark(self, kind: Kind, origin: Origin) -> str:
-        """The mark for what is written at a place. Raises BudgetExceeded for too many."""
+        """Return the mark character for an origin. Raises BudgetExceeded if none is left."""
         place = _Place(kind, origin)
         if place not in self._marks:
-            if len(self._places) == _MOST:
+            if len(self._places) == _MAX_MARKS:
                 raise BudgetExceeded("is put together from too many places")
             self._marks[place] = chr(_FIRST + len(self._places))
             self._places.append(place)
         return self._marks[place]
 
     def read(self, marked: str) -> tuple[str, Places]:
-        """A finished text without its marks, and where everything in it comes from."""
+        """Split rendered text into plain text and its source map."""
         pieces: list[str] = []
         indexes: list[int] = []
         places: list[_Place] = []
@@ -68,12 +67,12 @@ class Marks:
 
 
 def without_marks(text: str) -> str:
-    """A text as it reads."""
+    """Remove all source marks from the text."""
     return text if text.isascii() else _MARKS.sub("", text)
 
 
 def without_space_behind(text: str) -> str:
-    """A text up to its last visible character."""
+    """Strip trailing whitespace and source marks."""
     end = len(text)
     while end and (text[end - 1].isspace() or ord(text[end - 1]) >= _FIRST):
         end -= 1
@@ -81,7 +80,7 @@ def without_space_behind(text: str) -> str:
 
 
 class Places:
-    """Where each part of a text is written; lines and columns count from 1."""
+    """A source map from rendered text to origins, with 1-based lines and columns."""
 
     def __init__(self, text: str, indexes: list[int], places: list[_Place]) -> None:
         self._text = text
@@ -90,7 +89,7 @@ class Places:
         self._places = places
 
     def origin(self, span: Span) -> Origin:
-        """Where the text of a span is written, or else what makes it."""
+        """Return the origin of a rendered span, or of the action that produced it."""
         start = self._index(span.line, span.column)
         end = max(start, self._index(span.end_line, span.end_column))
         value = self._value(start, end)
@@ -99,12 +98,12 @@ class Places:
         return value or self._text_origin(start, end)
 
     def _index(self, line: int, column: int) -> int:
-        """That of a character; a script may complete a file with more lines than are here."""
+        """Convert a position to an offset, clamped because scripts may append lines."""
         end = len(self._text)
         return min(self._lines[line - 1] + column - 1, end) if line <= len(self._lines) else end
 
     def _value(self, start: int, end: int) -> Origin | None:
-        """The place of a value that is all that stands between two characters."""
+        """Return the origin of the value that fills the whole range, or None."""
         last = bisect_right(self._indexes, start) - 1
         if last < 0 or self._indexes[last] != start or self._places[last].kind != "value":
             return None

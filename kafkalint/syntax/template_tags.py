@@ -1,11 +1,7 @@
-"""A template as the text around its tags, line by line and column by column.
+"""Masking of template tags so that the surrounding text can be parsed in place.
 
-What controls the text (`{% if %}`, `{{- end }}`, comments) becomes blank. What is put into
-the text (`{{ name }}`) is kept, but in characters that mean nothing in YAML, so that the
-rest can be read; the reader gives its own characters back.
-
-The characters that stand for them are of Unicode's private use area: no template has them of its
-own, and YAML takes them for letters.
+Control tags and comments are blanked. Output tags (`{{ name }}`) are mapped to Unicode private-use
+characters, which YAML treats as letters, and the parser restores them.
 """
 
 from __future__ import annotations
@@ -24,12 +20,12 @@ _UNMASK = {_PRIVATE + code: chr(code) for code in range(0x20, 0x7F)}
 
 
 def mask(text: str) -> str:
-    """`text` in characters that mean nothing, one for one."""
+    """Map printable ASCII characters to private-use characters."""
     return text.translate(_MASK)
 
 
 def unmask(text: str) -> str:
-    """`text` with the characters that were masked in it."""
+    """Restore the characters that `mask` replaced."""
     return text.translate(_UNMASK)
 
 
@@ -45,12 +41,12 @@ _OUTPUT = regex(
 )
 _BEGINS = regex(r"(?:\{%[-+]?|\{\{-?|<%-?|<#)\s*(?:if|unless|for|foreach|range|with|list)\b")
 _ENDS = regex(r"\{%[-+]?\s*end(?:if|for|unless)\b|\{\{-?\s*end\b|<%-?\s*(?:end|\})|</#(?:if|list)")
-_INK = regex(r"\S")
+_NON_SPACE = regex(r"\S")
 _LINE = regex(r"^[^\S\n]*(\S(?:.*\S)?)", re.MULTILINE)
 
 
 class Tag(NamedTuple):
-    """A tag of a template: where it begins and ends, and what it is written as."""
+    """A template tag with its offsets and source text."""
 
     start: int
     end: int
@@ -58,16 +54,15 @@ class Tag(NamedTuple):
 
     @property
     def is_output(self) -> bool:
-        """It puts something into the text, and is not there to control it."""
+        """Whether the tag produces output instead of controlling flow."""
         return _OUTPUT.match(self.source) is not None
 
 
 def literal_lines(text: Text) -> Text:
-    """`text` with its template tags out of the way, every other character in its place.
+    """Blank or mask all template tags, preserving positions.
 
-    For text that cannot be read as what its name says. Placeholders inside values are seen
-    as they were written; both branches of a condition are there (see `conditional_lines`).
-    Raises LimitExceeded for more than MAX_CHARACTERS.
+    Both branches of a condition remain (see `conditional_lines`). Raises LimitExceeded for more
+    than MAX_CHARACTERS.
     """
     content = text.content
     check_size(text, MAX_CHARACTERS)
@@ -75,19 +70,19 @@ def literal_lines(text: Text) -> Text:
     lines = _Lines(content, tags)
 
     def written(tag: Tag) -> str:
-        return _INK.sub(" ", tag.source) if lines.can_lose(tag) else mask(tag.source)
+        return _NON_SPACE.sub(" ", tag.source) if lines.should_blank(tag) else mask(tag.source)
 
-    return text._replace(content=_with(written, content, tags), masked=True)
+    return text._replace(content=_replace_tags(written, content, tags), masked=True)
 
 
 def conditional_lines(text: Text) -> frozenset[int]:
-    """The lines of the file that a condition or a loop may leave out or repeat.
+    """Return the lines of the file that a condition or a loop may leave out or repeat.
 
     A condition around everything decides whether the file exists, not what it says: it
     does not count.
     """
     tags = _tags(text.content)
-    bare = _bare(text.content, tags)
+    bare = _blank_tags(text.content, tags)
     everything = len(bare) - len(bare.lstrip()), len(bare.rstrip())
     breaks = [match.start() for match in re.finditer("\n", text.content)]
     lines: set[int] = set()
@@ -104,8 +99,7 @@ def conditional_lines(text: Text) -> frozenset[int]:
     return frozenset(lines)
 
 
-def _with(write: Callable[[Tag], str], content: str, tags: list[Tag]) -> str:
-    """`content` with what `write` gives in the place of each tag."""
+def _replace_tags(write: Callable[[Tag], str], content: str, tags: list[Tag]) -> str:
     pieces: list[str] = []
     position = 0
     for tag in tags:
@@ -114,13 +108,12 @@ def _with(write: Callable[[Tag], str], content: str, tags: list[Tag]) -> str:
     return "".join((*pieces, content[position:]))
 
 
-def _bare(content: str, tags: list[Tag]) -> str:
-    """`content` with every tag blank."""
-    return _with(lambda tag: _INK.sub(" ", tag.source), content, tags)
+def _blank_tags(content: str, tags: list[Tag]) -> str:
+    return _replace_tags(lambda tag: _NON_SPACE.sub(" ", tag.source), content, tags)
 
 
 def closed(content: str, opener: re.Pattern[str]) -> Iterator[Tag]:
-    """What stands between an opener and the sign that closes it; without that it is text."""
+    """Yield the tags that start with `opener`, skipping unclosed ones."""
     unclosed: set[str] = set()
     index = 0
     while match := opener.search(content, index):
@@ -135,7 +128,6 @@ def closed(content: str, opener: re.Pattern[str]) -> Iterator[Tag]:
 
 
 def _tags(content: str) -> list[Tag]:
-    """The tags of `content` in order."""
     words = [Tag(*match.span(), match[0]) for match in _WORD.finditer(content)]
     return _without_overlap(sorted([*closed(content, _OPENER), *words]))
 
@@ -152,16 +144,16 @@ class _Lines:
     """The lines of a template, seen without their tags."""
 
     def __init__(self, content: str, tags: list[Tag]) -> None:
-        self.bare = _bare(content, tags)
+        self.bare = _blank_tags(content, tags)
         self.starts = [0, *(match.end() for match in re.finditer("\n", content))]
-        self.written = [match.span(1) for match in _LINE.finditer(self.bare)]  # lines with ink
+        self.written = [match.span(1) for match in _LINE.finditer(self.bare)]  # non-blank lines
 
-    def can_lose(self, tag: Tag) -> bool:
-        """Whether a tag is to be blanked, not masked.
+    def should_blank(self, tag: Tag) -> bool:
+        """Return whether to blank a tag instead of masking it.
 
-        Comments are; so is what stands on lines of its own, unless it is the only thing
-        below a key; so are control tags that begin a line. A control tag behind a value
-        stays, since the value depends on it.
+        Blanked are comments, control tags that start a line, and tags alone on their lines unless
+        they are a key's only value. A control tag after a value is kept, since the value depends on
+        it.
         """
         first = bisect_right(self.starts, tag.start) - 1
         last = bisect_left(self.starts, tag.end, first)
@@ -175,7 +167,7 @@ class _Lines:
         return ink >= end or ink > tag.start
 
     def _is_only_value(self, tag: Tag) -> bool:
-        """`tag` stands alone below a line that ends with a colon, and deeper than it."""
+        """Return whether the tag is the only content indented below a key."""
         index = bisect_right(self.written, (tag.start, 0)) - 1
         if index < 0:
             return False

@@ -1,4 +1,4 @@
-"""A text and the place where it stands, so that every reader can work inside another document."""
+"""Text with its position in a file, so that embedded documents can be parsed."""
 
 from __future__ import annotations
 
@@ -30,15 +30,14 @@ _C1 = dict.fromkeys(range(128, 160), "�")
 
 
 class Text(NamedTuple):
-    """Text of the file `path`, whose first character stands at `line`, `column` of that file.
+    """Text whose first character is at `line` and `column` of the file `path`.
 
-    `indent` is how many columns later lines are shifted right in the file (a block scalar
-    inside YAML); a text that is its whole file starts at 1, 1 with no indent. Where the
-    file's text was folded or unescaped into this one, no place in it can be told, and
-    `within` is given for all of them. `masked` is one in which tags of a template are
-    disguised (see `formats.disguise`). One that a template has made has `places` in place of
-    a file: lines and columns are those of what it made, until `origin` looks them up.
-    `mark` is the encoding that a byte order mark before the content announces.
+    Attributes:
+        indent: The column offset of later lines, as in a YAML block scalar.
+        within: The span used for all positions if the text was folded or unescaped.
+        masked: Whether template tags are masked (see `template_tags`).
+        places: The source map of rendered text, which `origin` applies.
+        mark: The encoding declared by a byte order mark.
     """
 
     path: str
@@ -53,19 +52,19 @@ class Text(NamedTuple):
 
     @property
     def is_whole(self) -> bool:
-        """It is a file of its own: positions in it are positions in the file."""
+        """Whether positions in the text equal positions in the file."""
         is_first = self.line == 1 and self.column == 1 and not self.indent
         return is_first and self.within is None and self.places is None
 
     @property
     def plain(self) -> str:
-        """The content to search for words in: without escapes, and at no true positions."""
+        """The unescaped content for keyword searches; positions are not preserved."""
         if "\\" not in self.content and "binary" not in self.content:
             return self.content
         return unescaped(self.content.encode(errors="replace")).decode(errors="replace")
 
     def span(self, line: int, column: int, end_line: int, end_column: int) -> Span:
-        """The span in the file of a span in this text (all from 1)."""
+        """Convert 1-based positions in this text to a span in the file."""
         if self.within is not None:
             return self.within
         return Span(
@@ -76,15 +75,15 @@ class Text(NamedTuple):
         )
 
     def origin(self, line: int, column: int, end_line: int, end_column: int) -> Origin:
-        """The same, as an origin; only this knows where a part of a rendered text is written."""
+        """Convert 1-based positions to an origin, applying the source map if there is one."""
         span = self.span(line, column, end_line, end_column)
         return Origin(self.path, span) if self.places is None else self.places.origin(span)
 
 
 class Lines:
-    """Where the lines of a text begin, to tell the place of a stretch of its characters.
+    """An index that converts character offsets to lines and columns.
 
-    Raises LimitExceeded for more lines than anything honest.
+    Raises LimitExceeded for more than MAX_LINES lines.
     """
 
     def __init__(self, text: Text) -> None:
@@ -95,25 +94,24 @@ class Lines:
         self.starts = [0, *(match.end() for match in _BREAK.finditer(content))]
 
     def place(self, index: int) -> tuple[int, int]:
-        """Line and column in the text, from 1, of the character at `index`."""
+        """Return the 1-based line and column of an offset."""
         line = bisect_right(self.starts, index)
         return line, index - self.starts[line - 1] + 1
 
     def span(self, start: int, end: int) -> Span:
-        """The span in the file of the characters from `start` up to `end`."""
+        """Return the span in the file of the characters from `start` up to `end`."""
         return self.text.span(*self.place(start), *self.place(end))
 
     def origin(self, start: int, end: int) -> Origin:
-        """The same, as an origin."""
+        """Return the origin of the characters from `start` up to `end`."""
         return self.text.origin(*self.place(start), *self.place(end))
 
 
 def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
-    """The text of the file at `path`, without a byte order mark.
+    """Decode a file by its byte order mark, or else as UTF-8 with a Latin-1 fallback.
 
-    It is UTF-8, or what its byte order mark says. Other text is read as Latin-1: what
-    matters here is ASCII in any case, and only comments come out wrong. Raises
-    UnreadableError for what is not text, LimitExceeded for more than `limit` bytes.
+    The fallback is safe because settings are ASCII. Raises UnreadableError for binary data and
+    LimitExceeded for more than `limit` bytes.
     """
     if len(data) > limit:
         raise _too_large(path, len(data), limit)
@@ -152,18 +150,18 @@ def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
 
 
 def split_lines(content: str) -> list[str]:
-    """The lines of a text, counted as `Lines` does: a lone carriage return ends one, too."""
+    """Split text at LF, CRLF and CR, consistently with `Lines`."""
     return _BREAK.split(content)
 
 
 def check_size(text: Text, limit: int = MAX_BYTES) -> None:
-    """Raises LimitExceeded for a text that is larger than anything honest."""
+    """Raise LimitExceeded if the text has more than `limit` characters."""
     if len(text.content) > limit:
         raise _too_large(text.path, len(text.content), limit)
 
 
 def too_much(text: Text, message: str, line: int = 0, column: int = 0) -> LimitExceeded:
-    """The error for more of something than anything honest; `line` is one of the file."""
+    """Build a LimitExceeded error at a position in the text's file."""
     return LimitExceeded(
         message,
         path=text.path,

@@ -15,18 +15,23 @@ from kafkalint.syntax.text import Lines, Text
 
 
 class Mark(Protocol):
-    """A place as PyYAML gives it: line, column and index count from 0."""
+    """A position in PyYAML's format."""
 
     @property
-    def line(self) -> int: ...
+    def line(self) -> int:
+        """The 0-based line."""
+
     @property
-    def column(self) -> int: ...
+    def column(self) -> int:
+        """The 0-based column."""
+
     @property
-    def index(self) -> int: ...
+    def index(self) -> int:
+        """The 0-based index."""
 
 
 class Point:
-    """A mark of our own, where PyYAML's own is not the place we mean."""
+    """A mark that is computed instead of supplied by PyYAML."""
 
     __slots__ = ("column", "index", "line")
 
@@ -37,7 +42,7 @@ class Point:
 
 
 class Offset:
-    """A mark of which only the index in a text is known; the rest is looked up when asked."""
+    """A mark that computes its line and column from an offset on demand."""
 
     __slots__ = ("index", "lines")
 
@@ -47,10 +52,12 @@ class Offset:
 
     @property
     def line(self) -> int:
+        """The 0-based line."""
         return self.lines.span(self.index, self.index).line - 1
 
     @property
     def column(self) -> int:
+        """The 0-based column."""
         return self.lines.span(self.index, self.index).column - 1
 
 
@@ -77,7 +84,7 @@ class Node:
 
     @property
     def span(self) -> Span:
-        """Where it is written. A collection's begins at its anchor or tag, where it has one."""
+        """The source span, including a collection's anchor or tag."""
         start = self._start
         if isinstance(start, Span):
             return start
@@ -88,14 +95,15 @@ class Node:
 
     @property
     def origin(self) -> Origin:
+        """The file and span of the node."""
         return Origin(self.path, self.span)
 
     def move(self, origin: Origin) -> None:
-        """Place the node where a template has it from."""
+        """Relocate a rendered node to its origin in the template or values file."""
         self.path, self._start = origin.path, origin.span or Span(1, 1, 1, 1)
 
     def entry(self, *keys: str) -> Entry | None:
-        """What the mappings below it hold at a path of `keys`; None where they end before."""
+        """Return the mapping entry at a key path, or None."""
         node: Node | None = self
         entry = None
         for key in keys:
@@ -104,28 +112,32 @@ class Node:
         return entry
 
     def get(self, *keys: str) -> Node | None:
+        """Return the node at a key path, or None."""
         entry = self.entry(*keys)
         return entry.value if entry else None
 
     def mapping(self, *keys: str) -> Mapping | None:
+        """Return the node at a key path if it is a mapping, or None."""
         value = self.get(*keys)
         return value if isinstance(value, Mapping) else None
 
     def sequence(self, *keys: str) -> Sequence | None:
+        """Return the node at a key path if it is a sequence, or None."""
         value = self.get(*keys)
         return value if isinstance(value, Sequence) else None
 
     def scalar(self, *keys: str) -> Scalar | None:
+        """Return the node at a key path if it is a scalar, or None."""
         value = self.get(*keys)
         return value if isinstance(value, Scalar) else None
 
     def word(self, *keys: str) -> str:
-        """The text of the scalar at a path, "" where that is null or none is there."""
+        """Return the text of the scalar at a key path, or "" if it is null or missing."""
         value = self.get(*keys)
         return value.text if isinstance(value, Scalar) and not value.is_null else ""
 
     def all(self) -> Iterator[Node]:
-        """The node and every one below it, in order."""
+        """Yield this node and its descendants in document order."""
         pending = [self]
         while pending:
             node = pending.pop()
@@ -137,10 +149,10 @@ class Node:
 
 
 class Scalar(Node):
-    """Text as written (`text`, after unescaping), whether quoted or a block, and where it is.
+    """A scalar with its unescaped text and quoting style.
 
-    A mapping's key that is no scalar at all (`? [a, b]`) becomes one of style "?", its text
-    the source; so does a key that is an alias, its text what it stands for.
+    Complex keys (`? [a, b]`) and alias keys have the style "?". Their text is the source or the
+    aliased text, respectively.
     """
 
     __slots__ = ("content", "style", "text")
@@ -163,10 +175,10 @@ class Scalar(Node):
         self.content: Content | None = None
 
     def read_on(self) -> Text:
-        """Its text as a document of its own, at true positions where that can be.
+        """Return the scalar's text for parsing as an embedded document.
 
-        That is so for a literal block and for a scalar on one line without escapes; in any
-        other, every place is the whole scalar's.
+        Positions are exact for literal blocks and for single lines without escapes. Otherwise every
+        position maps to the whole scalar.
         """
         if self.content is not None and self.style == "|":
             first, indent, places = self.content
@@ -187,7 +199,7 @@ class Scalar(Node):
 
 
 class Entry:
-    """One key of a mapping: the key, the value, and the places through which it got here.
+    """A key and value of a mapping, with the aliases through which they were included.
 
     `via` holds the spans of the alias (`*env`) or merge (`<<: *env`) uses, outermost first;
     key and value keep the position of the definition.
@@ -220,11 +232,12 @@ class Entry:
 
     @property
     def origin(self) -> Origin:
+        """The file and span of the entry."""
         return Origin(self.key.path, self.span)
 
     @property
     def origins(self) -> tuple[Origin, ...]:
-        """Where it is defined, then where it is used from."""
+        """The location of the definition, followed by those of its aliases."""
         return (self.origin, *self.via)
 
 
@@ -238,7 +251,7 @@ class Mapping(Node):
     ) -> None:
         super().__init__(path, span, tag, end)
         self.entries: dict[str, Entry] = {}
-        self.duplicates: list[Entry] = []  # the earlier ones, that lost
+        self.duplicates: list[Entry] = []  # entries overridden by a later duplicate key
 
     def __iter__(self) -> Iterator[Entry]:
         return iter(self.entries.values())
@@ -273,7 +286,7 @@ class Sequence(Node):
 
 
 def plain(node: Node | None, text: Callable[[Scalar], str] = lambda scalar: scalar.text) -> Any:
-    """Dicts and lists without places, in which every scalar is its `text`."""
+    """Convert a node to plain dicts and lists, mapping scalars with `text`."""
     if isinstance(node, Mapping):
         return {entry.key.text: plain(entry.value, text) for entry in node}
     if isinstance(node, Sequence):

@@ -1,8 +1,8 @@
-"""YAML to nodes: PyYAML's C events and an iterative builder of our own.
+"""YAML parser that builds positioned nodes from PyYAML's events.
 
-`yaml.load` and `compose` hang or crash on hostile input; events do neither, and carry the
-place of everything. Nothing is typed here: a scalar is its text (see `formats.scalar`).
-Anchors stay references, merges are resolved, the last of duplicate keys or anchors wins.
+`yaml.load` and `compose` hang or crash on hostile input; the event stream does not. Scalars stay
+untyped (see `scalar`). Aliases stay references, merges are resolved, and the last duplicate key or
+anchor wins.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from base64 import b64decode
 from collections.abc import Callable, Iterator
-from itertools import repeat
+from itertools import chain, islice
 from operator import ne
 from typing import Any, NamedTuple
 
@@ -50,9 +50,9 @@ _CORE = "tag:yaml.org,2002:"
 
 
 class Document(NamedTuple):
-    """One document of a YAML stream; `root` is None where it is empty.
+    """One document of a YAML stream; `root` is None if it is empty.
 
-    `overridden` is a key that a `<<` after it sets, too. That changes nothing, but for kubectl.
+    `overridden` is a key that a later `<<` also sets, which matters only to kubectl.
     """
 
     root: Node | None
@@ -60,15 +60,14 @@ class Document(NamedTuple):
 
 
 def read(text: Text) -> list[Document]:
-    """All documents of `text`.
+    """Parse all documents of a YAML stream.
 
-    Raises SyntaxProblem where it is not YAML, LimitExceeded where it is larger, deeper or
-    more entangled than anything honest.
+    Raises SyntaxProblem for invalid YAML, and LimitExceeded for excessive size, depth or aliasing.
     """
     check_size(text)
     content = text.content.lstrip("\ufeff")
     if not content.isascii() and (breaks := _OTHER_BREAK.search(content)):
-        # Line breaks to YAML 1.1 and to no editor: they would shift every line below.
+        # YAML 1.1 treats these as line breaks but editors do not, so line numbers would differ.
         content, seen = _OTHER_BREAK.sub(" ", content), _OTHER_BREAK.sub("\n", content)
         if _differ(content, seen):
             raise hidden_line(text, content, breaks.start())
@@ -88,7 +87,7 @@ def read(text: Text) -> list[Document]:
 
 
 def roots(text: Text | None) -> list[Node]:
-    """The documents with something in them; none of what is not there or cannot be read."""
+    """Return the root nodes of non-empty documents; empty for missing or invalid text."""
     try:
         documents = read(text) if text is not None else []
     except InputError:
@@ -97,25 +96,25 @@ def roots(text: Text | None) -> list[Node]:
 
 
 def mappings(text: Text | None) -> list[Mapping]:
-    """Those of them that are mappings."""
+    """Return the root nodes that are mappings; empty for missing or invalid text."""
     return [root for root in roots(text) if isinstance(root, Mapping)]
 
 
 def mapping(text: Text | None) -> Mapping | None:
-    """The first document that is a mapping; None where there is none."""
+    """Return the first document that is a mapping; None if there is none."""
     return next(iter(mappings(text)), None)
 
 
 def nodes(text: Text) -> Iterator[Node]:
-    """Every node of all documents of `text`, in order; raises as `read` does."""
+    """Return every node of all documents of `text`, in order; raises as `read` does."""
     roots = [document.root for document in read(text)]
     return (node for root in roots if root is not None for node in root.all())
 
 
 def _move_keys(documents: list[Document], path: str) -> None:
-    """Place keys of a template beside the values that it takes from another file.
+    """Relocate a template's keys to their values if these come from another file.
 
-    The whole document is the template's, whichever file its first line comes from.
+    The root always belongs to the template.
     """
     for root in filter(None, (document.root for document in documents)):
         if root.path != path:
@@ -128,7 +127,7 @@ def _move_keys(documents: list[Document], path: str) -> None:
 
 
 def _differ(content: str, other: str) -> bool:
-    """Whether two texts have other keys or values, blanks apart; no where one is no YAML."""
+    """Return whether two valid YAML texts differ in more than whitespace."""
     try:
         return any(map(ne, _outline(content), _outline(other)))
     except (yaml.YAMLError, ValueError):
@@ -141,7 +140,7 @@ def _outline(content: str) -> Iterator[tuple[type, list[str]]]:
 
 
 class _Builder:
-    """Builds the documents of one text; what rarely happens is in methods of its own."""
+    """Builder of the documents of one YAML stream."""
 
     def __init__(self, text: Text, content: str) -> None:
         self.text = text
@@ -153,27 +152,33 @@ class _Builder:
         self.refined = 0
 
     def build(self, next_event: Callable[[], Any]) -> list[Document]:
-        """The documents of the events that `next_event` gives, None behind the last one.
+        """Build all documents from `next_event`, which returns None after the last event."""
 
-        One long loop on purpose: it runs some hundred thousand times a second, and a call
-        for each event would double the time of reading. Even the calls of `__init__` would
-        be a tenth of it.
+        def overflow() -> None:
+            if (event := next_event()) is not None:
+                raise self.limit(f"more than {MAX_EVENTS:,} values", event)
+
+        events = chain(islice(iter(next_event, None), MAX_EVENTS - 1), iter(overflow, None))
+        return list(iter(lambda: self.document(events), None))
+
+    def document(self, events: Iterator[Any]) -> Document | None:
+        """Build the next document, or return None at the end of the stream.
+
+        Scalars and entries are built inline: a call per event would double the parsing time,
+        and calling `__init__` alone would add a tenth.
         """
         new = object.__new__
         path, shifted = self.text.path, self.shifted
         named = "&" in self.content or "!" in self.content
         always = shifted or self.masked
         open_ended = not self.content.endswith(("\n", "\r"))
-        documents: list[Document] = []
         stack: list[tuple[Any, Scalar | None, list[Merge] | None, Any]] = []
         parent: Any = None  # the open collection; at the end of a document, its root
         key: Scalar | None = None  # the key that waits for its value
         merges: list[Merge] | None = None  # the values of `<<` in the open mapping
-        event: Any = None
         end: Any = None  # of what was read last: a block collection ends with its last child
         node: Node
-        for _ in repeat(None, MAX_EVENTS):
-            event = next_event()
+        for event in events:
             kind = type(event)
             via: tuple[Origin, ...] = ()
             if kind is ScalarEvent:
@@ -197,25 +202,12 @@ class _Builder:
                     end = self.refine(scalar, event)
             elif kind is MappingStartEvent or kind is SequenceStartEvent:
                 stack.append((parent, key, merges, event))
-                if len(stack) > MAX_DEPTH:
-                    raise self.limit(_TOO_DEEP, event)
-                collection = Mapping if kind is MappingStartEvent else Sequence
-                parent, key, merges = collection(path, event.start_mark), None, None
-                if event.anchor is not None or event.tag is not None or shifted:
-                    self.open(parent, event)
+                parent, key, merges = self.open(event, len(stack)), None, None
                 continue
             elif kind is MappingEndEvent or kind is SequenceEndEvent:
-                node = parent
                 outer, outer_key, outer_merges, opening = stack.pop()
-                if opening.flow_style:
-                    end = self.end_of(event)
-                node._end = end
-                if merges is not None:
-                    self.anchors.merge(parent, merges)
-                if opening.flow_style and kind is MappingEndEvent and len(parent.entries) == 1:
-                    node = self.placeholder(parent)
-                if opening.anchor is not None:
-                    self.anchors.close(opening.anchor, parent, node, event.end_mark.index)
+                parent._end = end = self.end_of(event) if opening.flow_style else end
+                node = self.close(parent, merges, opening, event)
                 parent, key, merges = outer, outer_key, outer_merges
             elif kind is AliasEvent:
                 via = (self.place(event),)
@@ -223,70 +215,78 @@ class _Builder:
                 end = self.end_of(event)
             elif kind is DocumentEndEvent:
                 empty = isinstance(parent, Scalar) and parent.is_null
-                documents.append(Document(None if empty else parent, self.anchors.overridden))
-                parent = None
+                document = Document(None if empty else parent, self.anchors.overridden)
                 self.anchors.forget()
-                continue
-            elif event is None:
-                return documents
+                return document
             else:
                 continue
-            if type(parent) is Mapping:
-                if key is None:
-                    key = node if type(node) is Scalar and not via else self.key(node, event, end)
-                    continue
-                name = key.text
-                if name == "<<" and not key.style:
-                    merges = merges or []
-                    merges.append(Merge(key, node, via, len(parent.entries)))
-                else:
-                    entries = parent.entries
-                    if name in entries:
-                        parent.duplicates.append(entries[name])
-                    entries[name] = entry = new(Entry)
-                    entry.key = key
-                    entry.value = node
-                    entry.via = via
+            if type(parent) is not Mapping:
+                parent = node if parent is None else _append(parent, node, via)
+            elif key is None:
+                key = node if type(node) is Scalar and not via else self.key(node, event, end)
+            elif (name := key.text) == "<<" and not key.style:
+                merges = merges or []
+                merges.append(Merge(key, node, via, len(parent.entries)))
                 key = None
-            elif parent is None:
-                parent = node
             else:
-                if via:
-                    parent.via[len(parent.items)] = via[0]
-                parent.items.append(node)
-        raise self.limit(f"more than {MAX_EVENTS:,} values", event)
+                entries = parent.entries
+                if name in entries:
+                    parent.duplicates.append(entries[name])
+                entries[name] = entry = new(Entry)
+                entry.key = key
+                entry.value = node
+                entry.via = via
+                key = None
+        return None
 
-    def open(self, node: Node, event: Any) -> None:
-        """Mind the anchor and the tag of the collection that begins with `event`."""
+    def open(self, event: Any, depth: int) -> Node:
+        """Create the collection that `event` starts, with its position, tag and anchor."""
+        if depth > MAX_DEPTH:
+            raise self.limit(_TOO_DEEP, event)
+        collection = Mapping if type(event) is MappingStartEvent else Sequence
+        node = collection(self.text.path, event.start_mark)
         if self.text.places is not None:
             node.move(self.place(event))
         elif self.shifted:
             node._start = self.shift(event.start_mark)
-        node.tag = _tag(event.tag)
+        if event.tag is not None:
+            node.tag = _tag(event.tag)
         if event.anchor is not None:
             self.anchors.open(event.anchor, node, event.start_mark.index)
+        return node
+
+    def close(self, collection: Any, merges: list[Merge] | None, opening: Any, event: Any) -> Node:
+        """Apply a collection's merges, complete its anchor and return the resulting node."""
+        node: Node = collection
+        if merges is not None:
+            self.anchors.merge(collection, merges)
+        if opening.flow_style and type(collection) is Mapping and len(collection.entries) == 1:
+            node = self.placeholder(collection)
+        if opening.anchor is not None:
+            self.anchors.close(opening.anchor, collection, node, event.end_mark.index)
+        return node
 
     def end_of(self, event: Any) -> Mark:
-        """Where `event` ends in the file."""
+        """Return the end position of an event in the file."""
         return self.shift(event.end_mark, is_end=True) if self.shifted else event.end_mark
 
     def place(self, event: Any) -> Origin:
-        """The place of `event` in the file."""
+        """Return the origin of an event."""
         start, end = event.start_mark, event.end_mark
         return self.text.origin(start.line + 1, start.column + 1, end.line + 1, end.column + 1)
 
     def shift(self, mark: Mark, is_end: bool = False) -> Mark:
-        """A mark of a text inside a file as a mark of that file; its index stays the text's."""
+        """Convert a mark's line and column from embedded text to the file, keeping its index."""
         line, column, end_line, end_column = self.text.span(*(mark.line + 1, mark.column + 1) * 2)
         if is_end:
             return Point(end_line - 1, end_column - 1, mark.index)
         return Point(line - 1, column - 1, mark.index)
 
     def refine(self, node: Scalar, event: Any) -> Mark:
-        """Place a scalar with an anchor, a tag or a block, or in another text or a template.
+        """Adjust an anchored, tagged, block, embedded or templated scalar and return its end.
 
-        Its span leaves out the anchor, the tag, and the empty lines behind a block; nothing
-        at the end of a text without a last line break is placed there. Gives its end.
+        The span excludes the anchor, the tag and trailing blank lines. An empty scalar at the end
+        of an unterminated last line is located there.
         """
         start: Mark = event.start_mark
         end: Mark = event.end_mark
@@ -321,7 +321,7 @@ class _Builder:
         return end
 
     def forward(self, mark: Mark, index: int) -> Point:
-        """The place of the character at `index`, which is behind `mark`."""
+        """Advance a mark to the offset `index`."""
         breaks = self.content.count("\n", mark.index, index)
         if self.returns:
             breaks = len(_BREAK.findall(self.content, mark.index, index))
@@ -345,7 +345,7 @@ class _Builder:
             )
 
     def key(self, node: Node, event: Any, end: Mark) -> Scalar:
-        """A key that is an alias or a collection, as a scalar with what it says."""
+        """Convert an alias or collection that is used as a key to a scalar."""
         path = self.text.path
         if type(event) is AliasEvent:
             text = node.text if isinstance(node, Scalar) else f"*{event.anchor}"
@@ -356,7 +356,7 @@ class _Builder:
         return Scalar(path, start, source, "?", end, node.tag)
 
     def placeholder(self, node: Mapping) -> Node:
-        """A mapping in a mapping that is `{{ name }}`: text for a template, no YAML."""
+        """Convert `{{ name }}`, which parses as nested mappings, to a scalar."""
         ((key, entry),) = node.entries.items()
         start, end = node._start, node._end
         value = entry.value
@@ -374,13 +374,20 @@ class _Builder:
         return Scalar(node.path, start, source, "", end)
 
     def limit(self, what: str, event: Any) -> LimitExceeded:
-        """The error that says `what` is too much, at `event`."""
+        """Build a LimitExceeded error at an event."""
         line, column, _, _ = self.place(event).span or (0, 0, 0, 0)
         return too_much(self.text, what, line, column)
 
 
+def _append(sequence: Sequence, node: Node, via: tuple[Origin, ...]) -> Sequence:
+    if via:
+        sequence.via[len(sequence.items)] = via[0]
+    sequence.items.append(node)
+    return sequence
+
+
 def _decoded(text: str) -> str:
-    """The text that stands in Base64: Kubernetes and Compose take it for any other text."""
+    """Decode a `!!binary` value, which Kubernetes and Compose treat as a string."""
     try:
         return b64decode("".join(text.split())).decode()
     except ValueError:
@@ -388,7 +395,7 @@ def _decoded(text: str) -> str:
 
 
 def _tag(tag: str | None) -> str:
-    """The tag as it is usually written: "!reset", "!!str"."""
+    """Return the tag as it is usually written: "!reset", "!!str"."""
     if not tag:
         return ""
     return f"!!{tag.removeprefix(_CORE)}" if tag.startswith(_CORE) else tag

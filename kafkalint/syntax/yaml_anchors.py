@@ -20,7 +20,7 @@ MAX_MERGED = 200_000  # keys that come in through merges, each with the places o
 
 
 class Merge(NamedTuple):
-    """A `<<` key, its value, where the alias stands that the value came by, and the keys before."""
+    """A `<<` entry, the locations of its aliases, and the number of preceding keys."""
 
     key: Scalar
     value: Node
@@ -38,7 +38,7 @@ class _Anchor(NamedTuple):
 
 
 class Anchors:
-    """The anchors of one document after the other, and what the whole file has spent."""
+    """The anchors of the current document and the expansion counters of the whole file."""
 
     def __init__(self, text: Text) -> None:
         self.text = text
@@ -49,46 +49,50 @@ class Anchors:
         self.overridden: Scalar | None = None
 
     def forget(self) -> None:
-        """The document ends, and its anchors with it."""
+        """Discard the anchors at the end of a document."""
         self.known.clear()
         self.overridden = None
 
     def define(self, name: str, node: Scalar) -> None:
-        """`&name` stands before a scalar."""
+        """Register an anchored scalar."""
         self.known[name] = _Anchor(node, len(node.text))
 
     def open(self, name: str, node: Node, index: int) -> None:
-        """`&name` stands before a collection that begins at character `index`."""
+        """Register an anchored collection that starts at offset `index`."""
         self.known[name] = _Anchor(node, -1, index, self.expanded)
 
     def close(self, name: str, opened: Node, node: Node, index: int) -> None:
-        """That collection ends at character `index`, and was read as `node`."""
+        """Complete the anchor of `opened`, which ends at offset `index` and resolves to `node`."""
         anchor = self.known[name]
-        if anchor.node is opened:  # else the name was given anew inside
+        if anchor.node is opened:  # otherwise the anchor was redefined inside the collection
             size = index - anchor.start + self.expanded - anchor.expanded
             self.known[name] = _Anchor(node, size)
 
     def use(self, name: str, place: Origin) -> Node:
-        """The node that the alias `*name` at `place` stands for."""
+        """Resolve an alias and count it against the expansion limits."""
         anchor = self.known.get(name)
         if anchor is None:
-            raise self._wrong(place, f"*{name} refers to &{name}, which is not defined above it")
+            raise self._alias_error(
+                place, f"*{name} refers to &{name}, which is not defined above it"
+            )
         if anchor.size < 0:
-            raise self._wrong(place, f"*{name} is inside &{name}: an endless loop")
+            raise self._alias_error(place, f"*{name} is inside &{name}: an endless loop")
         self.expanded += anchor.size + 1
         self.aliases += 1
         if self.aliases > MAX_ALIASES:
-            raise self._too_much(f"more than {MAX_ALIASES:,} aliases", place)
+            raise self._limit_error(f"more than {MAX_ALIASES:,} aliases", place)
         if self.expanded > MAX_EXPANSION:
-            raise self._too_much(f"aliases that expand to over {MAX_EXPANSION:,} characters", place)
+            raise self._limit_error(
+                f"aliases that expand to over {MAX_EXPANSION:,} characters", place
+            )
         return anchor.node
 
     def merge(self, into: Mapping, merges: list[Merge]) -> None:
-        """Add what `<<` brings: keys of `into` itself win, then those of earlier mappings.
+        """Apply `<<` merges; explicit keys win, then those of earlier mappings.
 
         Of two `<<` in one mapping the later one wins, as with any key that is there twice.
         """
-        own = {name: index for index, name in enumerate(into.entries)}
+        positions = {name: index for index, name in enumerate(into.entries)}
         for merge in reversed(merges):
             value = merge.value
             if value.tag in ("!reset", "!override"):
@@ -96,13 +100,13 @@ class Anchors:
             if value.tag == "!reset":
                 continue
             if isinstance(value, Mapping):
-                self._merge(into, value, merge.via, merge, own)
+                self._merge(into, value, merge.via, merge, positions)
             elif isinstance(value, Sequence) and all(isinstance(v, Mapping) for v in value):
                 for index, item in enumerate(value.items):
                     via = value.via.get(index)
                     path = (*merge.via, via) if via else merge.via
                     if isinstance(item, Mapping) and item.tag != "!reset":
-                        self._merge(into, item, path, merge, own)
+                        self._merge(into, item, path, merge, positions)
             else:  # nothing that can be merged: a key like any other
                 into.entries.setdefault("<<", Entry(merge.key, value, merge.via))
 
@@ -112,7 +116,7 @@ class Anchors:
         source: Mapping,
         via: tuple[Origin, ...],
         merge: Merge,
-        own: dict[str, int],
+        positions: dict[str, int],
     ) -> None:
         entries = into.entries
         self.merged += len(source.entries)
@@ -121,17 +125,19 @@ class Anchors:
                 way = (*via, *entry.via)
                 self.merged += len(way)
                 entries[name] = Entry(entry.key, entry.value, way)
-            elif own.get(name, merge.before) < merge.before and _differ(
+            elif positions.get(name, merge.before) < merge.before and _differ(
                 entries[name].value, entry.value
             ):
                 self.overridden = entries[name].key
             if self.merged > MAX_MERGED:
-                raise self._too_much(f"merges that add over {MAX_MERGED:,} keys", merge.key.origin)
+                raise self._limit_error(
+                    f"merges that add over {MAX_MERGED:,} keys", merge.key.origin
+                )
 
-    def _too_much(self, what: str, place: Origin) -> LimitExceeded:
+    def _limit_error(self, what: str, place: Origin) -> LimitExceeded:
         return too_much(self.text, what, place.line, place.span.column if place.span else 0)
 
-    def _wrong(self, place: Origin, message: str) -> SyntaxProblem:
+    def _alias_error(self, place: Origin, message: str) -> SyntaxProblem:
         return SyntaxProblem(
             message,
             path=self.text.path,

@@ -1,4 +1,4 @@
-"""PyYAML's errors, reworded to say what to fix and placed at the mistake."""
+"""Translation of PyYAML errors into actionable, located messages."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _QUOTED = "while scanning a quoted scalar"
 
 
 def problem(text: Text, content: str, error: Exception) -> SyntaxProblem:
-    """What `error`, raised while reading `content`, says about the file of `text`."""
+    """Convert a PyYAML error to a SyntaxProblem with a suggested fix."""
     mark = getattr(error, "problem_mark", None) or getattr(error, "context_mark", None)
     context_mark = getattr(error, "context_mark", None)
     what = getattr(error, "problem", None) or ""
@@ -48,14 +48,14 @@ def problem(text: Text, content: str, error: Exception) -> SyntaxProblem:
 
 
 def _line(content: str, index: int) -> str:
-    """The line that the character at `index` is in, as far as it is of any use."""
+    """Return the line that contains an offset, truncated to 1,000 characters."""
     start = content.rfind("\n", 0, index) + 1
     end = content.find("\n", index)
     return content[start : end if end >= 0 else len(content)][:1000]
 
 
 def _unprintable(text: Text, content: str, error: Exception) -> SyntaxProblem:
-    """A character that YAML does not allow anywhere; the reader stops before any mark."""
+    """Build the error for a forbidden character, for which PyYAML gives no mark."""
     character = getattr(error, "character", None)
     if isinstance(error, UnicodeEncodeError):
         character = ord(error.object[error.start])
@@ -69,7 +69,7 @@ def _unprintable(text: Text, content: str, error: Exception) -> SyntaxProblem:
 
 
 def hidden_line(text: Text, content: str, index: int) -> LimitExceeded:
-    """Of a break that Kubernetes and Compose obey, though no editor shows the line after it."""
+    """Build the error for a line break that Kubernetes and Compose obey but editors hide."""
     line, column = content.count("\n", 0, index) + 1, index - content.rfind("\n", 0, index)
     message = "an invisible line break, after which other tools read more than is seen"
     place = text.span(line, column, line, column)

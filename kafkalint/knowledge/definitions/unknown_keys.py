@@ -10,7 +10,7 @@ from kafkalint.knowledge.definitions import settings
 
 _JAVA = ("com.", "io.", "java.", "javax.", "net.", "org.", "sun.")
 
-_PER_LISTENER_KEYS = (  # valuesWithPrefixOverride in SocketServer; its ListenerReconfigurableConfigs
+_PER_LISTENER_KEYS = (  # valuesWithPrefixOverride in SocketServer; ListenerReconfigurableConfigs
     "ssl.",
     "sasl.",
     "principal.builder.class",

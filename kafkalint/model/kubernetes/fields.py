@@ -21,7 +21,7 @@ _UNITS |= {f"{unit}i": 1024**power for power, unit in enumerate("KMGTP", 1)}
 
 
 class Field(NamedTuple):
-    """A field of a resource, or the place where it would stand.
+    """A field of a resource, which may be absent or unknown.
 
     `node` is None where it is absent; `place` is then the closest field that exists.
     `reason` says why it is not known whether or with what it is set.
@@ -34,22 +34,23 @@ class Field(NamedTuple):
 
     @property
     def is_absent(self) -> bool:
-        """It is not written, and no template may add it."""
+        """Whether the field is unset and no template can add it."""
         return not self.reason and (
             self.node is None or (isinstance(self.node, Scalar) and self.node.is_null)
         )
 
     @property
     def is_known(self) -> bool:
+        """Whether the field is set and does not depend on a template."""
         return self.node is not None and not self.reason and not self.is_absent
 
     @property
     def is_filled(self) -> bool:
-        """It is a mapping or a list with something in it."""
+        """Whether the field is a non-empty mapping or list."""
         return bool(getattr(self.node, "entries", None) or getattr(self.node, "items", None))
 
     def get(self, *keys: str) -> Field:
-        """The field at the path `keys` below this one; below the unknown all is unknown."""
+        """Return the field at a key path; children of an unknown field are unknown."""
         field = self
         for key in keys:
             field = field._child(key)
@@ -87,14 +88,14 @@ class Field(NamedTuple):
         return Field(self.owner, entry.value, entry.origin, reason)
 
     def entries(self) -> Iterator[tuple[str, Field]]:
-        """The keys of a mapping with their fields, in order."""
+        """Yield the keys and fields of a mapping in order."""
         if isinstance(self.node, Mapping):
             for entry in self.node:
                 field = self._of(entry)
                 yield entry.key.text, field._replace(reason=self.reason or field.reason)
 
     def items(self) -> list[Field]:
-        """The items of a list, in order; none where it is absent or unknown."""
+        """Return the items of a list, in order; none where it is absent or unknown."""
         if not isinstance(self.node, Sequence):
             return []
         return [self._item(node) for node in self.node]
@@ -107,14 +108,14 @@ class Field(NamedTuple):
 
     @property
     def is_open(self) -> bool:
-        """A template may add keys or items to what is written."""
+        """Whether a template may add keys or items."""
         conditional, node = self.owner.conditional, self.node
         if self.reason or not conditional or not isinstance(node, (Mapping, Sequence)):
             return bool(self.reason)
         return any(line in conditional for line in range(node.span.line, node.span.end_line + 2))
 
     def texts(self) -> dict[str, Value[str]]:
-        """The texts of a mapping by their keys, without those that are null."""
+        """Return the texts of a mapping by their keys, without those that are null."""
         return {key: field.text() for key, field in self.entries() if not field.is_absent}
 
     @property
@@ -123,19 +124,19 @@ class Field(NamedTuple):
         return str(self.text().or_else(""))
 
     def text(self) -> Value[str]:
-        """The text of a scalar, trimmed; a mapping or list is unknown as one."""
+        """Return the text of a scalar, trimmed; a mapping or list is unknown as one."""
         return self._value(scalar_text, "text")
 
     def integer(self) -> Value[int]:
-        """The whole number that is written."""
+        """Return the value as an integer."""
         return self._value(integer, "a whole number")
 
     def boolean(self) -> Value[bool]:
-        """The boolean that is written."""
+        """Return the value as a boolean."""
         return self._value(boolean, "true or false")
 
     def quantity(self) -> Value[int]:
-        """A quantity of Kubernetes ("1400Mi", "2G") in bytes."""
+        """Return a quantity of Kubernetes ("1400Mi", "2G") in bytes."""
         return self._value(_bytes, "a quantity of memory")
 
     def _value(self, convert: Any, kind: str) -> Value[Any]:
@@ -154,12 +155,12 @@ def _bytes(scalar: Scalar) -> int | None:
 
 
 def in_bytes(quantity: str) -> int | None:
-    """A quantity of Kubernetes as a number; None for any other text."""
+    """Parse a Kubernetes quantity into bytes, or return None."""
     match = _QUANTITY.match(quantity.strip())
     return int(float(match[1]) * _UNITS[match[2]]) if match else None
 
 
 def root(owner: KubernetesObject) -> Field:
-    """The whole resource, at the line of its name."""
+    """Return the root field of a resource, located at its name."""
     name = owner.root.entry("metadata", "name")
     return Field(owner, owner.root, name.origin if name else owner.root.origin)

@@ -15,11 +15,11 @@ from kafkalint.readers.kubernetes.objects import KubernetesObject
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"
 KEPT_BY = {"ephemeral": "pod", "persistent-claim": "volume"}
-"""The types of a volume, and what its data lives as long as."""
+"""Whether data lives as long as the pod or the volume, by storage type."""
 
 
 def volumes(storage: Field) -> list[Field]:
-    """The volumes of a `storage` block: itself, unless it is a JBOD."""
+    """Return the volumes of a `storage` block: itself, unless it is a JBOD."""
     if storage.get("type").word == "jbod":
         return storage.get("volumes").items()
     return [] if storage.is_absent else [storage]
@@ -36,12 +36,12 @@ class StrimziListener(NamedTuple):
 
     @property
     def authentication(self) -> Value[str]:
-        """ "tls", "scram-sha-512", "custom"…; absent where there is none."""
+        """The authentication type, such as "tls" or "scram-sha-512"; absent if none."""
         return self.field.get("authentication", "type").text()
 
     @property
     def identifier(self) -> str:
-        """What the operator calls it: "external-9094"."""
+        """The operator's name for the listener, such as "external-9094"."""
         return f"{self.name.data}-{self.port.or_else('?')}" if self.name.is_known else "?"
 
 
@@ -58,11 +58,12 @@ class Pool(NamedTuple):
 
     @property
     def replicas(self) -> Value[int]:
+        """The number of nodes in the pool."""
         return self.field.get("replicas").integer()
 
     @property
     def place(self) -> Field:
-        """The line that says how many nodes there are, else the resource."""
+        """The `replicas` field if present, or else the pool's field."""
         replicas = self.field.get("replicas")
         return replicas if replicas.node is not None else self.field
 
@@ -78,10 +79,12 @@ class DescribedKafka(NamedTuple):
 
     @property
     def kafka(self) -> Field:
+        """The `spec.kafka` field."""
         return self.spec.get("kafka")
 
     @property
     def is_kraft(self) -> bool:
+        """Whether the cluster runs in KRaft mode."""
         has_zookeeper = self.spec.get("zookeeper").is_known
         is_switched = self.resource.annotations.get(KRAFT) == "enabled"
         return self.resource.version == "v1" or not has_zookeeper or is_switched

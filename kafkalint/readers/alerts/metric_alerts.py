@@ -1,4 +1,4 @@
-"""Alerts from expressions: what these compare, for each of their metrics."""
+"""Expansion of an alert expression into one alert per metric."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from kafkalint.syntax import datadog_query, placeholders, promql
 from kafkalint.syntax.promql import Term
 
 _STATISTICS = {"avg": "Average", "sum": "Sum", "max": "Maximum", "min": "Minimum"}
-_OF_BROKERS = frozenset(
+_BROKER_LABELS = frozenset(
     {"instance", "pod", "broker", "broker_id", "brokerid", "kubernetes_pod_name"}
 )
-_OF_CLUSTERS = frozenset(
+_CLUSTER_LABELS = frozenset(
     "cluster cluster_name kafka_cluster strimzi_io_cluster strimzi_io_name namespace "
     "kubernetes_namespace job env environment region topic partition".split()
 )
@@ -23,7 +23,7 @@ _OF_CLUSTERS = frozenset(
 
 
 def by_metric(alert: Alert, place: Callable[[str], Origin] | None = None) -> Iterator[Alert]:
-    """An alert with an expression, once for each metric in it; `place` may tell where that is."""
+    """Yield a copy of the alert for each metric in its expression, located by `place` if given."""
     whole = alert.expression.origins[0]
     text = alert.expression.or_else("")
     try:
@@ -64,13 +64,13 @@ def _threshold(term: Term, place: Origin) -> Value[float]:
 
 
 def _statistic(term: Term, place: Origin) -> Value[str]:
-    """What is made of the values of all brokers; absent where each is compared by itself."""
+    """Return the aggregation across brokers; absent if brokers are compared individually."""
     names = [name for name in term.functions if name in _STATISTICS]
     if not names:
         return absent(place)
     is_over_brokers = (
-        not _OF_BROKERS.isdisjoint(term.without)
+        not _BROKER_LABELS.isdisjoint(term.without)
         if term.without is not None
-        else _OF_CLUSTERS.issuperset(term.by or ())
+        else _CLUSTER_LABELS.issuperset(term.by or ())
     )
     return known(_STATISTICS[names[0]], place) if is_over_brokers else absent(place)

@@ -1,4 +1,4 @@
-"""The data of templates: Python's own types, and values that know where they are written."""
+"""Template values: Python types, and subclasses that carry source marks."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 Function = Callable[..., Any]
 UNKNOWN = "${random}"
-"""Stands in the output for what differs with every run: a placeholder to all who read it."""
+"""The placeholder for output that differs between runs."""
 
 _PLAIN = regex(
     r"[A-Za-z0-9_./$(][\w ./$(){}+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
@@ -23,12 +23,13 @@ _PLAIN = regex(
 
 
 class Unseen(dict[str, Any]):
-    """A map of which only a cluster knows what it holds: it has every key."""
+    """A map looked up in a live cluster, assumed to contain every key."""
 
     def __contains__(self, key: object) -> bool:
         return True
 
     def get(self, key: str, default: Any = None) -> Any:
+        """Return the key's value, or UNKNOWN instead of `default`."""
         return super().get(key, UNKNOWN)
 
     def __missing__(self, key: str) -> Any:
@@ -36,7 +37,7 @@ class Unseen(dict[str, Any]):
 
 
 class WrittenText(str):
-    """A text of a file; `marked` is the same with marks of its places."""
+    """A string from a file; `marked` is the string with source marks."""
 
     __slots__ = ("marked",)
     marked: str
@@ -49,13 +50,13 @@ class WrittenNumber(float):
 
 
 class WholeNumber(int):
-    """What a template makes of such a number by `int`."""
+    """An integer converted from a `WrittenNumber`, keeping its source mark."""
 
     marked: str
 
 
 def of_node(node: Node | None, marks: Marks) -> Any:
-    """The data of a YAML document."""
+    """Convert a YAML node to template values with source marks."""
     if isinstance(node, Mapping):
         return {_text(entry.key, marks): of_node(entry.value, marks) for entry in node}
     if isinstance(node, Sequence):
@@ -95,7 +96,7 @@ def _text(node: Scalar, marks: Marks) -> str:
 
 
 def text_of(data: Any) -> str:
-    """What a template prints for a value, with marks where it has some."""
+    """Format a value as a template prints it, keeping source marks."""
     marked = getattr(data, "marked", None)
     if marked is not None:
         return str(marked)
@@ -118,7 +119,7 @@ def _inner(data: Any) -> str:
 
 
 def _float(data: float) -> str:
-    """A number as Go prints it: with an exponent from a million on."""
+    """Format a float as Go does, with an exponent from one million on."""
     if not math.isfinite(data):
         return "NaN" if math.isnan(data) else "+Inf" if data > 0 else "-Inf"
     shortest = repr(float(data)).removesuffix(".0")
@@ -130,12 +131,12 @@ def _float(data: float) -> str:
 
 
 def is_true(data: Any) -> bool:
-    """Whether a condition holds: not for what is empty, zero or nothing."""
+    """Return whether a value is true in a template condition."""
     return bool(without_marks(data)) if isinstance(data, str) else bool(data)
 
 
 def to_yaml(data: Any, indent: int = 0) -> str:
-    """A value as YAML, with marks; keys are in the order of the alphabet."""
+    """Serialise a value as YAML with sorted keys, keeping source marks."""
     pad = " " * indent
     if isinstance(data, dict) and data:
         return "\n".join(

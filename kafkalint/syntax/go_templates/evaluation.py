@@ -1,4 +1,4 @@
-"""Templates to text. Whatever a template may not know or do ends it with a TemplateError."""
+"""Rendering of parsed templates. Unsupported operations raise TemplateError."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from kafkalint.syntax.go_templates.data import UNKNOWN, Unseen, is_true, text_of
 from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
-"""Templates that include each other, blocks and parentheses, all within one another."""
+"""The maximum combined nesting of includes, blocks and parentheses."""
 
 
 class _Break(Exception):
@@ -23,9 +23,9 @@ class _Break(Exception):
 
 
 class Evaluator:
-    """Renders templates that share their definitions.
+    """Renderer of templates that share their definitions.
 
-    Whatever they look up in Kubernetes is there, or nothing is.
+    `lookup` finds every Kubernetes object if `finds_all` is set, and none otherwise.
     """
 
     def __init__(
@@ -41,35 +41,36 @@ class Evaluator:
         }
 
     def render(self, template: syntax.Template, data: Any) -> str:
-        """The text of a template, with marks of places. Raises TemplateError, BudgetExceeded."""
+        """Render a template with source marks. Raises TemplateError and BudgetExceeded."""
         self.depth = 0
         return _Scope(self, data).text(template.body)
 
     def enter(self) -> None:
-        """Count a step into something inner."""
+        """Enter a nesting level, enforcing the step and depth limits."""
         self._budget.spend()
         self.depth += 1
         if self.depth > MAX_DEPTH:
             raise BudgetExceeded("includes its templates too deeply")
 
     def leave(self) -> None:
+        """Leave the current nesting level."""
         self.depth -= 1
 
     def call(self, name: str, arguments: list[Any]) -> Any:
-        """The result of a function."""
+        """Call a template function by name."""
         self._budget.spend()
         if name in self._special:
             return self._special[name](*arguments)
         return functions.call(name, arguments, self._budget)
 
     def defined(self, name: str, data: Any) -> str:
-        """The text of a definition."""
+        """Render a named template definition."""
         if name not in self._definitions:
             raise syntax.TemplateError(f"uses {name!r}, which no file here defines")
         return _Scope(self, data).text(self._definitions[name])
 
     def printed(self, data: Any) -> str:
-        """What is written for a value."""
+        """Format a value for output and charge its size to the budget."""
         functions.measure(data, self._budget)
         return text_of(data)
 
@@ -87,7 +88,7 @@ _parsed = lru_cache(maxsize=256)(syntax.parse)
 
 
 class _Scope:
-    """One run of a template or definition: its variables, the last one of a name first."""
+    """The variables and output of one template run. Later variables shadow earlier ones."""
 
     def __init__(self, evaluator: Evaluator, data: Any) -> None:
         self._evaluator = evaluator
@@ -96,7 +97,7 @@ class _Scope:
         self._written: list[str] = []
 
     def text(self, parts: Iterable[Any]) -> str:
-        """What the parts of a template write."""
+        """Execute the parts of a template and return their output."""
         try:
             self._run(parts)
         except _Break:

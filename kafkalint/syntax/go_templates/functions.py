@@ -26,18 +26,18 @@ from kafkalint.syntax.text import Text
 
 
 def call(name: str, arguments: list[Any], budget: Budget) -> Any:
-    """The result of a function. Raises TemplateError where it is not known or fails."""
+    """Call a built-in function. Raises TemplateError if it is unsupported or fails."""
     function = _WITH_MARKS.get(name)
     if function is None:
         function = _FUNCTIONS.get(name)
         if function is None:
             raise TemplateError(f"uses the function {name}")
-        arguments = [without_marks(each) if isinstance(each, str) else each for each in arguments]
+        arguments = [without_marks(arg) if isinstance(arg, str) else arg for arg in arguments]
     plain = name.removeprefix("must")
     plain = f"{plain[:1].lower()}{plain[1:]}"
-    if plain in _OF_SIMPLE_TEXT:
-        for each in arguments:
-            if isinstance(each, str) and (UNKNOWN in each or not each.isascii()):
+    if plain in _ASCII_ONLY:
+        for argument in arguments:
+            if isinstance(argument, str) and (UNKNOWN in argument or not argument.isascii()):
                 raise TemplateError(f"{name} takes a text that is unknown or no ASCII")
     try:
         if name not in _SHALLOW:
@@ -53,7 +53,7 @@ def call(name: str, arguments: list[Any], budget: Budget) -> Any:
 
 
 def measure(data: Any, budget: Budget) -> None:
-    """Spend what it takes to copy or to print the data, which may hold one map many times."""
+    """Charge the budget for copying or printing data, counting shared parts each time."""
     pending = [data]
     while pending:
         part = pending.pop()
@@ -80,7 +80,7 @@ def _from_yaml(text: str) -> Any:
 
 
 def _unmarked(data: Any) -> Any:
-    """Data of a text that a template made: its places are not those of a file."""
+    """Strip source marks from data that was parsed from rendered text."""
     if isinstance(data, dict):
         return {str(key): _unmarked(value) for key, value in data.items()}
     if isinstance(data, list):
@@ -105,7 +105,7 @@ def _whole_numbers(data: Any) -> Any:
     return int(data) if isinstance(data, float) and data.is_integer() else data
 
 
-# What a chart refuses, and what is unknown
+# Chart validation and random values
 
 
 def _fail(message: Any) -> Any:
@@ -149,7 +149,7 @@ _WITH_MARKS: dict[str, Function] = {
     },
     "set": maps.set_key,
 }
-"""Functions whose result still tells where their arguments are written."""
+"""Functions that preserve the source marks of their arguments."""
 
 _FUNCTIONS: dict[str, Function] = {
     "fail": _fail,
@@ -186,7 +186,7 @@ _FUNCTIONS: dict[str, Function] = {
     "hasSuffix": lambda suffix, text: text.endswith(suffix),
     "repeat": lambda count, text: text * int(count),
     "nospace": lambda text: "".join(text.split()),
-    "cat": lambda *values: " ".join(texts.plain(each) for each in values if each is not None),
+    "cat": lambda *values: " ".join(texts.plain(value) for value in values if value is not None),
     "camelcase": lambda text: "".join(word.title() for word in _WORDS.findall(text)),
     "kebabcase": lambda text: "-".join(_WORDS.findall(text)).lower(),
     "snakecase": lambda text: "_".join(_WORDS.findall(text)).lower(),
@@ -221,7 +221,7 @@ _FUNCTIONS: dict[str, Function] = {
     ),
     "div": lambda one, other: int(numbers.whole(one) / numbers.whole(other)),
     "mod": lambda one, other: int(math.fmod(numbers.whole(one), numbers.whole(other))),
-    "addf": lambda *values: float(sum(Decimal(str(numbers.fraction(each))) for each in values)),
+    "addf": lambda *values: float(sum(Decimal(str(numbers.fraction(value))) for value in values)),
     "mulf": lambda *values: math.prod(map(numbers.fraction, values)),
     "divf": lambda one, other: numbers.fraction(one) / numbers.fraction(other),
     "max": lambda *values: max(map(numbers.whole, values)),
@@ -257,9 +257,9 @@ _FUNCTIONS: dict[str, Function] = {
     "get": lambda data, key: data.get(key, ""),
     "dig": maps.dig,
     "hasKey": lambda data, key: key in data,
-    "keys": lambda *maps: [key for each in maps for key in sorted(each)],
-    "values": lambda *maps: [each[key] for each in maps for key in sorted(each)],
-    "pluck": lambda key, *maps: [each[key] for each in maps if key in each],
+    "keys": lambda *maps: [key for data in maps for key in sorted(data)],
+    "values": lambda *maps: [data[key] for data in maps for key in sorted(data)],
+    "pluck": lambda key, *maps: [data[key] for data in maps if key in data],
     "pick": lambda data, *keys: {key: data[key] for key in data if key in keys},
     "omit": lambda data, *keys: {key: data[key] for key in data if key not in keys},
     "unset": maps.unset_key,
@@ -290,13 +290,13 @@ _SHALLOW = frozenset(
     " any tuple first last rest initial append prepend concat slice index get dig hasKey keys"
     " values pluck pick omit unset".split()
 )
-"""Functions that look at their arguments, but at nothing in them."""
+"""Functions that do not traverse their arguments."""
 
-_OF_SIMPLE_TEXT = frozenset(
+_ASCII_ONLY = frozenset(
     "len trunc substr upper lower title untitle camelcase kebabcase snakecase int int64 atoi"
     " float64 lt le gt ge regexMatch regexFind semverCompare semver".split()
 )
-"""Functions that count or compare what Go and Python tell apart differently, or not at all."""
+"""Functions that match Go's results only for known ASCII text."""
 
 _GROWING: dict[str, Callable[..., int]] = {
     "until": lambda count: abs(int(count)),
@@ -310,7 +310,7 @@ _GROWING: dict[str, Callable[..., int]] = {
     "regexReplaceAllLiteral": lambda pattern, text, new: len(text) * len(new),
     "join": lambda separator, items: len(separator) * len(items),
 }
-"""How many characters or items functions make that may give more than they get."""
+"""Output size estimates for functions whose output can exceed their input."""
 
 _FUNCTIONS |= {
     f"must{name[0].upper()}{name[1:]}": function

@@ -8,12 +8,14 @@ from kafkalint.syntax.go_templates.data import Function, is_true
 
 
 def index(data: Any, *keys: Any) -> Any:
+    """Look up nested map keys or list indexes, like Go's `index`."""
     for key in keys:
         data = data.get(key) if isinstance(data, dict) else data[int(key)]
     return data
 
 
 def dig(*arguments: Any) -> Any:
+    """Look up a key path with a default. The arguments are the keys, the default and the map."""
     *path, default, data = arguments
     for key in path:
         if not isinstance(data, dict) or key not in data:
@@ -23,17 +25,19 @@ def dig(*arguments: Any) -> Any:
 
 
 def set_key(data: dict[str, Any], key: str, value: Any) -> dict[str, Any]:
+    """Set a key in place and return the map."""
     data[key] = value
     return data
 
 
 def unset_key(data: dict[str, Any], key: str) -> dict[str, Any]:
+    """Remove a key in place and return the map."""
     data.pop(key, None)
     return data
 
 
 def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
-    """Maps joined by their keys, both left as they are; null takes a key away."""
+    """Return a deep merge of two maps, in which `over` wins and null deletes a key."""
     both = {**under}
     for key, value in over.items():
         if isinstance(value, dict):
@@ -44,7 +48,7 @@ def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
 
 
 def merging(wins: bool) -> Function:
-    """`merge` keeps what the first map has, `mergeOverwrite` takes what the last one has."""
+    """Return Sprig's `mergeOverwrite` function if `wins` is set, or else `merge`."""
 
     def merge(target: dict[str, Any], *others: dict[str, Any]) -> dict[str, Any]:
         for other in others:
@@ -61,14 +65,16 @@ def _filled(target: dict[str, Any], other: dict[str, Any]) -> dict[str, Any]:
 
 
 def copied(data: Any) -> Any:
+    """Return a deep copy of maps and lists."""
     if isinstance(data, dict):
         return {key: copied(value) for key, value in data.items()}
     return [copied(item) for item in data] if isinstance(data, list) else data
 
 
 def has(item: Any, items: Any) -> bool:
+    """Return whether a list contains an equal item of the same Go kind."""
     return any(
-        (type(item) is type(each) and item == each) or _same(item, each) for each in items or ()
+        (type(item) is type(other) and item == other) or _same(item, other) for other in items or ()
     )
 
 
@@ -77,6 +83,7 @@ def _same(one: Any, other: Any) -> bool:
 
 
 def unique(items: list[Any]) -> list[Any]:
+    """Return the items without duplicates, in order."""
     result: list[Any] = []
     for item in items:
         if not has(item, result):
@@ -85,6 +92,7 @@ def unique(items: list[Any]) -> list[Any]:
 
 
 def kind_of(data: Any) -> str:
+    """Return the name of a value's Go kind, like `kindOf`."""
     if isinstance(data, (str, dict, list)):
         return "string" if isinstance(data, str) else "map" if isinstance(data, dict) else "slice"
     if data is None:
@@ -93,6 +101,7 @@ def kind_of(data: Any) -> str:
 
 
 def type_name(data: Any) -> str:
+    """Return the name of a value's Go type, like `typeOf`."""
     kind = kind_of(data)
     names = {"map": "map[string]interface {}", "slice": "[]interface {}", "invalid": "<nil>"}
     return names.get(kind, kind)

@@ -20,6 +20,7 @@ _DIGITS = regex(r"\d{1,9}")
 
 
 def whole(data: Any) -> int:
+    """Convert a value to an integer like Sprig's `int`; invalid text gives 0."""
     if isinstance(data, str):
         if _ODD.match(data):
             raise TemplateError("reads a number that Go may read otherwise")
@@ -35,6 +36,7 @@ def whole(data: Any) -> int:
 
 
 def fraction(data: Any) -> float:
+    """Convert a value to a float; invalid text gives 0."""
     try:
         return float(data or 0)
     except ValueError:
@@ -42,19 +44,22 @@ def fraction(data: Any) -> float:
 
 
 def sequence(*limits: Any) -> str:
+    """Return an inclusive range as space-separated integers, like `seq`."""
     first, last = (limits[0], limits[-1]) if len(limits) > 1 else (1, limits[0])
     step = int(limits[1]) if len(limits) > 2 else 1 if first <= last else -1
     return " ".join(map(str, range(int(first), int(last) + (1 if step > 0 else -1), step)))
 
 
 def rounded(data: Any, digits: int) -> float:
-    """Halves are rounded up, and not to the next even number."""
+    """Round to `digits` decimals, with halves rounded up instead of to even."""
     scaled = fraction(data) * 10**digits
     whole_part = math.ceil(scaled) if scaled - int(scaled) >= 0.5 else math.floor(scaled)
     return float(whole_part / 10**digits)
 
 
 def comparing(accept: Callable[[Any, Any], bool]) -> Function:
+    """Wrap a comparison so that it rejects a string compared with another type."""
+
     def compare(one: Any, other: Any) -> bool:
         if isinstance(one, str) is not isinstance(other, str):
             raise TemplateError("compares values of different types")
@@ -64,6 +69,7 @@ def comparing(accept: Callable[[Any, Any], bool]) -> Function:
 
 
 def is_equal(one: Any, *others: Any) -> bool:
+    """Return whether the first value equals any other. Raises TemplateError for mixed kinds."""
     for other in others:
         if one is not None and other is not None:
             types = {kind_of(one), kind_of(other)}
@@ -75,7 +81,7 @@ def is_equal(one: Any, *others: Any) -> bool:
 
 
 def meets(constraint: str, version: str) -> bool:
-    """Whether a version is in the ranges of a constraint; suffixes such as -0 are not compared."""
+    """Return whether a version satisfies a SemVer constraint, ignoring suffixes such as -0."""
     if "-" in version.partition("+")[0] or " - " in constraint:
         raise TemplateError("compares a version that is no release")
     wanted = numbers_of(version)
@@ -86,6 +92,7 @@ def meets(constraint: str, version: str) -> bool:
 
 
 def numbers_of(version: str) -> list[int]:
+    """Return the major, minor and patch numbers that a version contains."""
     return [int(part) for part in _DIGITS.findall(version)[:3]]
 
 

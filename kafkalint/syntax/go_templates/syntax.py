@@ -1,4 +1,4 @@
-"""The text of a Go template to a tree of its actions."""
+"""Parser for Go templates."""
 
 from __future__ import annotations
 
@@ -23,18 +23,18 @@ _TOKEN = regex(
 )
 _SPACE = regex(r"\s*")
 _LEADING = regex("(?:\\s|([\U000f0000-\U0010ffff]))*")
-_INK = regex(r"(^[^\S\n]*)(\S)", re.MULTILINE)
+_FIRST_CHARACTER = regex(r"(^[^\S\n]*)(\S)", re.MULTILINE)
 _ESCAPE = regex(r"\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-7]{3})|(.))")
 _ESCAPED = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v"}
 _CONSTANTS = {"true": True, "false": False, "nil": None}
 
 
 class TemplateError(Exception):
-    """The template is broken, refuses its values, or uses what is not known here."""
+    """The template is invalid, rejects its values or uses an unsupported feature."""
 
 
 class RefusedError(TemplateError):
-    """The template itself refuses its values."""
+    """The template rejects its values with `fail` or `required`."""
 
 
 class Literal(NamedTuple):
@@ -64,13 +64,13 @@ class Call(NamedTuple):
 
 
 class Written(NamedTuple):
-    """Text outside of actions, with marks of its places."""
+    """Literal text outside actions, with source marks."""
 
     text: str
 
 
 class Action(NamedTuple):
-    """What stands between braces; `keyword` is "" for output, "=" and ":=" for assignments.
+    """A `{{ }}` action; `keyword` is "" for output and "=" or ":=" for assignments.
 
     `names` are the variables that it sets, or the name of a definition.
     """
@@ -84,7 +84,7 @@ class Action(NamedTuple):
 
 
 class Template(NamedTuple):
-    """The parts of a template outside its definitions, and these by name."""
+    """A template's body and its named definitions."""
 
     body: tuple[Any, ...]
     definitions: dict[str, tuple[Any, ...]]
@@ -95,7 +95,7 @@ Mark = Callable[[Kind, int, int], str]
 
 
 def parse(content: str, mark: Mark = lambda kind, start, end: "") -> Template:
-    """The tree of a template. Raises TemplateError."""
+    """Parse a template. Raises TemplateError."""
     parser = _Parser(_pieces(content, mark))
     body, ending = parser.block(0)
     if ending is not None:
@@ -109,7 +109,7 @@ class _Tag(NamedTuple):
 
 
 def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
-    """Text and actions in turn, the space gone that they trim."""
+    """Split a template into text and tags, applying whitespace trimming."""
     pieces: list[Written | _Tag] = []
     position, trims = 0, False
 
@@ -136,8 +136,10 @@ def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
 
 
 def with_marks(text: str, start: int, end: int, mark: Mark) -> str:
-    """A text with a mark before the first character of each line."""
-    return _INK.sub(lambda ink: f"{ink[1]}{mark('text', start + ink.end(1), end)}{ink[2]}", text)
+    """Insert a source mark before the first non-blank character of each line."""
+    return _FIRST_CHARACTER.sub(
+        lambda ink: f"{ink[1]}{mark('text', start + ink.end(1), end)}{ink[2]}", text
+    )
 
 
 class _Parser:
@@ -148,7 +150,7 @@ class _Parser:
         self.definitions: dict[str, tuple[Any, ...]] = {}
 
     def block(self, depth: int) -> tuple[tuple[Any, ...], _Tag | None]:
-        """The parts up to an `end` or `else`, which is given, too."""
+        """Parse up to `end` or `else`, and return the parts and that closing tag."""
         if depth > MAX_DEPTH:
             raise TemplateError("its blocks are nested too deeply")
         parts: list[Any] = []
@@ -245,7 +247,7 @@ class _Expression:
     def _next(self) -> _Token | None:
         return self.tokens[-1] if self.tokens else None
 
-    def _takes(self, sign: str) -> bool:
+    def _accept(self, sign: str) -> bool:
         token = self._next()
         if token is None or token.kind != "sign" or token.text != sign:
             return False
@@ -253,7 +255,7 @@ class _Expression:
         return True
 
     def assigned(self) -> tuple[str, ...]:
-        """The variables before `:=` or `=`; none where there is neither."""
+        """Consume and return the variables before `:=` or `=`, if any."""
         signs = [token.text for token in self.tokens[-4:][::-1]]
         for length in (1, 3):
             if len(signs) > length and signs[length] in (":=", "="):
@@ -263,12 +265,12 @@ class _Expression:
         return ()
 
     def pipeline(self) -> Any:
-        """Commands, each of which gets the result of the one before as its last argument."""
+        """Parse a pipeline, passing each result as the next command's last argument."""
         self.depth += 1
         if self.depth > MAX_DEPTH:
             raise TemplateError("its parentheses are nested too deeply")
         value = self._command(())
-        while self._takes("|"):
+        while self._accept("|"):
             value = self._command((value,))
         self.depth -= 1
         if self.depth == 0 and self.tokens:
@@ -287,7 +289,7 @@ class _Expression:
         return Call(first, (*arguments, *piped)) if arguments or piped else first
 
     def operand(self) -> Any:
-        """A constant, a variable, a function without arguments or a pipeline, and its fields."""
+        """Parse a constant, variable, bare function or parenthesised pipeline, with its fields."""
         if not self.tokens:
             raise TemplateError("an operand is missing")
         kind, text, _ = self.tokens.pop()
@@ -298,7 +300,7 @@ class _Expression:
             value = Variable(text)
         elif text == "(":
             value = self.pipeline()
-            if not self._takes(")"):
+            if not self._accept(")"):
                 raise TemplateError("a parenthesis is not closed")
         elif kind == "word":
             value = Literal(_CONSTANTS[text]) if text in _CONSTANTS else Call(text, ())

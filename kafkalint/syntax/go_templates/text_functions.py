@@ -1,4 +1,4 @@
-"""Functions of templates that make texts."""
+"""String functions of templates."""
 
 from __future__ import annotations
 
@@ -22,15 +22,18 @@ _NOTHING = regex(r"(?!)")
 
 
 def plain(data: Any) -> str:
+    """Format a value without source marks."""
     return without_marks(text_of(data))
 
 
 def indented(width: int, text: Any) -> str:
+    """Indent every line by `width` spaces."""
     pad = " " * int(width)
     return pad + text_of(text).replace("\n", f"\n{pad}")
 
 
 def quoted(*texts: Any) -> str:
+    """Double-quote the non-nil values and join them with spaces."""
     return " ".join(_quoted(text_of(text)) for text in texts if text is not None)
 
 
@@ -41,6 +44,7 @@ def _quoted(text: str) -> str:
 
 
 def trimmed(text: Any) -> str:
+    """Strip surrounding whitespace, keeping source marks."""
     marked = text_of(text).rstrip()
     edge = _EDGE.match(marked)
     return _WHITE.sub("", edge[1]) + marked[edge.end() :] if edge else marked
@@ -50,7 +54,7 @@ _WHITE = regex(r"\s+")
 
 
 def printed(*values: Any) -> str:
-    """The values, with spaces between two that are no texts."""
+    """Concatenate values like Go's `print`, with a space between two non-strings."""
     parts: list[str] = []
     for before, value in zip((None, *values), values, strict=False):
         is_apart = parts and not isinstance(before, str) and not isinstance(value, str)
@@ -60,12 +64,14 @@ def printed(*values: Any) -> str:
 
 
 def split(pattern: str, text: str, count: int) -> list[str]:
+    """Split text at a regular expression into at most `count` parts; negative means all."""
     if count in (0, 1):
         raise TemplateError("splits a text into nothing")
     return pattern_of(pattern, text).split(text, max(count - 1, 0))
 
 
 def printf(pattern: str, *values: Any) -> str:
+    """Format values like Go's `printf`. Raises TemplateError for unsupported formats."""
     remaining = iter(values)
 
     def verb(match: re.Match[str]) -> str:
@@ -99,6 +105,7 @@ def _printed(value: Any) -> str:
 
 
 def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
+    """Compile a pattern to search `text`. Raises TemplateError if it is invalid or too costly."""
     if matches(pattern, text) is False:
         return _NOTHING
     try:
@@ -111,12 +118,15 @@ def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
 
 
 def has_match(pattern: str, text: str) -> bool:
+    """Return whether a regular expression matches anywhere in the text."""
     text = f"{text[:-1]}\0" if text.endswith("\n") else text  # for Python, `$` is before it, too
     is_match = matches(pattern, text)
     return pattern_of(pattern, text).search(text) is not None if is_match is None else is_match
 
 
 def replaced(pattern: str, text: str, new: str) -> str:
+    """Replace all matches of a regular expression, expanding `$1` and `${name}`."""
+
     def expanded(match: re.Match[str]) -> str:
         return _GROUP.sub(
             lambda group: match[int(group[1]) if group[1].isdigit() else group[1]] or "", new
@@ -126,15 +136,17 @@ def replaced(pattern: str, text: str, new: str) -> str:
 
 
 def first_match(pattern: str, text: str) -> str:
+    """Return the first match of a regular expression, or ""."""
     match = pattern_of(pattern, text).search(text)
     return match[0] if match else ""
 
 
 def joined(separator: str, items: Any) -> str:
+    """Join the non-nil items with a separator."""
     texts = items if isinstance(items, list) else [items]
     return separator.join(plain(item) for item in texts if item is not None)
 
 
 def unless_unknown(function: Callable[[bytes], str]) -> Function:
-    """A function that makes something unreadable of a text, but for what is unknown."""
+    """Wrap an encoder or hash function so that unknown input gives UNKNOWN."""
     return lambda text: UNKNOWN if UNKNOWN in text else function(text.encode())

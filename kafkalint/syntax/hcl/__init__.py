@@ -1,4 +1,4 @@
-"""HCL, the language of Terraform and OpenTofu: its syntax with true places, and no meaning."""
+"""Parser for HCL, the language of Terraform and OpenTofu, with source positions."""
 
 from __future__ import annotations
 

@@ -1,10 +1,8 @@
-"""What the grammar reads otherwise than the language does, written so that it cannot.
+"""Offset-preserving workarounds for bugs in the tree-sitter HCL grammar.
 
-Its scanner takes the letters that the closing word of a heredoc begins with, where they
-stand right before `${`, for text together with the `$`: an interpolation behind NODE in a
-heredoc that ends at EOT is lost. So such a heredoc is given another word of the same length.
-Nor does it know exponents, nor `$$${`, a dollar and an escape. Only the grammar sees what is
-made here: all text is taken from the file itself, at the same places.
+The scanner loses an interpolation that directly follows a prefix of the heredoc delimiter
+(`NODE${x}` with EOT), so such delimiters are replaced. It also mishandles exponents and `$$${`.
+Only the grammar sees the rewritten source; all text is taken from the original.
 """
 
 from __future__ import annotations
@@ -23,7 +21,7 @@ _LETTERS = "QZXJKVWYqzxjkvwyABCDEFGHILMNOPRSTUabcdefghilmnoprstu0123456789_"
 
 
 def for_grammar(source: str) -> str:
-    """`source` as the grammar may have it, each character a byte."""
+    """Rewrite the source as ASCII of the same length that the grammar parses correctly."""
     if not source.isascii():
         source = _FOREIGN.sub("@", _LETTER.sub("_", source.replace("\ufeff", " ")))
     if _EXPONENT.search(source):
@@ -47,7 +45,7 @@ def for_grammar(source: str) -> str:
 
 
 def free_delimiter(content: str) -> str:
-    """A word that ends no heredoc in `content`, and behind which nothing is filled in."""
+    """Return a heredoc delimiter that can safely enclose `content`."""
     letter = (_free_letters(content) or "Q")[0]
     word = letter * 3
     while word in content:
@@ -56,7 +54,7 @@ def free_delimiter(content: str) -> str:
 
 
 def unclosed_heredoc(source: str) -> int:
-    """Where the first heredoc begins that no line closes; -1 where there is none."""
+    """Return the offset of the first unterminated heredoc, or -1."""
     for match in _OPENED.finditer(source):
         if not re.compile(rf"^[ \t]*{match[1]}[ \t\r]*$", re.MULTILINE).search(source, match.end()):
             return match.start()
@@ -69,6 +67,6 @@ def _confuses_grammar(source: str, word: str) -> bool:
 
 
 def _free_letters(source: str) -> str:
-    """Letters that never stand before what may be filled in."""
+    """Return the letters that never precede an interpolation or directive."""
     taken = {match[1] for match in _FILLED.finditer(source)}
     return "".join(letter for letter in _LETTERS if letter not in taken)

@@ -1,4 +1,4 @@
-"""What each node of the grammar's tree stands for, made of what its children stand for."""
+"""Conversion of tree-sitter nodes to the HCL syntax tree."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from kafkalint.syntax.text import Lines, too_much
 
 MAX_SUFFIXES = 200
 MAX_DIGITS = 200
-"""Of a number: what they come to is no more than a float holds."""
+"""The maximum length of a number, which keeps it within the range of a float."""
 
 _AFTER_DOT = regex(r"^\.(?:\s|#[^\n]*\n|//[^\n]*\n|/\*.*?\*/)*", re.DOTALL)
 _OPERATORS = frozenset("== != < <= > >= + - * / % && ||".split())
 
 
 class GrammarNode:
-    """A node of the grammar: its kind, its place, its parts, and what it stands for.
+    """A tree-sitter node with its children and its converted `value`.
 
-    Marks and words stand for their own text, an index and the like for a function that puts
-    them behind a term, and a full splat for the suffixes in it.
+    The value is the text for a token, a `Suffix` function for an index or attribute access, and a
+    list of suffixes for a full splat.
     """
 
     __slots__ = ("end", "kind", "lines", "parts", "start", "value")
@@ -48,15 +48,15 @@ class GrammarNode:
         return callable(self.value) or isinstance(self.value, _FullSplat)
 
     def all(self, *kinds: str) -> list[Any]:
-        """What its parts of these kinds stand for."""
+        """Return the values of the children of the given grammar kinds."""
         return [part.value for part in self.parts if part.kind in kinds]
 
     def pieces(self, piece: type) -> list[Any]:
-        """The parts that stand for such pieces."""
+        """Return the child values that are instances of `piece`."""
         return [part.value for part in self.parts if isinstance(part.value, piece)]
 
     def make(self, piece: Callable[..., Any], *fields: Any) -> Any:
-        """A piece at the place of the node."""
+        """Create a syntax tree element at this node's position."""
         return piece(self.lines, self.start, self.end, *fields)
 
 
@@ -64,11 +64,11 @@ Suffix = Callable[[tree.Expression, int], tree.Expression]
 
 
 class _FullSplat(list[GrammarNode]):
-    """The suffixes inside `[*]…`; every one behind it is of each item, too."""
+    """The suffixes inside `[*]…`. Subsequent suffixes also apply to each item."""
 
 
 def term(parts: Sequence[GrammarNode]) -> Any:
-    """What a run of nodes is that no node of its own holds together: `a`, `.b`, `[0]`."""
+    """Combine sibling nodes such as `a`, `.b` and `[0]` into one expression."""
     first = parts[0]
     value, rest = (parts[1].value, parts[3:]) if first.kind == "(" else (first.value, parts[1:])
     suffixes = [part for part in rest if part.is_suffix]
@@ -95,7 +95,7 @@ def _splat(
 
 
 def _attribute_splat(node: GrammarNode) -> Suffix:
-    """Attributes behind it are of each item, and from the first index on of all together."""
+    """Build a `.*` splat: attributes apply per item, and from the first index to the list."""
     suffixes = [part for part in node.parts if part.is_suffix]
     count = next((i for i, part in enumerate(suffixes) if part.kind != "get_attr"), len(suffixes))
 
@@ -187,7 +187,7 @@ def _conditional(node: GrammarNode) -> Any:
 
 
 def _tokens(node: GrammarNode) -> list[Token]:
-    """The tokens of a directive with all that is inside it, in order."""
+    """Return the tokens of a directive with all that is inside it, in order."""
     tokens: list[Token] = []
     for part in node.parts:
         if isinstance(part.value, Token):
@@ -234,18 +234,18 @@ LEAVES = frozenset(
     template_directive_start template_directive_end
     """.split()
 )
-"""Nodes that are made of their own text, whatever is inside them."""
+"""Node kinds that are converted from their text, ignoring their children."""
 SILENT = frozenset(
     "comment , block_start block_end tuple_start tuple_end object_start object_end".split()
 )
-"""Nodes that nothing is made of."""
+"""Node kinds that are skipped."""
 WRAPPERS = frozenset(
     """
     expression literal_value operation template_expr collection_value for_expr index splat
     template_directive
     """.split()
 )
-"""Nodes that say nothing: what is inside them stands for them."""
+"""Node kinds that take the value of their only child."""
 
 BUILDERS: dict[str, Callable[[GrammarNode], Any]] = {
     "config_file": _first_body,

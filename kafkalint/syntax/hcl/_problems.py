@@ -1,4 +1,4 @@
-"""What is wrong with a text that is no HCL, and where."""
+"""HCL syntax errors."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from kafkalint.syntax.text import Lines, Text
 
 
 def problem(text: Text, index: int, what: str) -> SyntaxProblem:
-    """The problem at the character `index`. What stands there may be a secret, and is not shown."""
+    """Build a syntax error at an offset, without quoting source that may be secret."""
     span = Lines(text).span(index, index)
     if not what:
         what = "not valid HCL syntax" if text.content[index:].strip() else "unexpected end"

@@ -1,7 +1,4 @@
-"""Templates: what becomes of the text between interpolations, line by line.
-
-Escapes, the indentation that `<<-` takes off, and the blanks that `~` takes off.
-"""
+"""Construction of HCL templates: escapes, `<<-` indentation and `~` trimming."""
 
 from __future__ import annotations
 
@@ -19,7 +16,7 @@ _LETTERS = {"n": "\n", "r": "\r", "t": "\t", '"': '"', "\\": "\\"}
 
 
 class Token(NamedTuple):
-    """What stands between the literal text of a template."""
+    """An interpolation or directive in a template."""
 
     kind: str  # "value", "if", "else", "endif", "for", "endfor"
     start: int
@@ -36,7 +33,7 @@ Splitter = Callable[[Lines, int, int], Iterator[tree.Chunk]]
 def quoted(
     lines: Lines, start: int, end: int, first: int, last: int, tokens: list[Token]
 ) -> tree.Template | tree.Literal:
-    """The template between two quotation marks; plain text is a literal."""
+    """Build a quoted template, or a literal if it is plain text."""
     if not tokens:
         text = lines.text.content[first:last]
         if "\\" not in text and "{" not in text:
@@ -54,7 +51,7 @@ def quoted(
 def heredoc(
     lines: Lines, start: int, end: int, first: int, last: int, tokens: list[Token]
 ) -> tree.Template:
-    """The template of a heredoc, or of a file."""
+    """Return the template of a heredoc, or of a file."""
     pieces = _pieces(lines, first, last, tokens, _heredoc_lines)
     is_indented = lines.text.content.startswith("<<-", start)
     return tree.Template(lines, start, end, _arranged(lines, pieces, is_indented), True)
@@ -63,7 +60,7 @@ def heredoc(
 def _pieces(
     lines: Lines, at: int, last: int, tokens: list[Token], lines_of: Splitter
 ) -> list[Piece]:
-    """The tokens, and the text between them."""
+    """Return the tokens, and the text between them."""
     pieces: list[Piece] = []
     for token in tokens:
         pieces += [*lines_of(lines, at, token.start), token]
@@ -72,14 +69,14 @@ def _pieces(
 
 
 def _heredoc_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
-    """The text from `start` to `end`, each line a chunk."""
+    """Yield one chunk per line of heredoc text."""
     for line in _LINE.finditer(lines.text.content, start, end):
         text = _DOUBLED.sub(r"\1{", line[0]).replace("\r\n", "\n")
         yield tree.Chunk(lines, line.start(), line.end(), text)
 
 
 def _quoted_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
-    """The same between quotation marks, where an escape breaks lines."""
+    """Yield unescaped chunks of quoted text, split at escaped line breaks."""
     source, begin, at = lines.text.content[start:end], 0, 0
     kept: list[str] = []
     for escape in _ESCAPE.finditer(source):
@@ -102,7 +99,7 @@ def _quoted_lines(lines: Lines, start: int, end: int) -> Iterator[tree.Chunk]:
 
 
 def _arranged(lines: Lines, pieces: list[Piece], is_indented: bool = False) -> list[tree.Part]:
-    """The parts of a template; where it `is_indented` (`<<-`), common indentation goes."""
+    """Apply `~` trimming and `<<-` unindenting, then nest the directives."""
     for index, piece in enumerate(pieces):
         if isinstance(piece, Token):  # `~` takes the blanks off the text next to it
             before = pieces[index - 1] if index and piece.trims_left else None
@@ -119,7 +116,7 @@ def _arranged(lines: Lines, pieces: list[Piece], is_indented: bool = False) -> l
 
 
 def _unindent(pieces: list[Piece]) -> None:
-    """Take off every line what all of them are indented by; blank lines do not count."""
+    """Remove the common indentation, ignoring blank lines."""
     indents: list[int] = []
     first_of_lines: list[tree.Chunk] = []
     begins_line = True
@@ -145,7 +142,7 @@ def _drop(chunk: tree.Chunk, count: int) -> None:
 
 
 def _nested(lines: Lines, pieces: Iterator[Piece]) -> tuple[list[tree.Part], Any]:
-    """The parts up to the end of a directive, which comes with them; inner ones hold theirs."""
+    """Return the nested parts up to a closing directive, and that directive."""
     parts: list[tree.Part] = []
     for piece in pieces:
         if isinstance(piece, tree.Chunk):

@@ -1,7 +1,7 @@
-"""HCL to its syntax, by tree-sitter's grammar of it.
+"""HCL parser based on tree-sitter.
 
-The grammar's tree is walked without recursion, children before parents; wrappers that say
-nothing (`expression`, `literal_value`…) give what is inside them.
+The parse tree is converted bottom-up without recursion. Wrapper nodes such as `expression` are
+collapsed.
 """
 
 from __future__ import annotations
@@ -31,26 +31,25 @@ if TYPE_CHECKING:
 MAX_CHARACTERS = 500_000
 MAX_NODES = 300_000
 MAX_DEPTH = 600
-"""Of the grammar's tree, three or four levels of which are one of the configuration."""
+"""The maximum parse tree depth; one HCL nesting level takes three or four levels."""
 MAX_SECONDS = 1.0
 """Of the parser's own time: recovering from errors is what can take long."""
 
 _STEP = 16_384
 _CONFLICT = regex(r"^<{7} \S", re.MULTILINE)
-_PILED_UP = regex(r"""(?x) (?:(?:"\$\{|[-!(\[{])\s{0,9}){200} | (?:\.\w{1,99}){201}""")
+_DEEP_NESTING = regex(r"""(?x) (?:(?:"\$\{|[-!(\[{])\s{0,9}){200} | (?:\.\w{1,99}){201}""")
 
 
 def read(text: Text) -> Body:
-    """The body of a configuration file.
+    """Parse a configuration file into its body.
 
-    Raises SyntaxProblem where it is not HCL, LimitExceeded where it is larger, deeper or
-    takes longer than anything honest.
+    Raises SyntaxProblem for invalid HCL, and LimitExceeded if it exceeds a parser limit.
     """
     return _build(text, text.content, 0)
 
 
 def read_template(text: Text) -> Template:
-    """A text as the template of its own that `templatefile` makes of it.
+    """Parse text as a standalone template, as `templatefile` does.
 
     Raises SyntaxProblem and LimitExceeded.
     """
@@ -63,7 +62,7 @@ def read_template(text: Text) -> Template:
 
 
 def read_expression(text: Text) -> Expression:
-    """A text that is one expression. Raises SyntaxProblem and LimitExceeded."""
+    """Parse a single expression. Raises SyntaxProblem and LimitExceeded."""
     head = "x = (\n"
     body = _build(text, f"{head}{text.content}\n)\n", len(head))
     if len(body.attributes) != 1 or body.blocks:
@@ -73,14 +72,14 @@ def read_expression(text: Text) -> Expression:
 
 
 def _build(text: Text, source: str, shift: int) -> Body:
-    """What `source` is, which is `text` behind the first `shift` characters."""
+    """Parse `source`, in which `text` starts at offset `shift`."""
     check_size(text, MAX_CHARACTERS)
     lines, length = Lines(text), len(text.content)
 
     def index(place: int) -> int:
         return min(max(place - shift, 0), length)
 
-    if piled := _PILED_UP.search(source):
+    if piled := _DEEP_NESTING.search(source):
         place = lines.span(*[index(piled.start())] * 2)
         raise too_much(text, "nested too deeply", place.line, place.column)
     tree = _parse(text, _delimiters.for_grammar(source).encode("ascii") + b"\n")
@@ -93,12 +92,12 @@ def _build(text: Text, source: str, shift: int) -> Body:
         kind, node, inner, children = order[number]
         parts = [built.pop(child) for child in children]
         start, end = index(node.start_byte), index(node.end_byte)
-        made = built[number] = GrammarNode(kind, lines, start, end, parts)
+        current = built[number] = GrammarNode(kind, lines, start, end, parts)
         try:
             if inner in BUILDERS:
-                made.value = BUILDERS[inner](made)
+                current.value = BUILDERS[inner](current)
             else:
-                made.value = term(parts) if parts else inner
+                current.value = term(parts) if parts else inner
         except (IndexError, StopIteration, ValueError):  # what the language needs is missing
             raise problem(text, start, "") from None
     body = built[0].value
@@ -114,7 +113,7 @@ def _parser() -> Parser:
 
 
 def _parse(text: Text, data: bytes) -> Tree:
-    """The grammar's tree; what takes too long is cut off, and refused."""
+    """Return the grammar's tree; what takes too long is cut off, and refused."""
     if len(data) < _STEP:
         return _parser().parse(data)
     from time import process_time
@@ -134,9 +133,9 @@ def _parse(text: Text, data: bytes) -> Tree:
 def _walk(
     tree: Tree, lines: Lines, index: Callable[[int], int]
 ) -> list[tuple[str, Node, str, list[int]]]:
-    """All nodes but silent ones, parents first, each with the numbers of its children.
+    """List the nodes in pre-order as (outer kind, node, inner kind, child indexes).
 
-    A wrapper gives its kind to what it wraps: (kind, node, kind of the node itself).
+    Silent nodes are skipped. The outer kind is that of a collapsed wrapper.
     """
     order: list[tuple[str, Node, str, list[int]]] = []
     stack: list[tuple[Node, list[int], int]] = [(tree.root_node, [], 0)]
@@ -161,7 +160,7 @@ def _walk(
 
 
 def _first_problem(source: str, tree: Tree) -> tuple[int, str]:
-    """Where the grammar first found something else than it looked for, and what is wrong."""
+    """Return the offset and description of the first syntax error."""
     if conflict := _CONFLICT.search(source):
         return conflict.start(), "unresolved merge conflict"
     opened = _delimiters.unclosed_heredoc(source)

@@ -1,7 +1,6 @@
-"""The syntax of a configuration: bodies of blocks and attributes, and expressions.
+"""The HCL syntax tree: bodies, blocks, attributes and unevaluated expressions.
 
-Nothing here is evaluated. Every piece knows where it stands; the place is worked out when it
-is asked for, because most pieces never are.
+Elements store offsets and compute lines and columns on demand.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ from kafkalint.syntax.text import Lines
 
 
 class Piece(Syntax):
-    """A stretch of a text: from character `start` up to `end`, counted from 0."""
+    """A syntax element between the 0-based offsets `start` and `end`."""
 
     lines: Lines
     start: int
@@ -22,15 +21,17 @@ class Piece(Syntax):
 
     @property
     def span(self) -> Span:
+        """The span in the file."""
         return self.lines.span(self.start, self.end)
 
     @property
     def origin(self) -> Origin:
+        """The file and span."""
         return self.lines.origin(self.start, self.end)
 
     @property
     def source(self) -> str:
-        """As it is written."""
+        """The source text."""
         return self.lines.text.content[self.start : self.end]
 
     def __repr__(self) -> str:
@@ -42,7 +43,7 @@ class Expression(Piece):
 
 
 class Literal(Expression):
-    """A number, a boolean, null, or text without anything to fill in."""
+    """A number, a boolean, null, or a string without interpolation."""
 
     value: str | int | float | bool | None
 
@@ -54,7 +55,7 @@ class Name(Expression):
 
 
 class GetAttribute(Expression):
-    """`of.name`"""
+    """An attribute access: `of.name`."""
 
     of: Expression
     name: str
@@ -68,7 +69,7 @@ class Index(Expression):
 
 
 class Item(Expression):
-    """What a splat stands at, inside its `each`."""
+    """The current item within a splat's `each` expression."""
 
 
 class Splat(Expression):
@@ -87,7 +88,7 @@ class Call(Expression):
 
 
 class List(Expression):
-    """`[items]`"""
+    """A tuple constructor: `[items]`."""
 
     items: list[Expression]
 
@@ -100,20 +101,20 @@ class Element(Piece):
 
 
 class Object(Expression):
-    """`{elements}`"""
+    """An object constructor: `{elements}`."""
 
     elements: list[Element]
 
 
 class Unary(Expression):
-    """`-operand`, `!operand`"""
+    """A unary operation: `-operand` or `!operand`."""
 
     operator: str
     operand: Expression
 
 
 class Binary(Expression):
-    """`left operator right`"""
+    """A binary operation: `left operator right`."""
 
     operator: str
     left: Expression
@@ -121,7 +122,7 @@ class Binary(Expression):
 
 
 class Conditional(Expression):
-    """`condition ? yes : no`"""
+    """A conditional: `condition ? yes : no`."""
 
     condition: Expression
     yes: Expression
@@ -147,25 +148,25 @@ class For(Expression):
 
 
 class Chunk(Piece):
-    """Text of a template, at most one line of it; `text` is what becomes of it."""
+    """At most one line of literal template text; `text` is unescaped and trimmed."""
 
     text: str
 
     @property
     def line_origin(self) -> Origin:
-        """Its place, without the line break that ends it in the file."""
+        """The origin without the trailing line break."""
         line = self.source.rstrip("\r\n")
         return self.lines.origin(self.start, self.start + len(line))
 
 
 class Interpolation(Piece):
-    """`${expression}`"""
+    """An interpolation: `${expression}`."""
 
     expression: Expression
 
 
 class IfDirective(Piece):
-    """`%{ if condition }…%{ else }…%{ endif }`"""
+    """The directive `%{ if condition }…%{ else }…%{ endif }`."""
 
     condition: Expression
     yes: list[Part]
@@ -173,7 +174,7 @@ class IfDirective(Piece):
 
 
 class ForDirective(Piece):
-    """`%{ for key, item in collection }…%{ endfor }`"""
+    """The directive `%{ for key, item in collection }…%{ endfor }`."""
 
     loop: Loop
     parts: list[Part]
@@ -183,9 +184,9 @@ Part = Chunk | Interpolation | IfDirective | ForDirective
 
 
 class Template(Expression):
-    """Text with something to fill in, or with lines of its own: a string, a heredoc, a file.
+    """An interpolated string, a heredoc or a template file.
 
-    In a heredoc and a file each line begins a chunk, so that it can be told where it stands.
+    In heredocs and files each line starts a new chunk, so that it has a position.
     """
 
     parts: list[Part]
@@ -193,7 +194,7 @@ class Template(Expression):
 
     @property
     def wraps(self) -> Expression | None:
-        """The expression of `"${expression}"`, whose value it is, of whatever type."""
+        """The sole expression of `"${expression}"`, which keeps its type; otherwise None."""
         if self.is_heredoc or len(self.parts) != 1:
             return None
         only = self.parts[0]
@@ -208,7 +209,7 @@ class Attribute(Piece):
 
 
 class Block(Piece):
-    """`type "label" {…}`; its place is what stands before the brace."""
+    """A block, `type "label" {…}`, whose span covers only the header."""
 
     type: str
     labels: tuple[str, ...]
@@ -216,7 +217,7 @@ class Block(Piece):
 
 
 class Body:
-    """Attributes by name (the first of duplicates wins, as nothing runs with them) and blocks."""
+    """Blocks, and attributes by name. Duplicates are invalid HCL; the first is kept."""
 
     __slots__ = ("attributes", "blocks")
 
@@ -227,12 +228,12 @@ class Body:
         self.blocks = list(blocks)
 
     def expression(self, name: str) -> Expression | None:
-        """The value of an attribute, None where there is none."""
+        """Return the value of an attribute, None if there is none."""
         attribute = self.attributes.get(name)
         return attribute.value if attribute else None
 
     def of_type(self, *types: str) -> list[Block]:
-        """The blocks of any of `types`, in order."""
+        """Return the blocks of any of `types`, in order."""
         return [block for block in self.blocks if block.type in types]
 
     def __repr__(self) -> str:
