@@ -9,7 +9,7 @@ from typing import Any
 import click
 from msgspec.structs import replace
 
-from kafkalint.cli import options, outcome, reach
+from kafkalint.cli import connection_options, options, outcome
 from kafkalint.cli.baselines import accepted, baseline_options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.options import Output
@@ -33,7 +33,7 @@ _PLACEHOLDER_BOOTSTRAP = ("msk.invalid:9098",)
 
 @click.command(cls=Command, context_settings=options.SETTINGS)
 @click.argument("cluster", metavar="[NAME]", default="", is_eager=True)
-@reach.bootstrap_option
+@connection_options.bootstrap_option
 @click.option(
     "--msk",
     metavar="ARN|NAME|all",
@@ -42,7 +42,7 @@ _PLACEHOLDER_BOOTSTRAP = ("msk.invalid:9098",)
 @click.option("--region", metavar="REGION", default="", help="AWS region, for --msk.")
 @click.option("--profile", metavar="PROFILE", default="", help="AWS profile, for --msk.")
 @click.option("--msk-policy", is_flag=True, help="Print the minimal IAM policy that --msk needs.")
-@reach.client_options
+@connection_options.client_options
 @click.option(
     "--against",
     metavar="PATH",
@@ -96,7 +96,9 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     outcome.check_folders([*args.outputs, *saved])
     chosen = outcome.audit_options(ctx)
     rules = load_rules(chosen)  # report invalid rules before connecting
-    brokers = reach.Reach(args.command_config, args.extra, args.timeout, not args.no_probe)
+    brokers = connection_options.Reach(
+        args.command_config, args.extra, args.timeout, not args.no_probe
+    )
     if args.msk:
         if args.bootstrap or args.from_snapshot or saved or args.against:
             raise click.UsageError(
@@ -132,7 +134,9 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     return outcome.deliver(accepted(report, ctx), args)
 
 
-def _audit_msk(args: outcome.Arguments, brokers: reach.Reach, chosen: Options) -> Report:
+def _audit_msk(
+    args: outcome.Arguments, brokers: connection_options.Reach, chosen: Options
+) -> Report:
     """Audit MSK clusters. Raises UsageError or AwsProblem."""
     from kafkalint.readers.live import msk_audit
     from kafkalint.readers.live.aws.session import Session

@@ -7,7 +7,7 @@ from typing import Any
 
 import click
 
-from kafkalint.cli import options, reach
+from kafkalint.cli import connection_options, options
 from kafkalint.cli.live import judged
 from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.pipeline.audit import Options, audit_paths
@@ -24,8 +24,8 @@ _MOST_TEXT = 300_000  # characters of a pasted log
 @click.command(context_settings=options.SETTINGS)
 @click.argument("error", metavar="ERROR")
 @click.argument("paths", metavar="[PATH]...", nargs=-1, type=click.Path())
-@reach.bootstrap_option
-@reach.client_options
+@connection_options.bootstrap_option
+@connection_options.client_options
 @options.color_option
 @options.language_option
 def command(**params: Any) -> None:
@@ -45,7 +45,9 @@ def command(**params: Any) -> None:
     chosen = Options(environment=AUTO, suppressions=False)
     reports: list[Report] = []
     if args.bootstrap:
-        brokers = reach.Reach(args.command_config, args.extra, args.timeout, probe=True)
+        brokers = connection_options.Reach(
+            args.command_config, args.extra, args.timeout, probe=True
+        )
         snapshot = brokers.take(brokers.settings(args.bootstrap))
         reports.append(judged(snapshot, (), chosen))
     if args.paths or not args.bootstrap:

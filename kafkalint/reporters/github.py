@@ -15,7 +15,7 @@ from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.reporters import PLAIN, Style
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import plural
-from kafkalint.reporters._places import Repository, origins
+from kafkalint.reporters._locations import Repository, origins
 
 MOST = 10
 _LEVELS = {

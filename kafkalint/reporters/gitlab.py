@@ -10,7 +10,7 @@ from typing import TextIO
 from kafkalint.core.visible import visible_texts
 from kafkalint.engine.findings import Report, Severity
 from kafkalint.reporters import PLAIN, Style
-from kafkalint.reporters._places import Repository, origins
+from kafkalint.reporters._locations import Repository, origins
 
 _SEVERITIES = {
     Severity.CRITICAL: "critical",

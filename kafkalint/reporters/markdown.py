@@ -17,7 +17,7 @@ from kafkalint.model import Cluster
 from kafkalint.reporters import PLAIN, Style, _clusters, _notices, _readiness
 from kafkalint.reporters._entries import Entry, entries
 from kafkalint.reporters._language import listed, plural
-from kafkalint.reporters._places import Repository, origins
+from kafkalint.reporters._locations import Repository, origins
 
 ROOM = 60_000
 """Characters: GitHub refuses longer comments."""

@@ -18,7 +18,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin
 from kafkalint.core.visible import visible
-from kafkalint.reporters._places import location
+from kafkalint.reporters._locations import location
 from kafkalint.reporters.text import footer
 from kafkalint.reporters.text.paint import Paint
 

@@ -15,7 +15,7 @@ from kafkalint.model.facts.listeners.advertised_ports import advertised_listener
 from kafkalint.reporters import _language
 from kafkalint.reporters._entries import entries, safe_command, written
 from kafkalint.reporters._language import plural, say
-from kafkalint.reporters._places import location
+from kafkalint.reporters._locations import location
 from kafkalint.reporters.redaction import without_credentials
 from kafkalint.reporters.text.paint import Paint, fitted
 

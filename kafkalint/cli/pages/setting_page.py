@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from kafkalint.cli.pages import deployment_aspects, wording
+from kafkalint.cli.pages import platform_tables, wording
 from kafkalint.engine.rule import Rule
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import history, settings, zookeeper
@@ -141,9 +141,9 @@ def _deployments(
             yield from _images(
                 image_defaults.image_defaults(key, version, bool(wanted)), version, paint
             )
-            platform_lines = deployment_aspects.platform_defaults(base, paint)
+            platform_lines = platform_tables.platform_defaults(base, paint)
         elif all_aspects[0].scope == "topic":
-            platform_lines = deployment_aspects.topic_limits(base, paint)
+            platform_lines = platform_tables.topic_limits(base, paint)
         yield from paint.titled("On managed platforms", platform_lines)
 
 
@@ -182,7 +182,7 @@ def _legacy_page(key: str, paint: Paint) -> Iterator[str]:
     rows = [("removed", f"in Kafka {advice.gone}; if left in, {advice.left_in}")]
     if advice.instead:
         rows.append(("instead", advice.instead))
-    yield from deployment_aspects.table(rows, paint)
+    yield from platform_tables.table(rows, paint)
 
 
 def _definition(aspect: Aspect, wanted: str, paint: Paint, alone: bool) -> Iterator[str]:
@@ -202,7 +202,7 @@ def _definition(aspect: Aspect, wanted: str, paint: Paint, alone: bool) -> Itera
         rows.append(("secret", "yes: kafkalint never shows its value"))
     rows += _synonym_rows(aspect)
     rows += _status(aspect, wanted)
-    yield from deployment_aspects.table([row for row in rows if row[1]], paint)
+    yield from platform_tables.table([row for row in rows if row[1]], paint)
     yield from _history(aspect, wanted, paint)
 
 
@@ -262,9 +262,9 @@ def _history(aspect: Aspect, wanted: str, paint: Paint) -> Iterator[str]:
 
 
 def _images(defaults: list[ImageDefault], version: str, paint: Paint) -> Iterator[str]:
-    written = deployment_aspects.image_defaults(defaults, version, paint)
+    written = platform_tables.image_defaults(defaults, version, paint)
     yield from paint.titled(
-        "Image variables that set it", deployment_aspects.variables(defaults, paint)
+        "Image variables that set it", platform_tables.variables(defaults, paint)
     )
     yield from paint.titled("Defaults set by images", written)
     if defaults and not written:
@@ -278,4 +278,4 @@ def _rules(key: str, rules: Sequence[Rule], paint: Paint) -> Iterator[str]:
     topics = [topic for topic in settings.keys("topic") if key in settings.synonyms(topic)]
     keys = {key, *settings.synonyms(key), *topics}
     rows = [(rule.id, rule.title) for rule in rules if any(map(rule.mentions, keys))]
-    yield from paint.titled("Related rules", deployment_aspects.table(rows, paint))
+    yield from paint.titled("Related rules", platform_tables.table(rows, paint))

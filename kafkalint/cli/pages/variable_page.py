@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kafkalint.cli.pages import deployment_aspects, setting_page
+from kafkalint.cli.pages import platform_tables, setting_page
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.engine.rule import Rule
@@ -76,13 +76,13 @@ def lines(name: str, version: str, rules: Sequence[Rule], paint: Paint) -> Itera
             setting = _mapped_key(family, name, version) or _alternative(
                 family, name, setting_keys[0], version
             )
-            rows.setdefault(setting, []).append(deployment_aspects.title(family))
+            rows.setdefault(setting, []).append(platform_tables.title(family))
     else:
         rows["not a Kafka setting: read by the image itself"] = list(
-            map(deployment_aspects.title, _internal_users(name))
+            map(platform_tables.title, _internal_users(name))
         )
     yield ""
-    yield from deployment_aspects.table([(key, ", ".join(who)) for key, who in rows.items()], paint)
+    yield from platform_tables.table([(key, ", ".join(who)) for key, who in rows.items()], paint)
     for key in setting_keys:
         yield ""
         yield paint.rule()

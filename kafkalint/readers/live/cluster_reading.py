@@ -14,7 +14,7 @@ from msgspec.structs import fields, replace
 from kafkalint import __version__
 from kafkalint.core.errors import InputError
 from kafkalint.core.process_limits import limited_memory
-from kafkalint.readers.live import connection, probing, repeated_secrets
+from kafkalint.readers.live import connection, credential_redaction, probing
 from kafkalint.readers.live.client.connection_settings import Settings
 from kafkalint.readers.live.collection import (
     brokers,
@@ -22,7 +22,7 @@ from kafkalint.readers.live.collection import (
     group_lag,
     producer_ids,
     security,
-    topic_replicas,
+    topic_metadata,
 )
 from kafkalint.readers.live.incomplete_lists import with_incomplete_lists
 from kafkalint.readers.live.read_only_client import Reader
@@ -88,11 +88,11 @@ def take(
     late = (Refusal(task, "cluster", "timeout", LATE) for task in pending.values())
     end = Snapshot(complete=not pending, refusals=tuple(late))
     whole = joined([begun, *reading.pieces, end])
-    return with_incomplete_lists(repeated_secrets.in_snapshot(whole, settings))
+    return with_incomplete_lists(credential_redaction.in_snapshot(whole, settings))
 
 
 _TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
-    ("topics", "Metadata", topic_replicas.fetch_placement, ()),
+    ("topics", "Metadata", topic_metadata.fetch_placement, ()),
     ("groups", "ListGroups", group_lag.fetch_groups, ()),
     ("brokers", "DescribeConfigs", brokers.fetch_configs, ()),
     ("versions", "ApiVersions", cluster_state.fetch_versions, ()),
@@ -102,8 +102,8 @@ _TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
     ("users", "DescribeUserScramCredentials", security.fetch_scram_users, ()),
     ("quotas", "DescribeClientQuotas", security.fetch_quotas, ()),
     ("reassignments", "ListPartitionReassignments", cluster_state.fetch_reassignments, ()),
-    ("topic settings", "DescribeConfigs", topic_replicas.fetch_configs, ("topics",)),
-    ("second look", "Metadata", topic_replicas.recheck_health, ("topics",)),
+    ("topic settings", "DescribeConfigs", topic_metadata.fetch_configs, ("topics",)),
+    ("second look", "Metadata", topic_metadata.recheck_health, ("topics",)),
     ("producers", "DescribeProducers", producer_ids.fetch_counts, ("topics",)),
     ("members", "DescribeGroups", group_lag.fetch_members, ("groups",)),
     ("offsets", "OffsetFetch", group_lag.fetch_offsets, ("groups", "topics")),
@@ -142,7 +142,7 @@ class _Reading:
         try:
             reached = connection.connect(settings, seconds)
         except connection.ConnectionProblem as problem:
-            message = repeated_secrets.in_error(problem.message, settings)
+            message = credential_redaction.in_error(problem.message, settings)
             if len(message) > _LONGEST:
                 message = f"{message[:_LONGEST]}…"
             raise UnreachableCluster(message, remedy=problem.remedy) from None

@@ -13,9 +13,9 @@ from itertools import islice
 from typing import NamedTuple
 
 from kafkalint.readers.live.client import kafka_clients
+from kafkalint.readers.live.client.address_policy import MAX_BROKERS, is_link_local
 from kafkalint.readers.live.client.bearer_tokens import TokenProblem
 from kafkalint.readers.live.client.connection_settings import Settings
-from kafkalint.readers.live.client.contacts import MAX_BROKERS, is_link_local
 from kafkalint.readers.live.client.scram import ServerNotTrusted
 from kafkalint.readers.live.client.single_connection import (
     Address,
@@ -31,7 +31,7 @@ from kafkalint.readers.live.connection_problems import (
     of_silence,
     of_socket,
 )
-from kafkalint.readers.live.probing.probed_listener import is_encrypted, offered_mechanisms
+from kafkalint.readers.live.probing.listener import is_encrypted, offered_mechanisms
 
 SECONDS = 3.0
 METADATA = 3

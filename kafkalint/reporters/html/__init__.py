@@ -14,7 +14,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style, _entries, _language, _notices, _readiness
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._lines import Lines, shown
-from kafkalint.reporters._places import location
+from kafkalint.reporters._locations import location
 from kafkalint.reporters._prose import parts
 from kafkalint.reporters.html.cluster_section import sections
 

@@ -13,7 +13,7 @@ import sarif_om as om
 from kafkalint.core.values import Origin
 from kafkalint.engine.findings import Edit
 from kafkalint.reporters._lines import Lines
-from kafkalint.reporters._places import Repository
+from kafkalint.reporters._locations import Repository
 
 
 class Places:

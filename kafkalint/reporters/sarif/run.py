@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import HIDDEN, Origin, Span
 from kafkalint.engine.findings import Finding, Report, Undecided
 from kafkalint.reporters._lines import Lines
-from kafkalint.reporters._places import origins
+from kafkalint.reporters._locations import origins
 from kafkalint.reporters.json import requirements
 from kafkalint.reporters.sarif.artifact_locations import Places
 from kafkalint.reporters.sarif.rule_descriptors import LEVELS, NOTIFICATIONS, Rules

@@ -16,7 +16,7 @@ from kafkalint.reporters import _entries
 from kafkalint.reporters._entries import Entry
 from kafkalint.reporters._language import listed, plural, say
 from kafkalint.reporters._lines import Lines, secrets, shown
-from kafkalint.reporters._places import location
+from kafkalint.reporters._locations import location
 from kafkalint.reporters.text.paint import Paint, columns
 
 _MAX_EXCERPT_ROWS = 3

@@ -12,7 +12,7 @@ from kafkalint.engine.findings import Report
 from kafkalint.reporters import Style, _clusters, _notices
 from kafkalint.reporters._entries import entries
 from kafkalint.reporters._language import listed, plural, say
-from kafkalint.reporters._places import location
+from kafkalint.reporters._locations import location
 from kafkalint.reporters.text.paint import Paint
 
 _MAX_NOTICES = 5

@@ -16,8 +16,8 @@ from certificates import self_signed
 from fake_cluster import CLOSE, FakeCluster, response
 
 from kafkalint.readers.live import connection
+from kafkalint.readers.live.client.address_policy import is_link_local
 from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.readers.live.client.contacts import is_link_local
 from kafkalint.readers.live.client.single_connection import MAX_PLACES, Address
 from kafkalint.readers.live.connection import ConnectionProblem, connect
 from kafkalint.readers.live.read_only_client import Reader

@@ -17,7 +17,7 @@ from fake_cluster import FakeCluster, Make, making, response
 
 from kafkalint.cli import run
 from kafkalint.readers.live import notices
-from kafkalint.readers.live.client import contacts
+from kafkalint.readers.live.client import address_policy
 from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
 from kafkalint.readers.live.client.single_connection import Address, reach
 from kafkalint.readers.live.cluster_reading import take
@@ -67,8 +67,8 @@ def broker(host: str, number: int = 1, **settings: str) -> Broker:
     ],
 )
 def test_metadata_services_are_distinguished_from_brokers(host: str) -> None:
-    assert contacts.is_link_local(Address(host, 80), 5)
-    assert not contacts.is_link_local(Address("fd00:ec2::2", 80), 5)
+    assert address_policy.is_link_local(Address(host, 80), 5)
+    assert not address_policy.is_link_local(Address("fd00:ec2::2", 80), 5)
 
 
 class TestProbes:
@@ -128,14 +128,14 @@ class TestProbes:
 
         probed("10.0.0.1:9092", broker("10.0.0.1", zookeeper_connect=many))
 
-        assert len(contacted) <= contacts.MAX_PORTS
+        assert len(contacted) <= address_policy.MAX_PORTS
 
     def test_hosts_are_limited(self, contacted: set[Address]) -> None:
         brokers = [broker(f"10.0.{n // 250}.{n % 250}", n) for n in range(2000)]
 
         probed("10.0.0.1:9092", *brokers)
 
-        assert len(contacted) <= contacts.MAX_PROBED
+        assert len(contacted) <= address_policy.MAX_PROBED
 
     def test_name_is_resolved_once(
         self, contacted: set[Address], monkeypatch: pytest.MonkeyPatch
@@ -159,11 +159,11 @@ class TestProbes:
 
         def overtaken(host: str, port: int, **more: Any) -> Any:
             monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: resolve("10.0.0.7", port))
-            assert not contacts.is_link_local(address, 30)
+            assert not address_policy.is_link_local(address, 30)
             return resolve("169.254.169.254", port)
 
         monkeypatch.setattr(socket, "getaddrinfo", overtaken)
-        assert not contacts.is_link_local(address, 30)
+        assert not address_policy.is_link_local(address, 30)
 
     def test_name_without_an_address_gets_none_later(self, monkeypatch: pytest.MonkeyPatch) -> None:
         def fail(host: str, port: int, **more: Any) -> Any:
@@ -171,7 +171,7 @@ class TestProbes:
 
         resolve, address = socket.getaddrinfo, Address("later.test", 9092)
         monkeypatch.setattr(socket, "getaddrinfo", fail)
-        assert not contacts.is_link_local(address, 30)
+        assert not address_policy.is_link_local(address, 30)
         monkeypatch.setattr(
             socket, "getaddrinfo", lambda host, port, **more: resolve("169.254.169.254", port)
         )
@@ -239,8 +239,8 @@ class TestBrokers:
 
         reached = connect(Settings(fake.bootstrap), 30)
 
-        assert len(contacted) <= contacts.MAX_BROKERS
-        assert reached.omitted == 2001 - contacts.MAX_BROKERS
+        assert len(contacted) <= address_policy.MAX_BROKERS
+        assert reached.omitted == 2001 - address_policy.MAX_BROKERS
 
     def test_cloud_metadata_service_is_not_contacted(
         self, cluster: Make, contacted: set[Address]

@@ -36,7 +36,7 @@ from kafkalint.readers.live.client import connection_settings
 from kafkalint.readers.live.client.connection_settings import Sasl, Settings
 from kafkalint.readers.live.client.single_connection import BrokerConnection
 from kafkalint.readers.live.cluster_reading import UnreachableCluster, take
-from kafkalint.readers.live.repeated_secrets import in_snapshot
+from kafkalint.readers.live.credential_redaction import in_snapshot
 from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
 pytestmark = pytest.mark.conformance

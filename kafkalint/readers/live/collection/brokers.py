@@ -9,7 +9,7 @@ import kafka.errors as kafka_errors
 import kafka.protocol.admin as messages
 
 from kafkalint.readers.live.collection import of_each_broker
-from kafkalint.readers.live.collection.described_settings import (
+from kafkalint.readers.live.collection.config_requests import (
     BROKER,
     configs_request,
     described_setting,

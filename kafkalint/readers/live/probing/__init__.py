@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
+from kafkalint.readers.live.client.address_policy import MAX_PORTS, probeable
 from kafkalint.readers.live.client.connection_settings import Settings
-from kafkalint.readers.live.client.contacts import MAX_PORTS, probeable
 from kafkalint.readers.live.client.single_connection import Address
 from kafkalint.readers.live.snapshot import Broker, OpenPort, Probe, Refusal, Snapshot
 
@@ -21,7 +21,7 @@ NAMED = 3  # addresses in a notice
 
 def probe(brokers: Sequence[Broker], settings: Settings, seconds: float) -> Snapshot:
     """Probe the listeners, ZooKeeper and JMX ports, allowing `seconds` per step."""
-    from kafkalint.readers.live.probing import operator_ports, probed_listener, targets
+    from kafkalint.readers.live.probing import listener, operator_ports, targets
 
     listeners = targets.listeners(brokers, settings.protocol)
     zookeepers = targets.zookeepers(brokers)
@@ -35,7 +35,7 @@ def probe(brokers: Sequence[Broker], settings: Settings, seconds: float) -> Snap
     allowed = probeable(addresses, Address.of(settings.bootstrap[0]), hosts, seconds)
     with ThreadPoolExecutor(THREADS) as pool:
         probes = [
-            pool.submit(probed_listener.probe, target, settings, seconds)
+            pool.submit(listener.probe, target, settings, seconds)
             for target in listeners
             if target.address in allowed
         ]

@@ -12,7 +12,7 @@ from kafka.admin import ACLOperation
 from kafka.protocol.metadata import MetadataRequest
 from msgspec.structs import replace
 
-from kafkalint.readers.live.collection.described_settings import (
+from kafkalint.readers.live.collection.config_requests import (
     TOPIC,
     configs_request,
     described_setting,
