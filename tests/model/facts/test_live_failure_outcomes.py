@@ -22,6 +22,7 @@ from kafkalint.model.facts.availability.running_losses import (
 )
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
+from kafkalint.readers.live.model.settings import place
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 NONE: frozenset[int] = frozenset()
@@ -273,7 +274,7 @@ class TestRemedies:
         assert (remedy.topics, remedy.partitions) == (("a", "b"), 3)
 
     def test_files_alone_produce_no_proposals(self) -> None:
-        bare = Cluster("x", model.live_settings.place("x"), id="x")
+        bare = Cluster("x", place("x"), id="x")
 
         assert (losses(bare), remedies(bare)) == ((), ())
 
