@@ -11,7 +11,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster
 from kafkalint.readers.interface import SourceFile
-from kafkalint.readers.kubernetes.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.exclusion import Excluded, skips_folder
 from kafkalint.workspace.workspace import Files

@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
-from kafkalint.readers.kubernetes.manifest_files import is_kustomization
-from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.objects import KubernetesObject
+from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text

@@ -8,9 +8,9 @@ from typing import NamedTuple
 from kafkalint.core.values import Origin, Value, derive, unknown
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
 from kafkalint.model.kubernetes.strimzi_index import Resources
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.syntax.placeholders import placeholder
 
 GROUP = "kafka.strimzi.io"

@@ -17,11 +17,11 @@ from kafkalint.core.bounded_patterns import PatternError, admit
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Reading, Workspace, readable
-from kafkalint.readers.kubernetes.manifest_files import KUSTOMIZATIONS
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.patched_fields import nested, open_fields
 from kafkalint.syntax import yaml
+from kafkalint.syntax.manifest_files import KUSTOMIZATIONS
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 

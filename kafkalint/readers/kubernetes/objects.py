@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kafkalint.core.errors import InputError, LimitExceeded, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.syntax import placeholders, template_tags, yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
@@ -17,38 +18,6 @@ _INSERTED = regex(r"(?m)^[ \t]*\{\{(?!-?\s*(?:/\*|end\b|-?\s*\$\w+\s*:?=))[^\n]*
 """A line that a Helm template replaces by others: `{{ toYaml .Values.config | nindent 6 }}`."""
 _BLOCK = regex(r"\{\{-?\s*(if|with|range|define|block|else|end)\b[^}]*\}\}")
 _INK = regex(r"\S")
-
-
-class KubernetesObject(NamedTuple):
-    """One resource, as written.
-
-    `name` and `namespace` are "" where the file leaves them out: Kustomize, Argo CD or
-    `kubectl -n` sets the namespace then. In a Helm template they may hold placeholders, and
-    lines in `conditional` may be left out, repeated, or replaced by any number of others.
-    """
-
-    api_version: str
-    kind: str
-    name: str
-    namespace: str
-    labels: dict[str, str]
-    annotations: dict[str, str]
-    root: Mapping
-    conditional: frozenset[int] = frozenset()
-
-    @property
-    def group(self) -> str:
-        """The API group: "apps" of "apps/v1", "" for Kubernetes' core."""
-        return self.api_version.rpartition("/")[0]
-
-    @property
-    def version(self) -> str:
-        """The version within the group: "v1" of "apps/v1"."""
-        return self.api_version.rpartition("/")[2]
-
-    def has(self, *keys: str) -> bool:
-        """Whether its `spec` has all these fields; a patch leaves out what the API requires."""
-        return all(self.root.entry("spec", key) for key in keys)
 
 
 class BrokenDocument(NamedTuple):

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Sequence
 
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import kustomize, objects
 from kafkalint.readers.kubernetes.kustomize import Customized
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 
 def read(

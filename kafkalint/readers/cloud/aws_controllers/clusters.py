@@ -9,11 +9,11 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from kafkalint.core.values import Origin, Value, unknown
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.cloud import aws_shapes, platforms
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities, snake
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import objects
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.syntax import tree_node
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from kafkalint.core.values import known
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.kubernetes.fields import root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import operator_manifests
 from kafkalint.readers.kubernetes.cfk import nodes as confluent_nodes
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 _GROUP = "platform.confluent.io"
 _CONTROLLER = ("dependencies", "kRaftController", "clusterRef", "name")

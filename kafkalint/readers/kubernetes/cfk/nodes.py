@@ -12,10 +12,10 @@ from collections.abc import Iterator
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Node
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 _WHY = "set by the operator"
 _MECHANISMS = {"plain": "PLAIN", "ldap": "PLAIN", "digest": "DIGEST-MD5", "oauth": "OAUTHBEARER"}

@@ -14,10 +14,10 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Workspace, readable
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm.chart_values import merged
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.patched_fields import nested
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text

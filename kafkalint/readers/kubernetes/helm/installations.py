@@ -14,6 +14,7 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.knowledge import charts, images
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import SourceFile, Workspace, readable
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm import (
@@ -25,7 +26,6 @@ from kafkalint.readers.kubernetes.helm import (
 from kafkalint.readers.kubernetes.helm.bundled_charts import Bundle
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, Command, merged
 from kafkalint.readers.kubernetes.helm.deployed_charts import DeployedChart
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping

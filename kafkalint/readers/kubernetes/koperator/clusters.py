@@ -11,11 +11,11 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.model import Cluster, Node, Pod, RelatedService
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import node_parts, operator_manifests
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 _GROUP = "kafka.banzaicloud.io"
 _WHY = "koperator sets it"

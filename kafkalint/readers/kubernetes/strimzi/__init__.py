@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.readers.interface import reader
-from kafkalint.readers.kubernetes.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 
 NAME = "strimzi"
 

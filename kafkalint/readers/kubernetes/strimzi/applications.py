@@ -9,10 +9,10 @@ from kafkalint.core.values import Value
 from kafkalint.model import Container, RelatedService, Variable, client_security
 from kafkalint.model.client_routes import BootstrapService, Routes
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import StrimziListener
 from kafkalint.model.kubernetes.strimzi_index import Resources, share_namespace
 from kafkalint.readers.containers.image_references import parse_image
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
 _ADDRESS = regex(r"(?<![\w.-])([a-z0-9][a-z0-9.-]{0,99}?-kafka-bootstrap[\w.-]{0,99}):(\d{2,5})")

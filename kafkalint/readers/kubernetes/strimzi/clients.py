@@ -10,8 +10,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, known
 from kafkalint.model import RelatedService
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi_index import Resources, distance
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 _ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridge": "rest-proxy"}
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")

@@ -9,6 +9,7 @@ from kafkalint.core.sentences import ALL_BROKERS
 from kafkalint.core.values import known
 from kafkalint.model import Cluster, DeclaredResource, RelatedService
 from kafkalint.model.kubernetes import fields
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, used_storage_classes
 from kafkalint.model.kubernetes.strimzi import (
     DescribedKafka,
@@ -32,7 +33,6 @@ from kafkalint.readers.containers.clusters import of_clients
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import operator_manifests
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.strimzi import applications, operator_releases
 from kafkalint.readers.kubernetes.strimzi import clients as strimzi_clients
 from kafkalint.readers.kubernetes.strimzi.clients import KafkaClient

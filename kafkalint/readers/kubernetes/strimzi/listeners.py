@@ -8,10 +8,10 @@ from ipaddress import IPv4Network
 
 from kafkalint.core.values import Origin, Provenance, Value, derive, known, unknown
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import StrimziListener
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, supplied
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 _INTERNAL = ("internal", "cluster-ip")
 _PRIVATE = {

@@ -9,10 +9,10 @@ from kafkalint.core.values import Value, absent, derive, known, unknown
 from kafkalint.knowledge import strimzi_operator
 from kafkalint.model import Node, ZonePlacement
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import KEPT_BY, DescribedKafka, Pool, volumes
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, supplied
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.pod_machines import spot_label
 from kafkalint.readers.kubernetes.strimzi import listeners
 from kafkalint.readers.kubernetes.strimzi import settings as strimzi_settings

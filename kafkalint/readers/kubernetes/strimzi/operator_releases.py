@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi_index import Resources, distance
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 
 KINDS = ("Application", "Deployment", "HelmRelease", "Kustomization")
 """What installs the operator: a chart by Argo CD, Flux or Kustomize, or its own manifest."""

@@ -5,10 +5,10 @@ from __future__ import annotations
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import DescribedKafka, Pool
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import supplied
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.strimzi.listeners import listener_settings, read_listeners
 
 _STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"

@@ -8,7 +8,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, known
 from kafkalint.model import Acl, Topic
 from kafkalint.model.kubernetes.fields import Field, root
-from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.syntax.placeholders import placeholder
 
 _CAPITAL = regex(r"(?<=[a-z])(?=[A-Z])")

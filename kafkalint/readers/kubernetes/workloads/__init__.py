@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
-from kafkalint.readers.kubernetes.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 
 NAME = "kubernetes"
 

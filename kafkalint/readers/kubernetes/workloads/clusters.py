@@ -11,6 +11,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.model import Cluster
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource, used_storage_classes
 from kafkalint.readers.containers import clusters as container_clusters
 from kafkalint.readers.containers import roles
@@ -19,7 +20,6 @@ from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import kustomize, objects
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.workloads import pod_containers, workloads
 from kafkalint.readers.kubernetes.workloads.resources import Resources
 from kafkalint.readers.kubernetes.workloads.workloads import Workload

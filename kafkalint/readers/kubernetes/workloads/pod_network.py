@@ -9,7 +9,7 @@ from kafkalint.core.values import Provenance, Value, absent, all_origins, known,
 from kafkalint.model import Port
 from kafkalint.model.addresses import mentioned
 from kafkalint.model.kubernetes.fields import Field, root
-from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.workloads import workloads
 from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts
 from kafkalint.readers.kubernetes.workloads.workloads import WORKLOADS, Pod

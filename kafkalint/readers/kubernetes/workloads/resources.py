@@ -13,8 +13,8 @@ from kafkalint.core.hosts import file_server
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model.kubernetes.fields import Field, root
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.kustomize import Customized
-from kafkalint.readers.kubernetes.objects import KubernetesObject
 from kafkalint.syntax.scalar import is_text
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar

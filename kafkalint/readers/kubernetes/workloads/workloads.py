@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model.kubernetes.fields import Field, root
-from kafkalint.readers.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.workloads.resources import texts
 from kafkalint.syntax.tree_node import Scalar
 

@@ -1,18 +1,17 @@
-"""Which files may be manifests, by their names alone."""
+"""File names of Kubernetes manifests and kustomizations."""
 
 from __future__ import annotations
 
 KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
-"""What Kustomize calls its own files."""
 
 _ENDINGS = (".yaml", ".yml", ".json", ".tpl", ".j2", ".tmpl", ".template")
 
 
 def is_named_manifest(path: str) -> bool:
-    """Whether the name is one that manifests and templates of them have."""
+    """Return whether the path has the extension of a manifest or manifest template."""
     return path.lower().endswith(_ENDINGS)
 
 
 def is_kustomization(path: str) -> bool:
-    """Whether the file lists what Kustomize puts together."""
+    """Return whether the path has the file name of a kustomization."""
     return path.rpartition("/")[2] in KUSTOMIZATIONS
