@@ -1,16 +1,8 @@
-"""Places where a Kafka deployment is described: one module (or package) for each.
+"""Readers that turn deployment files into clusters.
 
-A source is a module of this package with
-
-    NAME: str                                          the name that rules' examples use
-    def claims(path: str, content: bytes) -> bool      cheap: may this file be one of mine?
-    def read(files, workspace) -> Reading              all claimed files at once, to clusters
-    def refusal(content: bytes) -> tuple[str, str]     may be missing: kind and message of a notice
-                                                       on content that is claimed and no text
-
-and is listed in `_READERS`. `claims` looks at the name and the bytes only, in which escapes are
-undone, and must never say no to a file that `read` would make something of. `read` raises
-nothing: what cannot be read becomes a notice, and the rest is read on.
+A reader is a module that implements `Source` and is listed in `_READERS`. Rule examples
+refer to it by its `NAME`. It may also define `refusal(content)`, which returns the kind
+and message of the notice for a claimed file that is not text.
 """
 
 from __future__ import annotations
@@ -42,15 +34,20 @@ _READERS = (
 
 
 class Source(Protocol):
-    """The shape of a source module."""
+    """The interface of a reader module."""
 
     NAME: str
 
-    def claims(self, path: str, content: bytes) -> bool: ...
+    def claims(self, path: str, content: bytes) -> bool:
+        """Return whether the path and unescaped bytes may belong to this reader.
 
-    def read(self, files: Sequence[SourceFile], workspace: Workspace) -> Reading: ...
+        This test must be cheap and must accept every file that `read` can use.
+        """
+
+    def read(self, files: Sequence[SourceFile], workspace: Workspace) -> Reading:
+        """Build clusters from all claimed files, recording errors as notices without raising."""
 
 
 def load() -> list[Source]:
-    """All sources, by name."""
+    """Import and return all reader modules."""
     return [importlib.import_module(f"{__name__}.{name}") for name in _READERS]

@@ -1,4 +1,4 @@
-"""What sources are given, and what they make of it: files, their surroundings, and clusters."""
+"""The inputs and results of readers."""
 
 from __future__ import annotations
 
@@ -16,9 +16,10 @@ from kafkalint.syntax.text import Text
 
 
 class SourceFile(NamedTuple):
-    """A file that a source claimed. `named` where the user asked for it, else it is context.
+    """A file that a reader claimed.
 
-    `chart` is the folder of the Helm chart that rendered the text: all of it is applied together.
+    `named` is true if the user requested the file and false if it only provides context.
+    `chart` is the directory of the Helm chart that rendered the text.
     """
 
     path: str  # relative to the working directory, with "/"
@@ -28,71 +29,74 @@ class SourceFile(NamedTuple):
 
     @property
     def folder(self) -> str:
-        """The folder whose files are applied together."""
+        """The directory whose files are applied together."""
         return posixpath.dirname(self.path) if self.chart is None else self.chart
 
 
 class Workspace(Protocol):
-    """The files around: sources read env files, includes, mounted files through it alone."""
+    """The only way for readers to access other files, such as includes and env files."""
 
     def read(self, path: str) -> Text | None:
-        """The text at `path` (normalised, like SourceFile.path), None where there is none.
+        """Return the text at a normalised path, or None if there is no such file.
 
-        Raises UnreadableError where it is there and cannot be read.
+        Raises UnreadableError if the file exists but cannot be read.
         """
 
     def list(self, folder: str) -> Sequence[str]:
-        """The paths of the files directly in `folder`, sorted; empty where there is none."""
+        """Return the sorted paths of the files directly in `folder`."""
 
     def folders(self, folder: str) -> Sequence[str]:
-        """The paths of the folders directly in `folder`; empty where there is none."""
+        """Return the paths of the directories directly in `folder`."""
 
     def refusal(self, path: str) -> str:
-        """Why this check may not read the file or folder `path`, "" where it may.
+        """Return why access to `path` is denied, or "" if it is allowed.
 
-        A notice says so, as it does for what `read` refuses: whether it exists stays unknown.
+        A denial records a notice and does not reveal whether the path exists.
         """
 
     def is_hidden(self, path: str) -> bool:
-        """Whether no expression may learn that there is a file at `path`."""
+        """Return whether the existence of `path` must be hidden from expressions."""
 
     def repository(self, path: str) -> str:
-        """The absolute path of the repository around a file, or else of the working directory."""
+        """Return the absolute path of the file's repository, or the working directory."""
 
     def is_ignored(self, path: str) -> bool:
-        """Whether Git ignores the file `path`: it stays on this machine."""
+        """Return whether Git ignores the file."""
 
     def is_rendered(self, chart: str) -> bool:
-        """Whether the templates of the Helm chart in this folder are judged as rendered."""
+        """Return whether the Helm chart in this directory is audited in rendered form."""
 
     def rendered(self) -> Sequence[str]:
-        """The folders of all such charts."""
+        """Return the directories of the Helm charts that are audited in rendered form."""
 
     def variables(self) -> dict[str, str]:
-        """Variables that the user gave with --var-file; empty otherwise."""
+        """Return the variables supplied with --var-file."""
 
     concealed: set[str]
-    """Texts that are never shown, whatever becomes of them: the files declare them secrets."""
+    """Values that the files declare as secrets and that must never be printed."""
 
     def leave_out(self, path: str, problem: InputError) -> None:
-        """Say that the values in a file do not count, which other tools may read all the same.
+        """Record that a file's values are ignored although other tools may load them.
 
-        What is wrong in its own syntax is refused by them, too, unless a stranger wrote it so that
+        Those tools also reject syntax errors, unless an untrusted author crafted the file so that
         only kafkalint fails.
         """
 
     def var_file(self, path: str) -> Text | None:
-        """One of `var_files`, which `read` may refuse to other files. Raises InputError."""
+        """Return the text of one of `var_files`, even if `read` denies access to it.
+
+        Raises InputError if the file cannot be read.
+        """
 
     def is_withheld(self, var_file: str) -> bool:
-        """Whether a stranger wrote the files, who is not to learn what this one says."""
+        """Return whether the variable file must be withheld from untrusted files."""
 
     def var_files(self) -> Sequence[str]:
-        """Files given with --var-file that are in a language of their own: Terraform's .tfvars."""
+        """Return the paths of the Terraform .tfvars files supplied with --var-file."""
 
 
 def readable(workspace: Workspace, path: str) -> Text | None:
-    """The text at `path`, None where there is none or where it cannot be read."""
+    """Return the text at `path`, or None if the file is missing or unreadable."""
     try:
         return workspace.read(path)
     except InputError:
@@ -100,12 +104,11 @@ def readable(workspace: Workspace, path: str) -> Text | None:
 
 
 class Reading(Record):
-    """What a source made of its files.
+    """The result of a reader.
 
-    `alerts` and `scrape_targets` are those that no file gives to a cluster: they watch the clusters
-    around them. `sought` are the addresses at which programs look for Kafka.
-    `consumed` are paths of files read as part of something else (a server.properties
-    mounted into a service), which no other source should judge again.
+    `alerts` and `scrape_targets` are assigned to nearby clusters later, as are the bootstrap
+    addresses of clients. `consumed` lists files that were loaded as part of another, such as a
+    mounted server.properties, and that no other reader should audit.
     """
 
     clusters: list[Cluster] = field(default_factory=list)
@@ -116,7 +119,7 @@ class Reading(Record):
     consumed: set[str] = field(default_factory=set)
 
     def add(self, other: Reading) -> None:
-        """Take in what a source made of other files."""
+        """Merge another result into this one."""
         self.clusters.extend(other.clusters)
         self.alerts.extend(other.alerts)
         self.scrape_targets.extend(other.scrape_targets)
@@ -125,12 +128,12 @@ class Reading(Record):
         self.consumed.update(other.consumed)
 
     def cut_short(self, path: str, reason: str) -> None:
-        """Say that the audit leaves out a part of what a file describes."""
+        """Record a notice that part of a file is not audited."""
         self.notices.append(Notice("unreadable", path, 0, reason))
 
 
 def reader(module: str) -> Callable[[Sequence[SourceFile], Workspace], Reading]:
-    """`read_files` of a module, which is imported where a source has files to read."""
+    """Return a function that imports `module` on first use and calls its `read_files`."""
 
     def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         reading: Reading = importlib.import_module(module).read_files(files, workspace)

@@ -1,4 +1,4 @@
-"""Files that run Kafka in a form that is not read: they are named instead of passed over."""
+"""Notices for files that deploy Kafka in an unsupported format."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _IMAGE = (
     r"(?![\w/-])"
 )
 _CHART = r"[\"']?(?:kafka|cp-helm-charts|cp-kafka)(?![\w-])"
-_FORMS = tuple(
+_FORMATS = tuple(
     (regex(name), tuple(regex(part.encode()) for part in parts), title)
     for name, parts, title in (
         (
@@ -72,19 +72,19 @@ _FORMS = tuple(
         ),
     )
 )
-"""Names, what their files hold if they run a broker, and what they are called."""
+"""For each format: a path pattern, the required content patterns and a display name."""
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this is such a file."""
-    return bool(_form(path, content))
+    """Return whether the file deploys Kafka in an unsupported format."""
+    return bool(_format_name(path, content))
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """No clusters, and a notice for each form."""
+    """Return one notice for each unsupported format among the files."""
     by_form: dict[str, list[str]] = {}
     for file in files:
-        form = _form(file.path, file.text.plain.encode(errors="replace"))
+        form = _format_name(file.path, file.text.plain.encode(errors="replace"))
         if form and file.named:
             by_form.setdefault(form, []).append(file.path)
     reading = Reading()
@@ -95,11 +95,11 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     return reading
 
 
-def _form(path: str, content: bytes) -> str:
+def _format_name(path: str, content: bytes) -> str:
     return next(
         (
             title
-            for name, parts, title in _FORMS
+            for name, parts, title in _FORMATS
             if name.search(path) and all(part.search(content) for part in parts)
         ),
         "",

@@ -1,4 +1,4 @@
-"""Alerting rules and scrape targets of Prometheus, wherever they stand, and others' alerts."""
+"""Reader for Prometheus, Grafana and Datadog alerts and Prometheus scrape targets."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ _ENDINGS = (".yaml", ".yml", ".rules", ".rule", ".tpl", ".j2", ".tmpl", ".templa
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may hold alerts, say who gets them, or where their metrics come from.
+    """Return whether the file may define alerts, routes, scrape jobs or exporter rules.
 
-    Alerts on disks matter to Kafka, too.
+    Alert files need not mention Kafka, because disk alerts are relevant too.
     """
     if path.lower().endswith(".json"):
         return b'"query"' in content and b' alert"' in content and b"kafka" in content

@@ -1,6 +1,6 @@
-"""From YAML with alerting rules, wherever these stand in it, to alerts.
+"""Extraction of alerting rules from any depth of a YAML file.
 
-Rules of Grafana: grafana.com/docs/grafana/latest/alerting, section on provisioning with files.
+Grafana's format: grafana.com/docs/grafana/latest/alerting, file provisioning.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 _INNER = regex(r"(?m)^[ \t]*(?:- )?(?:alert|receivers|pattern|job_name)\s*:")
 _TEMPLATE_LINE = regex(r"(?m)^[ \t]*\{[{%]")
 _LEVELS = 4
-"""How many folders around alerts may be those of what belongs to them, their own included."""
+"""Directory levels searched for related configuration, including that of the alerts."""
 _Placed = TypeVar("_Placed", Mapping, Routes)
 _COMPARISONS = ("gt", "lt", "eq", "ne", "gte", "lte")
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The alerts in these files; a broken file that is about Kafka becomes a notice."""
+    """Parse alerts and scrape targets, with a notice for invalid files about Kafka."""
     reading = Reading()
     routes: list[Routes] = []
     exporters: list[Mapping] = []
@@ -64,26 +64,28 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _closest(path: str, nodes: Sequence[_Placed]) -> list[_Placed]:
-    """Those in the files that share most folders with `path`, if they are not far away."""
+    """Return the nodes whose files are nearest to `path`, within `_LEVELS` directories."""
     folders = path.split("/")[:-1]
-    shared = [len(posixpath.commonprefix([folders, each.path.split("/")[:-1]])) for each in nodes]
+    shared = [len(posixpath.commonprefix([folders, node.path.split("/")[:-1]])) for node in nodes]
     most = max(shared, default=-1)
     if len(folders) - most >= _LEVELS:
         return []
-    return [each for each, number in zip(nodes, shared, strict=True) if number == most]
+    return [node for node, number in zip(nodes, shared, strict=True) if number == most]
 
 
 def _routed(alerts: Sequence[Alert], routes: Sequence[Routes]) -> Iterator[Alert]:
-    """The alerts, without an action if all their routes end without a notification."""
+    """Yield the alerts, with empty actions for those that no route delivers."""
     for alert in alerts:
-        ends = [each.dead_ends(alert.labels) for each in routes if each.system == alert.system]
+        ends = [route.dead_ends(alert.labels) for route in routes if route.system == alert.system]
         if ends and all(ends) and alert.actions.is_absent:
-            alert = replace(alert, actions=known((), *(place for each in ends for place in each)))
+            alert = replace(
+                alert, actions=known((), *(place for receivers in ends for place in receivers))
+            )
         yield alert
 
 
 def _mappings(text: Text) -> Iterator[Mapping]:
-    """Every mapping of a file in order, also of files inside it."""
+    """Yield every mapping of a YAML file, including those of embedded files."""
     try:
         nodes = yaml.nodes(text)
     except SyntaxProblem:
@@ -98,7 +100,7 @@ def _mappings(text: Text) -> Iterator[Mapping]:
 
 
 def _is_template(file: SourceFile, workspace: Workspace) -> bool:
-    """Whether others fill in lines of the file, or replace them: values of a Helm chart."""
+    """Return whether the file is a template or holds a Helm chart's overridable defaults."""
     folder = posixpath.dirname(file.path)
     is_default = posixpath.join(folder, "Chart.yaml") in workspace.list(folder)
     return is_default or _TEMPLATE_LINE.search(file.text.content) is not None
@@ -115,7 +117,7 @@ class _Rule(NamedTuple):
 
 
 def _rules(node: Mapping) -> Iterator[_Rule]:
-    """The expressions of a rule of Prometheus or Grafana, or of a monitor of Datadog."""
+    """Yield the expressions of a Prometheus rule, Grafana rule or Datadog monitor."""
     name, expression = node.scalar("name"), node.scalar("query")
     if name and expression and node.word("type") in ("query alert", "metric alert"):
         yield _Rule("datadog", name, expression, node)
@@ -125,15 +127,15 @@ def _rules(node: Mapping) -> Iterator[_Rule]:
     name, queries = node.scalar("title"), node.sequence("data")
     if name is None or queries is None or "condition" not in node:
         return
-    conditions = [condition for each in queries if (condition := _condition(each))]
-    for each in queries:
-        expression = each.scalar("model", "expr")
+    conditions = [condition for query in queries if (condition := _condition(query))]
+    for query_node in queries:
+        expression = query_node.scalar("model", "expr")
         if expression is not None:
             yield _Rule("grafana", name, expression, node, (conditions or [absent()])[-1])
 
 
 def _condition(query: Node) -> Value[tuple[str, float]] | None:
-    """The threshold of a query's model, if it has just one."""
+    """Return the operator and threshold of a Grafana query with a single condition."""
     conditions = query.sequence("model", "conditions")
     if conditions is None or len(conditions) != 1:
         return None
@@ -146,11 +148,11 @@ def _condition(query: Node) -> Value[tuple[str, float]] | None:
 
 
 def _alerts_of(rule: _Rule) -> Iterator[Alert]:
-    """The alert, once for each metric that its expression compares."""
+    """Yield one alert for each metric that the rule's expression compares."""
     text = rule.expression.read_on()
 
     def place(metric: str) -> Origin:
-        """Where the metric stands, or the whole expression: the parser keeps no positions."""
+        """Locate the metric by text search, because the parser keeps no positions."""
         start = text.content.find(metric) if metric else -1
         if start < 0 or text.within is not None:
             return rule.expression.origin
@@ -171,7 +173,7 @@ def _alerts_of(rule: _Rule) -> Iterator[Alert]:
 
 
 def _labels(rule: _Rule) -> dict[str, str]:
-    """Those that the rule gives to the alert, without what a template fills in."""
+    """Return the labels of the alert, except templated ones."""
     labels = {"alertname": rule.name.text}
     for entry in rule.root.mapping("labels") or ():
         if isinstance(entry.value, Scalar):
@@ -180,7 +182,7 @@ def _labels(rule: _Rule) -> dict[str, str]:
 
 
 def _actions(rule: Mapping) -> Value[tuple[str, ...]]:
-    """A contact point that a rule of Grafana names; others are routed."""
+    """Return the contact point that a Grafana rule sets to bypass routing."""
     name = rule.scalar("notification_settings", "receiver")
     return known((name.text,), name.origin) if name is not None else absent(rule.origin)
 
@@ -196,7 +198,7 @@ def _duration(rule: Mapping) -> Value[float]:
 
 
 def _enabled(rule: Mapping) -> Value[bool]:
-    """Whether it is evaluated: Grafana can pause a rule."""
+    """Return whether the rule is not paused in Grafana."""
     paused = rule.scalar("isPaused")
     if paused is None:
         return absent(rule.origin)

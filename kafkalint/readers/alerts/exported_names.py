@@ -1,7 +1,7 @@
-"""What the JMX exporter calls Kafka's metrics, by its rules; alerts on other names stay silent.
+"""The names that JMX exporter rules give to Kafka metrics.
 
-The names follow the exporter's documentation (github.com/prometheus/jmx_exporter): the first rule
-whose pattern matches an MBean gives the name, and without a name it is made of the MBean's.
+The first rule that matches an MBean sets the name. If that rule has no name, it is derived
+from the MBean (github.com/prometheus/jmx_exporter).
 """
 
 from __future__ import annotations
@@ -23,25 +23,25 @@ _GROUP = regex(r"\$(\d)")
 
 
 def is_exporter(node: Mapping) -> bool:
-    """Whether it configures the JMX exporter, and says something of Kafka."""
+    """Return whether the mapping is a JMX exporter configuration with Kafka rules."""
     rules = node.sequence("rules")
-    patterns = [each.scalar("pattern") for each in rules or () if isinstance(each, Mapping)]
+    patterns = [rule.scalar("pattern") for rule in rules or () if isinstance(rule, Mapping)]
     return any(pattern is not None and "kafka" in pattern.text for pattern in patterns)
 
 
 def with_names(
     alerts: Sequence[Alert], exporters: Iterable[Mapping], recorded: frozenset[str]
 ) -> list[Alert]:
-    """The alerts, with what their metrics are really called.
+    """Return the alerts, with `reported_as` set where a metric is exported under another name.
 
-    One metric of a rule that is right is enough: others may be for other exporters. `recorded` are
-    names that recording rules give.
+    One correct metric per rule suffices, as the rest may target other exporters. `recorded`
+    holds the names that recording rules define.
     """
     names = {
-        mbean: [name for each in exporters if (name := _name(each, mbean))]
+        mbean: [name for exporter in exporters if (name := _name(exporter, mbean))]
         for mbean in signals.mbeans()
     }
-    called = [_called(alert, names) for alert in alerts]
+    called = [_exported_names(alert, names) for alert in alerts]
     right = {
         alert.anchor
         for alert, others in zip(alerts, called, strict=True)
@@ -55,8 +55,7 @@ def with_names(
     ]
 
 
-def _called(alert: Alert, names: dict[MBean, list[str]]) -> list[str]:
-    """The names that the exporters give to what the alert is about."""
+def _exported_names(alert: Alert, names: dict[MBean, list[str]]) -> list[str]:
     selected = alert.dimensions.get("name")
     metric = f"{alert.metric.or_else('')}{selected.or_else('') if selected else ''}"
     about = signals.plain(metric)
@@ -70,7 +69,7 @@ def _selector(alert: Alert) -> str:
 
 
 def _name(exporter: Mapping, mbean: MBean) -> str:
-    """How an exporter names the value of an MBean, with {name} if that is a label; "" for not."""
+    """Return an MBean's metric name, or "". A {name} suffix marks the name as a label."""
     text = f"kafka.{mbean.domain}<type={mbean.kind}, name={mbean.name}><>{mbean.attribute}: 0"
     lowered = exporter.scalar("lowercaseOutputName")
     for rule in exporter.sequence("rules") or ():
@@ -82,13 +81,12 @@ def _name(exporter: Mapping, mbean: MBean) -> str:
         if match is not None and isinstance(rule, Mapping):
             name = rule.scalar("name")
             default = f"kafka_{mbean.domain}_{mbean.kind}_{mbean.attribute}{{name}}"
-            metric = _filled(name.text, match) if name else default
+            metric = _substitute_groups(name.text, match) if name else default
             return metric.lower() if lowered and boolean(lowered) else metric
     return ""
 
 
-def _filled(name: str, match: re.Match[str]) -> str:
-    """A name with the groups of the pattern for $1, $2…"""
+def _substitute_groups(name: str, match: re.Match[str]) -> str:
     groups = match.groups(default="")
     return _GROUP.sub(
         lambda group: groups[int(group[1]) - 1] if 0 < int(group[1]) <= len(groups) else "", name

@@ -1,7 +1,7 @@
-"""Whether a notification route leads alerts to people.
+"""Evaluation of Alertmanager routes and Grafana notification policies.
 
-Alertmanager: prometheus.io/docs/alerting/latest/configuration. Grafana calls its routes policies:
-grafana.com/docs/grafana/latest/alerting, section on provisioning with files.
+Sources: prometheus.io/docs/alerting/latest/configuration and
+grafana.com/docs/grafana/latest/alerting, file provisioning.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
 _MATCHER = regex(r'^\s*"?([\w.-]+)"?\s*(=~|!~|!=|=)\s*(?:"([^"]*)"|([^"{},]*?))\s*$')
 _PLACEHOLDER = "<example@email.com>"
-"""The address of Grafana's own contact point."""
+"""The address of Grafana's default contact point."""
 
 
 class Routes(NamedTuple):
@@ -29,7 +29,7 @@ class Routes(NamedTuple):
     receivers: dict[str, Mapping]
 
     def dead_ends(self, labels: Labels[str, str]) -> list[Origin]:
-        """The receivers that get an alert with these labels, if none of them notifies anyone."""
+        """Return the locations of the receivers for `labels` if none notifies anyone."""
         names = set(_receivers(self.root, labels, ""))
         if any(name not in self.receivers or _notifies(self.receivers[name]) for name in names):
             return []
@@ -37,7 +37,7 @@ class Routes(NamedTuple):
 
 
 def read(node: Mapping) -> Iterator[Routes]:
-    """The routes of a configuration of Alertmanager, or of files that provision Grafana."""
+    """Yield the routing trees of an Alertmanager or Grafana configuration."""
     route, receivers = node.mapping("route"), node.sequence("receivers")
     if route is not None and receivers is not None:
         yield Routes("prometheus", node.path, route, _by_name(receivers))
@@ -48,11 +48,13 @@ def read(node: Mapping) -> Iterator[Routes]:
 
 
 def _by_name(receivers: Sequence) -> dict[str, Mapping]:
-    return {each.word("name"): each for each in receivers if isinstance(each, Mapping)}
+    return {
+        receiver.word("name"): receiver for receiver in receivers if isinstance(receiver, Mapping)
+    }
 
 
 def _notifies(receiver: Mapping) -> bool:
-    """Whether it has a way to notify people, and not just a name."""
+    """Return whether the receiver configures a notification channel."""
     return any(
         not _is_empty(entry.value)
         for key, entry in receiver.entries.items()
@@ -69,20 +71,20 @@ def _is_empty(node: Node) -> bool:
 
 
 def _receivers(route: Node, labels: Labels[str, str], inherited: str) -> Iterator[str]:
-    """The names of all that may get an alert with at least these labels."""
-    own = route.word("receiver") or inherited
+    """Yield the receivers that may get an alert with at least these labels."""
+    receiver = route.word("receiver") or inherited
     for child in route.sequence("routes") or ():
         verdicts = {_matches(*matcher, labels) for matcher in _matchers(child)}
         if False in verdicts:
             continue
-        yield from _receivers(child, labels, own)
+        yield from _receivers(child, labels, receiver)
         if None not in verdicts and child.word("continue").lower() != "true":
             return
-    yield own
+    yield receiver
 
 
 def _matchers(route: Node) -> Iterator[tuple[str, str, str]]:
-    """Name, operator and value of each condition; an operator "?" where it is not understood."""
+    """Yield each matcher's label, operator and value; "?" marks an unparsed matcher."""
     for key, operator in (("match", "="), ("match_re", "=~")):
         for entry in route.mapping(key) or ():
             yield entry.key.text, operator, _text(entry.value)
@@ -90,7 +92,7 @@ def _matchers(route: Node) -> Iterator[tuple[str, str, str]]:
         match = _MATCHER.match(_text(matcher))
         yield (match[1], match[2], match[3] or match[4] or "") if match else ("", "?", "")
     for matcher in route.sequence("object_matchers") or ():
-        parts = [_text(each) for each in matcher] if isinstance(matcher, Sequence) else []
+        parts = [_text(part) for part in matcher] if isinstance(matcher, Sequence) else []
         yield (parts[0], parts[1], parts[2]) if len(parts) == 3 else ("", "?", "")
 
 
@@ -99,14 +101,14 @@ def _text(node: Node) -> str:
 
 
 def _matches(name: str, operator: str, value: str, labels: Labels[str, str]) -> bool | None:
-    """Whether an alert fulfils a condition; None if a label of its series may decide."""
-    own = labels.get(name)
-    if own is None or operator == "?":
+    """Evaluate a matcher, or return None if it may depend on the labels of a series."""
+    actual = labels.get(name)
+    if actual is None or operator == "?":
         return None
     if operator in ("=", "!="):
-        return (own == value) == (operator == "=")
+        return (actual == value) == (operator == "=")
     try:
-        is_equal = bounded_patterns.admit(f"^(?:{value})$").regex.search(own) is not None
+        is_equal = bounded_patterns.admit(f"^(?:{value})$").regex.search(actual) is not None
     except bounded_patterns.PatternError:
         return None
     return is_equal == (operator == "=~")

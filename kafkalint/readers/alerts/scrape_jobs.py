@@ -1,6 +1,6 @@
-"""What Prometheus scrapes: the targets of its jobs, and the monitors that its operator reads.
+"""Targets of Prometheus scrape jobs, PodMonitors and ServiceMonitors.
 
-Monitors: prometheus-operator.dev/docs, API reference. Jobs: prometheus.io/docs, Configuration.
+Sources: prometheus-operator.dev/docs, API reference; prometheus.io/docs, Configuration.
 """
 
 from __future__ import annotations
@@ -16,21 +16,21 @@ _PORTS = ("port", "targetPort", "portNumber")
 
 
 def targets(node: Mapping) -> Iterator[ScrapeTarget]:
-    """The targets of a job or monitor; none if `node` is neither."""
+    """Yield the targets of `node` if it is a scrape job or a monitor."""
     kind = node.word("kind")
     if kind in ("PodMonitor", "ServiceMonitor"):
-        yield from _of_monitor(kind, node)
+        yield from _monitor_targets(kind, node)
     elif node.scalar("job_name") is not None:
-        yield from _of_job(node)
+        yield from _job_targets(node)
 
 
-def _of_monitor(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
+def _monitor_targets(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
     name, selector = node.scalar("metadata", "name"), node.mapping("spec", "selector")
     endpoints = node.sequence("spec", "endpoints") or node.sequence("spec", "podMetricsEndpoints")
     if name is None or selector is None or endpoints is None:
         return
     labels = {entry.key.text: entry.value for entry in selector.mapping("matchLabels") or ()}
-    ports = [port for each in endpoints for key in _PORTS if (port := each.scalar(key))]
+    ports = [port for endpoint in endpoints for key in _PORTS if (port := endpoint.scalar(key))]
     yield ScrapeTarget(
         f"{kind} {name.text}",
         (ports or [name])[0].origin,
@@ -41,8 +41,8 @@ def _of_monitor(kind: str, node: Mapping) -> Iterator[ScrapeTarget]:
     )
 
 
-def _of_job(job: Mapping) -> Iterator[ScrapeTarget]:
-    """The targets, one of them unknown if these files do not show all."""
+def _job_targets(job: Mapping) -> Iterator[ScrapeTarget]:
+    """Yield a job's targets, including an unknown one if the list is incomplete."""
     name = job.scalar("job_name")
     if name is None:
         return

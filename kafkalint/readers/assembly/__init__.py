@@ -1,1 +1,1 @@
-"""Clusters that several files describe."""
+"""Assembly of clusters from the results of all readers."""

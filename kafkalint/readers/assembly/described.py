@@ -1,4 +1,4 @@
-"""A running cluster held against files: which of the clusters that they describe it is."""
+"""Matching of a live cluster to the clusters defined in files."""
 
 from __future__ import annotations
 
@@ -10,11 +10,10 @@ from kafkalint.model.facts.drift import number
 
 
 def described(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
-    """The one of `clusters` that describes `running`.
+    """Return the cluster among `clusters` that corresponds to the live cluster.
 
-    Told by the cluster's id, then by nodes' ids and addresses and by topics; where only one
-    cluster is described, that one. Raises UsageError where none is, where several fit alike, and
-    where the one that is described has another id.
+    Match by cluster ID, then by node IDs, addresses and topics. A sole candidate matches
+    unless its ID differs. Raises UsageError if there is no unique match.
     """
     kafka = [
         cluster
@@ -23,8 +22,8 @@ def described(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
     ]
     if not kafka:
         raise UsageError("these files describe no Kafka cluster to compare with the running one")
-    likeness = {cluster: _likeness(cluster, running) for cluster in kafka}
-    theirs, ours = _id(kafka[0]), _id(running)
+    likeness = {cluster: _similarity(cluster, running) for cluster in kafka}
+    theirs, ours = _cluster_id(kafka[0]), _cluster_id(running)
     if len(kafka) == 1 and theirs and ours and theirs != ours:
         raise UsageError(
             f"these files describe cluster {theirs}, but the running cluster is {ours}",
@@ -43,23 +42,22 @@ def described(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
 
 
 def is_recognised(described: Cluster, running: Cluster) -> bool:
-    """Whether something in the files shows that they describe the running cluster."""
-    return _likeness(described, running) > (0, 0)
+    """Return whether the clusters share an ID, node ID, address or topic."""
+    return _similarity(described, running) > (0, 0)
 
 
-def _id(cluster: Cluster) -> str:
-    """The cluster's ID; "" if unknown."""
+def _cluster_id(cluster: Cluster) -> str:
     value = cluster.metadata.get("cluster.id")
     return str(value.data) if value is not None and value.is_known else ""
 
 
-def _likeness(cluster: Cluster, running: Cluster) -> tuple[int, int]:
-    """How much is the same: the cluster's id, then nodes, addresses and topics."""
-    is_same = _id(cluster) != "" and _id(cluster) == _id(running)
-    return int(is_same), len(_marks(cluster) & _marks(running))
+def _similarity(cluster: Cluster, running: Cluster) -> tuple[int, int]:
+    """Return whether the IDs match, and the number of shared nodes, addresses and topics."""
+    is_same = _cluster_id(cluster) != "" and _cluster_id(cluster) == _cluster_id(running)
+    return int(is_same), len(_identifiers(cluster) & _identifiers(running))
 
 
-def _marks(cluster: Cluster) -> set[str]:
+def _identifiers(cluster: Cluster) -> set[str]:
     marks = {f"topic {topic.name}" for topic in cluster.declared_topics}
     for node in cluster.nodes:
         marks.add(f"node {number(node)}")

@@ -1,8 +1,7 @@
-"""What identifies the cluster of a description: its ensemble, its IDs, its addresses.
+"""The ensemble, node IDs and addresses that identify a cluster.
 
-Every Kafka node in ZooKeeper mode names the ensemble that keeps its metadata, and a cluster
-is the nodes that name the same part of the same one. That is evidence only where nothing of
-it is unknown: names with placeholders are the same in every environment.
+In ZooKeeper mode, nodes with the same ensemble and chroot form a cluster. Only fully known
+values count, because placeholders are identical in every environment.
 """
 
 from __future__ import annotations
@@ -19,11 +18,11 @@ _THIS_MACHINE = frozenset({"localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""}
 
 
 class Identity(NamedTuple):
-    """What the Kafka nodes of one description agree on.
+    """The identifying settings of a group of Kafka nodes.
 
-    `ensemble`: the servers that they connect to (host and port), and `chroot` the part of it
-    that they use; `ids`: their broker ids; `addresses`: host:port of every listener that
-    names its host; `is_whole` where every node has an id.
+    `ensemble` holds the host and port of each ZooKeeper server, `ids` the broker IDs, and
+    `addresses` the host:port of listeners with a host. `is_whole` is true if every node has a
+    distinct ID.
     """
 
     ensemble: frozenset[tuple[str, str]]
@@ -34,17 +33,17 @@ class Identity(NamedTuple):
 
     @property
     def ensemble_hosts(self) -> frozenset[str]:
-        """The machines or containers of the ensemble; "" is the one that asks."""
+        """The ZooKeeper hosts, with "" for localhost."""
         return frozenset("" if host in _THIS_MACHINE else host for host, _ in self.ensemble)
 
     @property
     def hosts(self) -> frozenset[str]:
-        """The machines that the nodes say they listen on."""
+        """The hosts in the listener addresses."""
         return frozenset(map(_host, self.addresses))
 
 
 def identify(cluster: Cluster) -> Identity | None:
-    """What the Kafka nodes of `cluster` agree on; None without ZooKeeper or certainty."""
+    """Return the cluster's identity, or None unless its nodes share a known zookeeper.connect."""
     nodes = [node for node in cluster.nodes if node.software == "kafka"]
     connects = {_text(node, "zookeeper.connect").lower() for node in nodes}
     if len(connects) != 1 or not (connect := connects.pop()):
@@ -53,12 +52,12 @@ def identify(cluster: Cluster) -> Identity | None:
     ids = {_text(node, "broker.id") or _text(node, "node.id") for node in nodes}
     ids = {text for text in ids if text.isdigit()}
     addresses = frozenset(address for node in nodes for address in listener_addresses(node))
-    ensemble = frozenset((each.host, each.port) for each in listed)
+    ensemble = frozenset((server.host, server.port) for server in listed)
     return Identity(ensemble, chroot, frozenset(ids), addresses, len(ids) == len(nodes))
 
 
 def quorum(cluster: Cluster) -> tuple[Address, ...]:
-    """The voters that all nodes name alike, if they do; bootstrap servers where those are named."""
+    """Return the literal voters or quorum bootstrap servers that all nodes agree on."""
     texts = {_text(node, key) for node in cluster.nodes for key in QUORUM_KEYS} - {""}
     named = {tuple(sorted(voters(text))) for text in texts}
     addresses = named.pop() if len(named) == 1 else ()
@@ -66,12 +65,12 @@ def quorum(cluster: Cluster) -> tuple[Address, ...]:
 
 
 def number(node: Node) -> str:
-    """The id of a node; "" where it is not known."""
+    """Return the node ID, or "" if it is unknown."""
     return _text(node, "node.id") or _text(node, "broker.id")
 
 
 def ensemble_hosts(ensemble: Cluster) -> frozenset[str]:
-    """The names of the ZooKeeper servers of `ensemble`; empty where one of them is unknown."""
+    """Return the host names of the ZooKeeper servers, or an empty set if any is unknown."""
     lines = [
         value
         for node in ensemble.nodes
@@ -84,21 +83,21 @@ def ensemble_hosts(ensemble: Cluster) -> frozenset[str]:
 
 
 def container_names(cluster: Cluster) -> frozenset[str]:
-    """The names by which the nodes of `cluster` reach each other in their Docker network."""
+    """Return the names of the cluster's nodes in their container network."""
     return frozenset(
         name.lower() for node in cluster.nodes if node.container for name in node.container.names
     )
 
 
 def _host(entry: str) -> str:
-    """The host of "zk1:2181", "zk1" or "zk1:2888:3888"; "" for this machine."""
+    """Return the host of an address such as "zk1:2888:3888", or "" for localhost."""
     bracketed = entry.startswith("[")
     name = entry[1:].partition("]")[0] if bracketed else entry.partition(":")[0]
     return "" if name in _THIS_MACHINE else name
 
 
 def listener_addresses(node: Node) -> Iterator[str]:
-    """host:port of every listener of the node that names its host."""
+    """Yield host:port for each of the node's listeners that has a non-local host."""
     text = _text(node, "advertised.listeners") or _text(node, "listeners")
     addresses = (listener.strip().partition("://")[2] for listener in text.lower().split(","))
     return filter(_host, addresses)

@@ -1,11 +1,9 @@
-"""Brings together what several descriptions say of one cluster, and what the user supplies.
+"""Merging of partial descriptions of the same cluster.
 
-A source joins what it sees itself: property files that lie together, services of one project.
-What is left are Compose files for one machine each, and brokers and ZooKeeper servers that are
-described far from each other.
-Two descriptions are one cluster where their nodes name the same ensemble, are different
-nodes, and stand near each other; in any doubt they stay two. Copies for other environments
-name the same ensemble with the same ids, and stay apart.
+Readers already group adjacent files. This module merges the rest, such as one Compose file
+per host, or brokers and ZooKeeper servers in separate directories. Descriptions merge only
+if they use the same ensemble, define different nodes and are near each other. Copies for
+other environments repeat node IDs and stay separate.
 """
 
 from __future__ import annotations
@@ -30,7 +28,8 @@ from kafkalint.readers.containers.clusters import ON_THE_MACHINE
 class Files(Protocol):
     """Patterns of paths."""
 
-    def match(self, path: str) -> bool: ...
+    def match(self, path: str) -> bool:
+        """Return whether a pattern matches the path."""
 
 
 _MAYBE_MORE = "the cluster may have more nodes than these files describe"
@@ -41,29 +40,31 @@ def assemble(
     kafka_version: str | None = None,
     named: Mapping[str, Files] | None = None,
 ) -> tuple[Cluster, ...]:
-    """The clusters of one audit, each with an id of its own, in order of their ids.
+    """Merge partial clusters, give them unique IDs and return them sorted by ID.
 
-    `kafka_version` ("3.9") is the user's word for every Kafka node, before whatever was read.
-    `named` are whole clusters that the user lists, by name.
+    `kafka_version` ("3.9") overrides the version of every Kafka node. `named` maps the names
+    of user-defined clusters to their file patterns.
     """
     joined = _join_voters(clusters)
     for name, files in (named or {}).items():
         joined = _join_listed(joined, name, files)
-    joined = _join_ensembles(_join_nodes(_join_nodes(_join_visitors(joined), 1), 2))
+    joined = _join_ensembles(_join_nodes(_join_nodes(_attach_services(joined), 1), 2))
     if kafka_version is not None:
         joined = [
-            replace(each, nodes=tuple(_with_version(node, kafka_version) for node in each.nodes))
-            for each in joined
+            replace(
+                cluster, nodes=tuple(_with_version(node, kafka_version) for node in cluster.nodes)
+            )
+            for cluster in joined
         ]
-    return mirrors.connect(sorted(_numbered(joined), key=_by_id))
+    return mirrors.connect(sorted(_with_unique_ids(joined), key=_by_id))
 
 
 def _join_listed(clusters: Sequence[Cluster], name: str, files: Files) -> list[Cluster]:
-    """One cluster called `name` for all that `files` describe; there are no other nodes."""
+    """Merge the clusters that match `files` into one complete cluster called `name`."""
     parts = [cluster for cluster in clusters if any(map(files.match, cluster.files))]
     if not parts:
         return list(clusters)
-    joined = _joined(sorted(parts, key=_by_id))
+    joined = _merge(sorted(parts, key=_by_id))
     whole = replace(joined, id=name, name=name, unknown_nodes_reason="")
     return [whole, *(cluster for cluster in clusters if cluster not in parts)]
 
@@ -73,16 +74,13 @@ def _by_id(cluster: Cluster) -> str:
 
 
 def _folder(cluster: Cluster, levels: int = 1) -> str:
-    """The folder of its first file, or the one that is `levels` above this file."""
+    """Return the directory `levels` above the cluster's first file."""
     path = cluster.files[0] if cluster.files else ""
     return "/".join(path.split("/")[:-levels])
 
 
 def _join_voters(clusters: Iterable[Cluster]) -> list[Cluster]:
-    """One cluster for containers that name the same voters, in files for different ones of them.
-
-    A second description of a node is an alternative.
-    """
+    """Merge container clusters that have the same voters and distinct node IDs."""
     groups: dict[Hashable, list[Cluster]] = {}
     for cluster in clusters:
         is_open = cluster.unknown_nodes_reason and cluster.platform in ("compose", "swarm", "vm")
@@ -94,14 +92,14 @@ def _join_voters(clusters: Iterable[Cluster]) -> list[Cluster]:
         ids = [cluster_identity.number(node) for part in parts for node in part.nodes]
         is_one = "" not in ids and len({*ids}) == len(ids)
         is_one = is_one and len({part.files for part in parts}) == len(parts) > 1
-        result += [_of_voters(parts, ids)] if is_one else parts
+        result += [_merge_quorum(parts, ids)] if is_one else parts
     return result
 
 
-def _of_voters(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
-    """One cluster of all `parts`, its nodes on the machines that the voters name."""
+def _merge_quorum(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
+    """Merge `parts` and set each node's host from its voter address."""
     machines = {voter.id: voter.host for voter in cluster_identity.quorum(parts[0]) if voter.id}
-    joined, nodes = _joined(parts), []
+    joined, nodes = _merge(parts), []
     for node, number in zip(joined.nodes, ids, strict=True):
         host: Value[str] = unknown("no voter address names a machine", node.anchor)
         host = known(machines[number], node.anchor) if number in machines else host
@@ -112,54 +110,54 @@ def _of_voters(parts: Sequence[Cluster], ids: Sequence[str]) -> Cluster:
     return replace(joined, nodes=tuple(nodes), unknown_nodes_reason=reason)
 
 
-def _join_visitors(clusters: Sequence[Cluster]) -> list[Cluster]:
-    """What is beside brokers on their machines, put to the only ones near it.
+def _attach_services(clusters: Sequence[Cluster]) -> list[Cluster]:
+    """Attach services without brokers to the only nearby cluster that runs on hosts.
 
-    Without these, nothing is known of what containers find that look for Kafka on their machine.
+    Without such a cluster, containers that connect to the Docker host cannot be checked.
     """
     beside = (ON_THE_MACHINE, UNSEEN_BROKERS)
-    result = [each for each in clusters if each.unknown_nodes_reason not in beside]
-    for visitors in (each for each in clusters if each.unknown_nodes_reason in beside):
+    result = [cluster for cluster in clusters if cluster.unknown_nodes_reason not in beside]
+    for clients in (cluster for cluster in clusters if cluster.unknown_nodes_reason in beside):
         near = [
             index
-            for index, each in enumerate(result)
-            if any(node.software == "kafka" and node.container is None for node in each.nodes)
-            and _is_near(each, visitors)
+            for index, cluster in enumerate(result)
+            if any(node.software == "kafka" and node.container is None for node in cluster.nodes)
+            and _is_near(cluster, clients)
         ]
         if len(near) == 1:
-            own = result[near[0]]
-            services = (*own.related_services, *visitors.related_services)
-            files = tuple(dict.fromkeys((*own.files, *visitors.files)))
-            ingress = (*own.ingress, *visitors.ingress)
+            owner = result[near[0]]
+            services = (*owner.related_services, *clients.related_services)
+            files = tuple(dict.fromkeys((*owner.files, *clients.files)))
+            ingress = (*owner.ingress, *clients.ingress)
             result[near[0]] = replace(
-                own,
+                owner,
                 related_services=services,
                 files=files,
                 ingress=ingress,
-                resources=(*own.resources, *visitors.resources),
+                resources=(*owner.resources, *clients.resources),
             )
-        elif visitors.unknown_nodes_reason == UNSEEN_BROKERS or any(
-            each.container and DOCKER_HOST.isdisjoint(each.container.other_hosts)
-            for each in visitors.related_services
+        elif clients.unknown_nodes_reason == UNSEEN_BROKERS or any(
+            service.container and DOCKER_HOST.isdisjoint(service.container.other_hosts)
+            for service in clients.related_services
         ):
-            result.append(visitors)
+            result.append(clients)
     return result
 
 
-def _is_near(one: Cluster, other: Cluster) -> bool:
-    """Two folders up from either, at most, they are in the same folder."""
-    folders = [_folder(each).split("/") for each in (one, other)]
+def _is_near(first: Cluster, other: Cluster) -> bool:
+    """Return whether the clusters share a directory at most two levels up."""
+    folders = [_folder(cluster).split("/") for cluster in (first, other)]
     return max(map(len, folders)) - len(commonprefix(folders)) <= 2
 
 
 def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
-    """One cluster for the containers in the same place that name the same ensemble elsewhere."""
+    """Merge nearby container clusters that use the same external ensemble."""
     groups: dict[Hashable, list[tuple[Cluster, Identity]]] = {}
     result: list[Cluster] = []
     for cluster in sorted(clusters, key=_by_id):
         names = cluster_identity.container_names(cluster)
         identity = cluster_identity.identify(cluster) if names else None
-        if identity is None or not identity.is_whole or _is_closed(cluster, identity):
+        if identity is None or not identity.is_whole or _is_self_contained(cluster, identity):
             result.append(cluster)
         else:
             mark = identity.ensemble, identity.chroot, cluster.platform, _folder(cluster, levels)
@@ -167,15 +165,15 @@ def _join_nodes(clusters: Sequence[Cluster], levels: int) -> list[Cluster]:
     for group in groups.values():
         members = [cluster for cluster, _ in group]
         if len(group) > 1 and _are_different([identity for _, identity in group]):
-            members = [_joined([_placed(cluster, identity.hosts) for cluster, identity in group])]
+            members = [_merge([_with_host(cluster, identity.hosts) for cluster, identity in group])]
         result += members
     return result
 
 
-def _placed(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
-    """The containers on the machine that they name; a project by itself is all on one.
+def _with_host(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
+    """Set the host of all containers of a Compose project from its listener hosts.
 
-    A Swarm stack places them itself, and has said what it knows of that.
+    Swarm stacks already have their placement.
     """
     if cluster.platform != "compose":
         return cluster
@@ -187,33 +185,38 @@ def _placed(cluster: Cluster, hosts: Iterable[str] = ()) -> Cluster:
     return replace(cluster, nodes=tuple(nodes))
 
 
-def _is_closed(cluster: Cluster, identity: Identity) -> bool:
-    """Nothing elsewhere can be a part of it: its nodes look for the ensemble among themselves."""
+def _is_self_contained(cluster: Cluster, identity: Identity) -> bool:
+    """Return whether the ensemble consists only of localhost and the cluster's containers."""
     return identity.ensemble_hosts <= cluster_identity.container_names(cluster) | {""}
 
 
 def _are_different(group: Sequence[Identity]) -> bool:
-    """No two of them describe the same node.
+    """Return whether no two identities describe the same node.
 
-    Where two have the same id, it is a mistake of one cluster and no copy if both name the
-    machines that they are to run on, and these are different ones.
+    The same ID on different known hosts is a misconfiguration within one cluster, not a copy.
     """
-    for one, other in combinations(group, 2):
-        if one.addresses & other.addresses:
+    for first, other in combinations(group, 2):
+        if first.addresses & other.addresses:
             return False
-        if one.ids & other.ids and (not one.hosts or not other.hosts or one.hosts & other.hosts):
+        if first.ids & other.ids and (
+            not first.hosts or not other.hosts or first.hosts & other.hosts
+        ):
             return False
     return True
 
 
 def _join_ensembles(clusters: Sequence[Cluster]) -> list[Cluster]:
-    """Put ZooKeeper servers that are described alone to the only Kafka nodes that name them."""
+    """Merge each standalone ZooKeeper ensemble into the only cluster that uses it."""
     hosts = {
         cluster: cluster_identity.ensemble_hosts(cluster)
         for cluster in clusters
         if cluster.nodes and all(map(_is_zookeeper, cluster.nodes))
     }
-    used = {cluster: _used(cluster, hosts) for cluster in clusters if cluster not in hosts}
+    used = {
+        cluster: _candidate_ensembles(cluster, hosts)
+        for cluster in clusters
+        if cluster not in hosts
+    }
     named = Counter(ensemble for group in used.values() for ensemble in group)
     result = []
     for cluster, candidates in used.items():
@@ -222,9 +225,13 @@ def _join_ensembles(clusters: Sequence[Cluster]) -> list[Cluster]:
             result.append(_with_ensemble(cluster, candidates[0]))
         else:
             result.append(cluster)
-    served = {_folder(each) for each in result if any(map(_is_zookeeper, each.nodes))}
-    # Nothing starts the sample of Kafka's release where the brokers beside it use another ensemble.
-    return result + [each for each in hosts if _folder(each) not in served or not _is_sample(each)]
+    served = {_folder(cluster) for cluster in result if any(map(_is_zookeeper, cluster.nodes))}
+    # Drop Kafka's sample zookeeper.properties if adjacent brokers use another ensemble.
+    return result + [
+        ensemble
+        for ensemble in hosts
+        if _folder(ensemble) not in served or not _is_sample(ensemble)
+    ]
 
 
 def _is_sample(ensemble: Cluster) -> bool:
@@ -236,39 +243,43 @@ def _is_zookeeper(node: Node) -> bool:
     return node.software == "zookeeper"
 
 
-def _used(cluster: Cluster, offered: Mapping[Cluster, Set[str]]) -> list[Cluster]:
-    """The ensembles, each with its hosts, that the brokers may use, by their names and places.
+def _candidate_ensembles(cluster: Cluster, offered: Mapping[Cluster, Set[str]]) -> list[Cluster]:
+    """Return the nearby ensembles whose hosts the brokers connect to.
 
-    The names of Kubernetes' Services mean nothing outside it.
+    Kubernetes Service names only match within Kubernetes.
     """
     identity = cluster_identity.identify(cluster)
-    if identity is None or _is_closed(cluster, identity) or any(map(_is_zookeeper, cluster.nodes)):
+    if (
+        identity is None
+        or _is_self_contained(cluster, identity)
+        or any(map(_is_zookeeper, cluster.nodes))
+    ):
         return []
 
     return [
-        each
-        for each, hosts in offered.items()
+        ensemble
+        for ensemble, hosts in offered.items()
         if identity.ensemble_hosts <= hosts
-        and (cluster.platform == "kubernetes") == (each.platform == "kubernetes")
-        and _is_near(cluster, each)
+        and (cluster.platform == "kubernetes") == (ensemble.platform == "kubernetes")
+        and _is_near(cluster, ensemble)
     ]
 
 
 def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
-    """One cluster of both, on machines of their own unless they share a Docker network."""
+    """Merge an ensemble into a cluster, on separate hosts unless they share a network."""
     identity, names = cluster_identity.identify(cluster), cluster_identity.container_names(ensemble)
     parts = [cluster, ensemble]
     if identity is not None and not identity.ensemble_hosts <= names:
-        parts = [_placed(cluster, identity.hosts), _placed(ensemble)]
-    joined = _joined(parts)
+        parts = [_with_host(cluster, identity.hosts), _with_host(ensemble)]
+    joined = _merge(parts)
     is_seen = joined.unknown_nodes_reason in map(unseen_ensemble, names)
-    if cluster.platform == "kubernetes" and is_seen:  # others would be beside them
+    if cluster.platform == "kubernetes" and is_seen:  # more nodes would be in these files
         return replace(joined, unknown_nodes_reason="")
     return joined
 
 
-def _joined(parts: Sequence[Cluster]) -> Cluster:
-    """One cluster of all `parts`; its id and platform are those of the first."""
+def _merge(parts: Sequence[Cluster]) -> Cluster:
+    """Merge `parts` into one cluster with the ID and platform of the first."""
     first = parts[0]
     brokers = [part for part in parts if not all(map(_is_zookeeper, part.nodes))]
     return replace(
@@ -285,7 +296,7 @@ def _joined(parts: Sequence[Cluster]) -> Cluster:
 
 
 def _with_distinct_names(nodes: Sequence[Node]) -> tuple[Node, ...]:
-    """Nodes with the same name get their file appended: "kafka (m1/compose.yml)"."""
+    """Append the file to duplicate node names, as in "kafka (m1/compose.yml)"."""
     names = [node.name for node in nodes]
     return tuple(
         replace(node, name=f"{node.name} ({node.anchor.path})")
@@ -301,8 +312,7 @@ def _with_version(node: Node, version: str) -> Node:
     return replace(node, version=chosen) if node.software == "kafka" else node
 
 
-def _numbered(clusters: Iterable[Cluster]) -> Iterator[Cluster]:
-    """The clusters, with a number in the ids of those that have the same one."""
+def _with_unique_ids(clusters: Iterable[Cluster]) -> Iterator[Cluster]:
     seen: Counter[str] = Counter()
     for cluster in clusters:
         seen[cluster.id] += 1

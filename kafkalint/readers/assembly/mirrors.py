@@ -1,4 +1,4 @@
-"""Which cluster MirrorMaker 2 copies to which: its file names both by their addresses."""
+"""Links between the source and target clusters of MirrorMaker 2 flows."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
     if not any(_flows(service) for cluster in clusters for service in cluster.related_services):
         return tuple(clusters)
     strimzi = (cluster for cluster in clusters if cluster.platform == "strimzi")
-    homes = {f"{cluster.name}-kafka-bootstrap": cluster for cluster in strimzi}
+    by_address = {f"{cluster.name}-kafka-bootstrap": cluster for cluster in strimzi}
     for cluster in clusters:
         for node in cluster.nodes:
-            homes |= dict.fromkeys(listener_addresses(node), cluster)
+            by_address |= dict.fromkeys(listener_addresses(node), cluster)
     incoming = {
         cluster: [
             mirror
             for service in cluster.related_services
-            for mirror in _mirrors(cluster, service, homes)
+            for mirror in _mirrors(cluster, service, by_address)
         ]
         for cluster in clusters
     }
@@ -43,16 +43,18 @@ def connect(clusters: Sequence[Cluster]) -> tuple[Cluster, ...]:
 
 
 def _flows(service: RelatedService) -> list[tuple[str, str]]:
-    """The aliases of source and target, for each pair that is enabled."""
+    """Return the source and target aliases of each enabled flow."""
     matches = ((_FLOW.fullmatch(key), value) for key, value in service.settings.items())
     return [(match[1], match[2]) for match, value in matches if match and value.data == "true"]
 
 
 def _mirrors(
-    cluster: Cluster, service: RelatedService, homes: Mapping[str, Cluster]
+    cluster: Cluster, service: RelatedService, by_address: Mapping[str, Cluster]
 ) -> Iterator[Mirror]:
     for source, target in _flows(service):
-        copied, home = (_home(service, alias, homes) for alias in (source, target))
+        copied, home = (
+            _cluster_for_alias(service, alias, by_address) for alias in (source, target)
+        )
         if copied is None or home is not cluster:
             continue
         name, nothing = f"{source}->{target}", absent(service.anchor)
@@ -72,10 +74,12 @@ def _mirrors(
         )
 
 
-def _home(service: RelatedService, alias: str, homes: Mapping[str, Cluster]) -> Cluster | None:
+def _cluster_for_alias(
+    service: RelatedService, alias: str, by_address: Mapping[str, Cluster]
+) -> Cluster | None:
     servers = service.settings.get(f"{alias}.bootstrap.servers", absent()).or_else("") or ""
     for address in map(str.strip, servers.lower().split(",")):
         service_name = _END_OF_NAME.split(address)[0]  # of Kubernetes
-        if home := homes.get(address) or homes.get(service_name):
+        if home := by_address.get(address) or by_address.get(service_name):
             return home
     return None

@@ -1,4 +1,4 @@
-"""What is shown of clusters depends on which of their files the user named."""
+"""Report scope based on the files that the user passed explicitly."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from kafkalint.model.facts import once
 
 
 def in_short(cluster: Cluster, named_files: Set[str]) -> Cluster:
-    """A cluster of unchanged samples without its nodes and programs: what is wrong has one cause.
+    """Remove the nodes and clients of a cluster made of unmodified sample files.
 
-    Files in `named_files`, which the user named one by one, are judged in detail.
+    Their findings all have one cause. Files in `named_files` are still audited in full.
     """
     if cluster.platform != "vm" or not cluster.nodes or not named_files.isdisjoint(cluster.files):
         return cluster
@@ -22,20 +22,20 @@ def in_short(cluster: Cluster, named_files: Set[str]) -> Cluster:
         texts = {key: value.or_else("") or "" for key, value in node.settings.items()}
         if node.container is not None or not distribution.is_sample(texts):
             return cluster
-    beside = tuple(each for each in cluster.related_services if each.role == "host")
+    beside = tuple(service for service in cluster.related_services if service.role == "host")
     return replace(cluster, nodes=(), related_services=beside, is_sample=True)
 
 
 def shown_unless(beside: Set[str]) -> Callable[[Cluster, Sequence[Origin]], bool]:
-    """Whether a finding at some places of a cluster is shown: not if all are in files `beside`.
+    """Return a predicate that hides findings located only in the context files `beside`.
 
-    One server.properties of three is asked about: the other two say what the cluster is, and
-    what is wrong in them alone is not told.
+    If the user passes one server.properties of three, the other two complete the cluster but
+    their findings are not reported.
     """
 
     @once
     def others(cluster: Cluster) -> set[str]:
-        """The files of nodes that the user did not name."""
+        """Return the files of the nodes that the user did not request."""
         named_files = [node.files for node in cluster.nodes if not beside >= {*node.files}]
         return {path for node in cluster.nodes for path in node.files}.difference(*named_files)
 

@@ -1,4 +1,4 @@
-"""Which clusters programs elsewhere look for: the only one near the file that configures them."""
+"""Assignment of client bootstrap addresses to the only nearby cluster."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from kafkalint.model import Cluster
 from kafkalint.workspace.environment_files import telling_word
 
 _LEVELS = 2
-"""How many folders above a cluster's own may be the one that it shares with its clients."""
+"""Directory levels above a cluster in which its clients may be configured."""
 
 
 def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tuple[Cluster, ...]:
@@ -21,12 +21,12 @@ def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tup
         if len(near) == 1:
             assigned[near[0]].append(address)
     return tuple(
-        replace(cluster, sought=(*cluster.sought, *own)) for cluster, own in assigned.items()
+        replace(cluster, sought=(*cluster.sought, *found)) for cluster, found in assigned.items()
     )
 
 
 def _near(clusters: Sequence[Cluster], path: str) -> Iterator[Cluster]:
-    """The clusters around a file that is for the same environment."""
+    """Yield the clusters near `path` that belong to the same environment."""
     for cluster in clusters:
         place = cluster.files[0] if cluster.files else cluster.anchor.path
         shared = "/".join(place.split("/")[: -1 - _LEVELS])

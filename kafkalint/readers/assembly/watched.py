@@ -1,4 +1,4 @@
-"""Which clusters are monitored: those in the closest folder around the monitoring's files."""
+"""Assignment of alerts and scrape targets to the nearest clusters."""
 
 from __future__ import annotations
 
@@ -13,24 +13,24 @@ from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.model.facts.monitoring import exporter_of
 
 _LEVELS = 4
-"""How many folders around alerts may be those of their clusters, their own included."""
+"""Directory levels searched for clusters, including that of the alerts."""
 _ELSEWHERE = "these files describe alerts, but not the cluster"
 
 _CONTENT_LABELS = frozenset({"topic", "group", "group_id", "consumergroup", "name"})
 """Labels that select something inside a cluster, which may have the name of another cluster."""
 _PLAIN_NAMES = regex(r"[\w|-]+")
 
-_MOST_CLUSTERS = 20
-"""Folders with more are collections, where it is unknown which cluster an alert watches."""
+_MAX_CLUSTERS = 20
+"""In a directory with more clusters, alerts cannot be attributed to any of them."""
 
 
 def watched(
     clusters: Sequence[Cluster], alerts: Sequence[Alert], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
-    """The clusters with their alerts; without any, a cluster that only has alerts.
+    """Attach alerts to clusters, adding a placeholder cluster where none is nearby.
 
-    Alerts count only in places where one is about Kafka. `for_all` are files and folders with
-    monitoring of all clusters, wherever these stand.
+    Directories without a Kafka alert are ignored. Alerts under the paths in `for_all` apply to
+    every cluster.
     """
     places: dict[str, list[Alert]] = {}
     folders = _folders(clusters) if alerts else set()
@@ -44,22 +44,22 @@ def watched(
         below = _below(result, folder, for_all)
         if not below:
             below = [len(result)]
-            result.append(_unseen(folder, group))
+            result.append(_placeholder_cluster(folder, group))
         candidates = [result[number] for number in below]
         by_alert = {alert: _watched_clusters(alert, candidates) for alert in group}
         for number, cluster in zip(below, candidates, strict=True):
-            own = [
+            assigned = [
                 replace(
                     alert,
                     is_shared=len(targets) > 1,
-                    unknown_cluster_reason=_doubt(alert, cluster, targets),
+                    unknown_cluster_reason=_mismatch_reason(alert, cluster, targets),
                 )
                 for alert, targets in by_alert.items()
                 if cluster in targets
             ]
-            if any(map(_is_about_kafka, own)):
-                files = dict.fromkeys([*cluster.files, *(alert.anchor.path for alert in own)])
-                every = (*cluster.alerts, *own)
+            if any(map(_is_about_kafka, assigned)):
+                files = dict.fromkeys([*cluster.files, *(alert.anchor.path for alert in assigned)])
+                every = (*cluster.alerts, *assigned)
                 result[number] = replace(
                     cluster, alerts=every, files=tuple(files), unknown_alerts_reason=""
                 )
@@ -88,15 +88,15 @@ def _namespace(cluster: Cluster) -> str | None:
     return namespace
 
 
-def _doubt(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> str:
+def _mismatch_reason(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> str:
     """Return why the alert may not watch `cluster`, or "" if nothing suggests that."""
     identity = {"namespace": _namespace(cluster), "kubernetes_namespace": _namespace(cluster)}
     if cluster.platform == "strimzi":
         identity["strimzi_io_cluster"] = cluster.name
-    for label, own in identity.items():
+    for label, actual in identity.items():
         selected = alert.dimensions.get(label, absent()).or_else("")
-        if own and _PLAIN_NAMES.fullmatch(selected) and own not in selected.split("|"):
-            return f"its alerts select {label} {selected}, not {own}"
+        if actual and _PLAIN_NAMES.fullmatch(selected) and actual not in selected.split("|"):
+            return f"its alerts select {label} {selected}, not {actual}"
     metric = alert.metric.or_else("") or ""
     if not signals.is_of_kafka(metric):
         return ""
@@ -112,9 +112,9 @@ def _doubt(alert: Alert, cluster: Cluster, targets: Sequence[Cluster]) -> str:
 def scraped(
     clusters: Sequence[Cluster], targets: Sequence[ScrapeTarget], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
-    """The clusters with the targets that are theirs, or that no cluster around describes."""
+    """Attach scrape targets to the clusters they reach, or else to all nearby clusters."""
     folders = _folders(clusters) if targets else set()
-    own: dict[int, list[ScrapeTarget]] = {}
+    assigned: dict[int, list[ScrapeTarget]] = {}
     below: dict[str, list[int]] = {}
     for target in targets:
         path = target.anchor.path
@@ -122,10 +122,10 @@ def scraped(
             below[path] = _below(clusters, _folder(path, folders, for_all), for_all)
         reached = [number for number in below[path] if _may_reach(target, clusters[number])]
         for number in reached or below[path]:
-            own.setdefault(number, []).append(replace(target, is_shared=len(reached) > 1))
+            assigned.setdefault(number, []).append(replace(target, is_shared=len(reached) > 1))
     result = list(clusters)
-    for number, group in own.items():
-        paths = [each.anchor.path for each in group if _may_reach(each, clusters[number])]
+    for number, group in assigned.items():
+        paths = [target.anchor.path for target in group if _may_reach(target, clusters[number])]
         files = tuple(dict.fromkeys([*clusters[number].files, *paths]))
         result[number] = replace(clusters[number], scrape_targets=tuple(group), files=files)
     return tuple(result)
@@ -142,45 +142,43 @@ def _is_about_kafka(alert: Alert) -> bool:
 
 
 def _folder(path: str, folders: Container[str], for_all: Iterable[str]) -> str:
-    """The closest of `folders` around `path`, or the file's own folder if there is none."""
+    """Return the closest ancestor of `path` in `folders`, or else its directory."""
     if any(f"{path}/".startswith(f"{place}/") for place in for_all):
         return ""
-    around = (folder for folder in islice(_around(path), _LEVELS) if folder in folders)
+    around = (folder for folder in islice(_parent_directories(path), _LEVELS) if folder in folders)
     return next(around, path.rpartition("/")[0])
 
 
-def _around(path: str) -> Iterator[str]:
-    """The folders that a file is in, the closest first."""
+def _parent_directories(path: str) -> Iterator[str]:
     while path:
         path = path.rpartition("/")[0]
         yield path
 
 
 def _folders(clusters: Iterable[Cluster]) -> set[str]:
-    """Every folder with a cluster in or below it."""
+    """Return every directory with a cluster in or below it."""
     paths = {path for cluster in clusters if _has_brokers(cluster) for path in cluster.files}
-    own = {path.rpartition("/")[0] for path in paths}
-    return {"", *own}.union(*map(_around, own)) if clusters else set()
+    parents = {path.rpartition("/")[0] for path in paths}
+    return {"", *parents}.union(*map(_parent_directories, parents)) if clusters else set()
 
 
 def _has_brokers(cluster: Cluster) -> bool:
-    """Alerts on Kafka watch no ZooKeeper ensemble."""
+    """Return whether the cluster is not just a ZooKeeper ensemble."""
     return not cluster.nodes or any(node.software != "zookeeper" for node in cluster.nodes)
 
 
 def _below(clusters: Sequence[Cluster], folder: str, for_all: Sequence[str]) -> list[int]:
-    """The numbers of the clusters that a file in `folder` describes, unless it is a collection."""
+    """Return the indexes of the clusters below `folder`, or none if there are too many."""
     start = f"{folder}/" if folder else ""
     below = [
         number
         for number, cluster in enumerate(clusters)
         if _has_brokers(cluster) and any(path.startswith(start) for path in cluster.files)
     ]
-    return below if len(below) <= _MOST_CLUSTERS or for_all else []
+    return below if len(below) <= _MAX_CLUSTERS or for_all else []
 
 
-def _unseen(folder: str, alerts: Sequence[Alert]) -> Cluster:
-    """The cluster that is described elsewhere."""
+def _placeholder_cluster(folder: str, alerts: Sequence[Alert]) -> Cluster:
     paths = sorted({alert.anchor.path for alert in alerts})
     place = paths[0] if len(paths) == 1 else folder or "."
     return Cluster(

@@ -1,1 +1,1 @@
-"""What every source of Kubernetes resources shares, whichever operator or chart they are for."""
+"""Readers for Kubernetes manifests, operators and Helm charts."""

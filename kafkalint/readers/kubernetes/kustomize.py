@@ -1,7 +1,7 @@
-"""What Kustomize changes in resources: a value that an overlay patches is not known from its base.
+"""Detection of the resource fields that Kustomize overlays change.
 
-An overlay is one environment of several. Its patches are not applied here: the fields that they
-change are unknown in the resource that they are for, so that nothing false is said of a base.
+An overlay is one of several environments, so its patches are not applied. Patched fields
+become unknown in the base, which prevents false findings.
 """
 
 from __future__ import annotations
@@ -25,11 +25,11 @@ from kafkalint.syntax.manifest_files import KUSTOMIZATIONS
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
-_MOST_BASES = 1000
+_MAX_BASES = 1000
 _TOO_MUCH = "its patches change too much: the resources that they are for are not checked"
 
 Load = Callable[[str], Text | None]
-"""The text of the file at a path, None where there is none that can be read."""
+"""Returns the text of a file, or None if it is unavailable."""
 Target = tuple[str, str]
 """Patterns of the kind and the name of the resources that a patch is for, "" for all of them."""
 _PLAIN = regex(r"[\w-]*")
@@ -54,40 +54,42 @@ class Kustomization(NamedTuple):
 
 
 class Customized:
-    """What the kustomizations of some folders change; an overlay is one environment of several.
+    """The combined changes of a set of kustomizations.
 
-    `labelled` are the folders to whose resources they add labels. Applying them all to everything
-    may take more than the budget: `reading` gets a notice of what is not known for this reason.
+    `labelled` lists the directories whose resources get labels. If applying the patches
+    exceeds the budget, a notice is added to `reading`.
     """
 
-    def __init__(self, all_of_them: list[Kustomization], reading: Reading, budget: Budget) -> None:
+    def __init__(self, overlays: list[Kustomization], reading: Reading, budget: Budget) -> None:
         self._reading = reading
         self._budget = budget
         self._by_base: dict[str, list[Kustomization]] = {}
-        for each in all_of_them:
-            for base in each.bases:
-                self._by_base.setdefault(base, []).append(each)
-        self.patch_files = {path for each in all_of_them for path in each.patch_files}
-        self.images = {image for each in all_of_them for image in each.images}
-        self.labelled = {posixpath.dirname(each.path) for each in all_of_them if each.adds_labels}
+        for overlay in overlays:
+            for base in overlay.bases:
+                self._by_base.setdefault(base, []).append(overlay)
+        self.patch_files = {path for overlay in overlays for path in overlay.patch_files}
+        self.images = {image for overlay in overlays for image in overlay.images}
+        self.labelled = {
+            posixpath.dirname(overlay.path) for overlay in overlays if overlay.adds_labels
+        }
 
-    def _around(self, resource: KubernetesObject) -> Iterator[Kustomization]:
-        """Those that take the resource, by its file or its folder."""
+    def _including(self, resource: KubernetesObject) -> Iterator[Kustomization]:
+        """Yield the kustomizations that include the resource's file or directory."""
         path = resource.root.path
         yield from self._by_base.get(path, ())
-        for each in self._by_base.get(posixpath.dirname(path) or ".", ()):
-            if path not in each.bases:
-                yield each
+        for overlay in self._by_base.get(posixpath.dirname(path) or ".", ()):
+            if path not in overlay.bases:
+                yield overlay
 
     def apply(self, resource: KubernetesObject) -> KubernetesObject:
-        """The resource with every field unknown that one of them changes."""
+        """Return the resource with every patched field marked as unknown."""
         root = resource.root
         is_renamed, is_builtin = self.renames(resource), "." not in resource.group
-        for each in self._around(resource):
-            placeholder = f"${{{each.path}}}"
+        for overlay in self._including(resource):
+            placeholder = f"${{{overlay.path}}}"
             changes = [
                 fields
-                for (kind, name), patches in each.patches.items()
+                for (kind, name), patches in overlay.patches.items()
                 if _selects(kind, resource.kind) and _selects(name, resource.name, is_renamed)
                 for fields in patches.values()
             ]
@@ -95,19 +97,21 @@ class Customized:
                 for fields in changes:
                     root = open_fields(root, fields, placeholder, self._budget, is_builtin)
             except BudgetExceeded:
-                self._reading.cut_short(each.path, _TOO_MUCH)
-                root = open_fields(resource.root, _everything(each.path), placeholder, Budget())
+                self._reading.cut_short(overlay.path, _TOO_MUCH)
+                root = open_fields(
+                    resource.root, _whole_spec_patch(overlay.path), placeholder, Budget()
+                )
                 break
         return resource if root is resource.root else resource._replace(root=root)
 
     def renames(self, resource: KubernetesObject) -> bool:
-        """Whether one of them gives the resource another name."""
-        return any(each.renames for each in self._around(resource))
+        """Return whether a kustomization adds a prefix or suffix to the resource's name."""
+        return any(overlay.renames for overlay in self._including(resource))
 
 
 @lru_cache(maxsize=10_000)
 def _selects(pattern: str, word: str, is_part: bool = False) -> bool:
-    """Whether a pattern may match all of a kind or name, which can be a part of the real one."""
+    """Return whether a pattern may match a kind or name, which is partial if `is_part` is set."""
     if pattern in ("", word):
         return True
     if _PLAIN.fullmatch(pattern):
@@ -118,13 +122,12 @@ def _selects(pattern: str, word: str, is_part: bool = False) -> bool:
         return True
 
 
-def _everything(path: str) -> Mapping:
-    """A change of the whole specification."""
+def _whole_spec_patch(path: str) -> Mapping:
     return nested(["spec"], Scalar(path, Span(1, 1, 1, 1), ""))
 
 
 def around(folders: Iterable[str], workspace: Workspace, reading: Reading) -> Customized:
-    """What the kustomizations in `folders` and right above them change, as far as they are read."""
+    """Load the kustomizations in `folders` and in their parent directories."""
 
     def load(path: str) -> Text | None:
         folder, name = posixpath.split(path)
@@ -133,14 +136,16 @@ def around(folders: Iterable[str], workspace: Workspace, reading: Reading) -> Cu
         return readable(workspace, path)
 
     budget = Budget()
-    near = dict.fromkeys(each for own in folders for each in (own, posixpath.dirname(own)))
+    near = dict.fromkeys(
+        path for folder_path in folders for path in (folder_path, posixpath.dirname(folder_path))
+    )
     texts = (load(posixpath.join(folder, name)) for folder in near for name in KUSTOMIZATIONS)
     kustomizations = [_read(text, load, budget, reading) for text in texts if text is not None]
     return Customized(kustomizations, reading, budget)
 
 
 def resources(text: Text) -> Iterator[str]:
-    """The paths in and below its own folder that a kustomization takes resources from."""
+    """Yield the resource paths of a kustomization that are within its directory."""
     for item in _items(yaml.mapping(text), "resources"):
         name = posixpath.normpath(getattr(item, "text", ""))
         if "://" not in name and not name.startswith(("..", "/")):
@@ -148,7 +153,7 @@ def resources(text: Text) -> Iterator[str]:
 
 
 def _read(text: Text, load: Load, budget: Budget, reading: Reading) -> Kustomization:
-    """What a kustomization changes; nothing where it is no YAML."""
+    """Parse a kustomization, treating invalid YAML as empty."""
     root = yaml.mapping(text)
     if root is None:
         return Kustomization(text.path, {})
@@ -161,7 +166,7 @@ def _read(text: Text, load: Load, budget: Budget, reading: Reading) -> Kustomiza
                 patches.setdefault(target, {})[id(fields)] = fields
     except BudgetExceeded:
         reading.cut_short(text.path, _TOO_MUCH)
-        patches = {("", ""): {0: _everything(text.path)}}
+        patches = {("", ""): {0: _whole_spec_patch(text.path)}}
     return Kustomization(
         text.path,
         patches,
@@ -170,8 +175,8 @@ def _read(text: Text, load: Load, budget: Budget, reading: Reading) -> Kustomiza
         frozenset(
             name
             for part in parts.values()
-            for each in _items(part, "images")
-            if (name := each.word("name"))
+            for image in _items(part, "images")
+            if (name := image.word("name"))
         ),
         adds_labels=any("commonLabels" in part or "labels" in part for part in parts.values()),
         renames=any("namePrefix" in part or "nameSuffix" in part for part in parts.values()),
@@ -179,21 +184,20 @@ def _read(text: Text, load: Load, budget: Budget, reading: Reading) -> Kustomiza
 
 
 def _with_components(path: str, root: Mapping, load: Load) -> dict[str, Mapping]:
-    """A kustomization and the components that it applies to its resources, by their paths."""
+    """Return a kustomization and its transitive components, by path."""
     parts = {path: root}
     pending = [path]
     while pending:
         path = pending.pop()
         for item in _items(parts[path], "components"):
-            inner = _kustomization(_beside(path, item), load)
-            if inner and inner.path not in parts and len(parts) < _MOST_BASES:
+            inner = _kustomization(_resolve_path(path, item), load)
+            if inner and inner.path not in parts and len(parts) < _MAX_BASES:
                 parts[inner.path] = inner
                 pending.append(inner.path)
     return parts
 
 
-def _beside(path: str, item: Node) -> str:
-    """The file or folder that a kustomization names."""
+def _resolve_path(path: str, item: Node) -> str:
     return posixpath.normpath(posixpath.join(posixpath.dirname(path), getattr(item, "text", "")))
 
 
@@ -205,27 +209,27 @@ def _kustomization(folder: str, load: Load) -> Mapping | None:
 def _changes_of(
     path: str, root: Mapping, load: Load, files: set[str], budget: Budget
 ) -> Iterator[tuple[Target, Mapping]]:
-    """Each change that a kustomization itself makes; those written in other files join `files`."""
+    """Yield the target and fields of each change, and add the patch files to `files`."""
     for item in _items(root, "patches", "patchesStrategicMerge", "patchesJson6902"):
         written = _patch_text(item, path, load)
         if written is not None:
             files.add(written.path)
             yield from _patches(written, item, budget)
-    counts = {each.word("name"): each.get("count") for each in _items(root, "replicas")}
+    counts = {item.word("name"): item.get("count") for item in _items(root, "replicas")}
     for name, count in counts.items():  # for every workload of a name
         if count is not None:
             yield ("", name), nested(["spec", "replicas"], count)
     for item in _items(root, "replacements"):
         written = _patch_text(item, path, load)
-        for each in yaml.roots(written) if written else [item]:
-            for one in each if isinstance(each, Sequence) else [each]:
-                yield from _replaced(one)
+        for document in yaml.roots(written) if written else [item]:
+            for replacement in document if isinstance(document, Sequence) else [document]:
+                yield from _replaced(replacement)
     if "transformers" in root:  # which may do anything
-        yield ("", ""), _everything(path)
+        yield ("", ""), _whole_spec_patch(path)
 
 
 def _replaced(item: Node) -> Iterator[tuple[Target, Mapping]]:
-    """The fields that get the value of another one; of a list, all of it."""
+    """Yield the fields that a replacement overwrites. A list counts as one field."""
     for target in _items(item, "targets"):
         selected = target.word("select", "kind"), target.word("select", "name")
         for field in _items(target, "fieldPaths"):
@@ -236,14 +240,14 @@ def _replaced(item: Node) -> Iterator[tuple[Target, Mapping]]:
 
 
 def _bases(path: str, root: Mapping, load: Load) -> frozenset[str]:
-    """The files and folders that a kustomization names, and those that these name."""
+    """Return the paths that a kustomization includes, directly or transitively."""
     bases: set[str] = set()
     pending = [(path, root)]
     while pending:
         path, kustomization = pending.pop()
         for item in _items(kustomization, "resources", "bases", "components"):
-            name = _beside(path, item)
-            if name in bases or "://" in name or len(bases) >= _MOST_BASES:
+            name = _resolve_path(path, item)
+            if name in bases or "://" in name or len(bases) >= _MAX_BASES:
                 continue
             bases.add(name)
             if inner := _kustomization(name, load):
@@ -257,17 +261,17 @@ def _items(root: Node | None, *keys: str) -> Iterator[Node]:
 
 
 def _patch_text(item: Node, path: str, load: Load) -> Text | None:
-    """The text of a patch, which is written in place or in a file of its own."""
+    """Return the text of an inline patch or a patch file."""
     inline, file = item.scalar("patch"), item.scalar("path")
     if isinstance(item, Scalar):
         inline = file = item
     if inline is not None and (inline is not file or "\n" in inline.text):
         return inline.read_on()
-    return load(_beside(path, file)) if file else None
+    return load(_resolve_path(path, file)) if file else None
 
 
 def _patches(text: Text, item: Node, budget: Budget) -> Iterator[tuple[Target, Mapping]]:
-    """A patch is for its target, or names its resource itself."""
+    """Yield each patch with its explicit target, or else its own kind and name."""
     target = item.mapping("target")
     selected = item.word("target", "kind"), item.word("target", "name")
     for own_kind, own_name, fields in _changes(text):
@@ -277,7 +281,7 @@ def _patches(text: Text, item: Node, budget: Budget) -> Iterator[tuple[Target, M
 
 @lru_cache(maxsize=256)
 def _changes(text: Text) -> list[tuple[str, str, Mapping]]:
-    """Kind, name and fields of each patch in a text, which many items may name."""
+    """Return the kind, name and fields of each patch in a text."""
     changes = []
     for root in yaml.roots(text):
         if isinstance(root, Sequence):
@@ -290,9 +294,10 @@ def _changes(text: Text) -> list[tuple[str, str, Mapping]]:
 
 
 def _operation(item: Node, key: str) -> Mapping | None:
-    """The field that an operation of a JSON patch touches, with numbers as keys of list items.
+    """Return the field that a JSON patch operation changes, with list indexes as keys.
 
-    An item that is added by its name is a list of it; other changes are of the whole list or map.
+    Adding a named item gives a list of that item. Other operations change the whole list or
+    map.
     """
     keys, value = item.word(key).split("/")[1:], item.get("value")
     if len(keys) > 1 and (keys[-1] == "-" or keys[-1].isdigit()):

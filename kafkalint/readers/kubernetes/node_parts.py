@@ -1,4 +1,4 @@
-"""Parts of nodes that an operator or a chart makes of a few fields of its own."""
+"""Builders for the parts of nodes that operators and charts generate."""
 
 from __future__ import annotations
 
@@ -21,8 +21,11 @@ from kafkalint.syntax.tree_node import Scalar
 
 
 class ListenerSpec(NamedTuple):
-    """A listener as fields describe it; `purpose` is "client", "external" (a client's that is
-    reached from outside of Kubernetes), "inter-broker" or "controller"."""
+    """A listener defined by an operator or chart.
+
+    `purpose` is "client", "external" (clients outside Kubernetes), "inter-broker" or
+    "controller".
+    """
 
     name: str
     purpose: str
@@ -52,17 +55,21 @@ def node(
     directories: Iterable[DirectorySpec] | None,
     **parts: Any,
 ) -> Node:
-    """A node with what a platform opens and keeps for it; None where its settings tell that."""
-    made = Node(name, anchor, **parts)
+    """Build a node. Listeners or directories given as None are derived from its settings."""
+    built = Node(name, anchor, **parts)
     if listeners is not None:
-        made = replace(made, explicit_listeners=tuple(_listener(made, each) for each in listeners))
+        built = replace(
+            built, explicit_listeners=tuple(_listener(built, spec) for spec in listeners)
+        )
     if directories is not None:
-        made = replace(made, explicit_directories=tuple(_directory(made, x) for x in directories))
-    return made
+        built = replace(
+            built, explicit_directories=tuple(_directory(built, spec) for spec in directories)
+        )
+    return built
 
 
 def _listener(node: Node, spec: ListenerSpec) -> Listener:
-    """The listener, which binds every address and advertises the pod's own name."""
+    """Build a listener that binds all addresses and advertises the pod's name."""
     place, purpose = spec.place, spec.purpose
     is_outside = known(purpose == "external", place)
     return Listener(
@@ -98,22 +105,22 @@ def _directory(node: Node, spec: DirectorySpec) -> Directory:
 
 
 def protocol(tls: bool, sasl: bool) -> str:
-    """The security protocol of a listener."""
+    """Return the security protocol for a combination of TLS and SASL."""
     return f"{'SASL_' if sasl else ''}{'SSL' if tls else 'PLAINTEXT'}"
 
 
 def listed(texts: Iterable[Value[str]]) -> Value[str]:
-    """Texts as one, with commas between them."""
+    """Join text values with commas."""
     return derive(lambda *parts: ",".join(parts), *texts)
 
 
 def by_name(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
-    """Values behind their names, as Kafka lists listeners: "CLIENT:SSL,EXTERNAL:SSL"."""
+    """Join name-value pairs into a Kafka list such as "CLIENT:SSL,EXTERNAL:SSL"."""
     return listed(value.map(str).map(f"{name}{colon}".__add__) for name, value in values)
 
 
 def kafka_version(image: Image) -> Value[str]:
-    """Kafka's version by the image's tag."""
+    """Return the Kafka version that the image tag identifies."""
     tag, family = image.tag, images.recognise(image.repository)
     version = images.kafka_version(family, tag.or_else("latest")) if family else None
     if version is None:
@@ -123,7 +130,7 @@ def kafka_version(image: Image) -> Value[str]:
 
 
 def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
-    """Kafka's own keys in maps, or in the lines of property files; the last of a key wins."""
+    """Yield the Kafka settings in mappings or properties text, in order."""
     for field in fields:
         for key, entry in field.entries():
             yield key, conceal(key, entry.text())
@@ -136,7 +143,7 @@ def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
 
 
 def authorization(field: Field, classes: Callable[[str], str], user: str) -> dict[str, Value[str]]:
-    """The authorizer and its super users, whose names the operator puts behind `user`."""
+    """Return the authorizer and super user settings; `user` is the principal prefix."""
     name = field.get("type").text().map(classes)
     if field.is_absent:
         name = supplied("", field.place, "no authorization")
@@ -151,12 +158,12 @@ def authorization(field: Field, classes: Callable[[str], str], user: str) -> dic
 
 
 def supplied(data: Any, place: Origin, reason: str) -> Value[Any]:
-    """A setting that an operator or a chart writes by itself."""
+    """Return a value marked as set by an operator or chart."""
     return Value(data, (place,), Provenance.PLATFORM, reason)
 
 
 def patience(probe: Field, delay: int = 0) -> Value[int]:
-    """Seconds from a container's start until the probe ends it; `delay` is the probe's default."""
+    """Return the seconds until a failing probe kills a container; `delay` is the default delay."""
     parts = (("initialDelaySeconds", delay), ("failureThreshold", 3), ("periodSeconds", 10))
     numbers = [probe.get(key).integer() for key, _ in parts]
     timings = [
@@ -168,21 +175,21 @@ def patience(probe: Field, delay: int = 0) -> Value[int]:
 
 
 def reserves_memory(resources: Field) -> Value[bool]:
-    """Whether Kubernetes keeps memory free for a pod; a limit alone is its request, too."""
+    """Return whether a container requests memory. A limit implies a request."""
     written = [resources.get(key, "memory").text() for key in ("requests", "limits")]
     memory = next((value for value in written if not value.is_absent), None)
     return memory.map(bool) if memory else known(False, resources.place)
 
 
 def counted(replicas: Value[int]) -> Value[int]:
-    """The number of replicas, unknown where nothing says it."""
+    """Return the replica count, treating an absent value as unknown."""
     if replicas.is_absent:
         return unknown("these files do not set the number of replicas", *replicas.origins)
     return replicas
 
 
 def evictable(most: Value[str], least: Value[str], total: Value[int]) -> Value[int]:
-    """How many pods a budget lets go at once: `maxUnavailable`, or all but `minAvailable`."""
+    """Return how many pods can be evicted, given `maxUnavailable` and `minAvailable`."""
     written = most if least.is_absent else least
     text = written.or_else("0")
     number = whole_number(text.removesuffix("%"))
@@ -205,9 +212,9 @@ _PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
 
 def separation(pod: Field, labels: Mapping[str, str]) -> Value[str]:
-    """ "required", "preferred" or "none", by the constraints in a pod's spec that select `labels`.
+    """Return the anti-affinity of pods with `labels`: "required", "preferred" or "none".
 
-    A constraint whose selector matches none of the pods has no effect.
+    Constraints that do not select these pods are ignored.
     """
     by_strength: dict[str, Field] = {}
     for strength, field, selector in _constraints(pod):
@@ -242,7 +249,7 @@ def zone_placement(
 
 
 def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
-    """Strength, constraint and selector of everything that spreads pods over hosts or zones."""
+    """Yield the strength, field and selector of each spread or anti-affinity constraint."""
     for item in pod.get("topologySpreadConstraints").items():
         strict = item.get("whenUnsatisfiable").text().or_else("DoNotSchedule") == "DoNotSchedule"
         yield "required" if strict else "preferred", item, item.get("labelSelector")
@@ -256,7 +263,7 @@ def _constraints(pod: Field) -> Iterator[tuple[str, Field, Field]]:
 
 
 def _selects(selector: Field, labels: Mapping[str, str]) -> bool:
-    """Whether a label selector matches pods with these labels; an absent one matches none."""
+    """Return whether a selector matches the labels. An absent selector matches nothing."""
     if selector.is_absent:
         return False
     wanted = selector.get("matchLabels").entries()

@@ -1,4 +1,4 @@
-"""Files of Kubernetes resources as objects, each with its kind, names, labels and position."""
+"""Parsing of Kubernetes manifests."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SEPARATOR = regex(r"(?m)^---(?=\s|$)")
 _INSERTED = regex(r"(?m)^[ \t]*\{\{(?!-?\s*(?:/\*|end\b|-?\s*\$\w+\s*:?=))[^\n]*\}\}[ \t]*$")
 """A line that a Helm template replaces by others: `{{ toYaml .Values.config | nindent 6 }}`."""
 _BLOCK = regex(r"\{\{-?\s*(if|with|range|define|block|else|end)\b[^}]*\}\}")
-_INK = regex(r"\S")
+_NON_SPACE = regex(r"\S")
 
 
 class BrokenDocument(NamedTuple):
@@ -27,7 +27,7 @@ class BrokenDocument(NamedTuple):
     problem: InputError
 
     def notice(self, path: str) -> Notice:
-        """Templates are skipped, others should be readable."""
+        """Return a "skipped" notice for a template, otherwise an "unreadable" notice."""
         is_template = placeholders.placeholder(self.text.content) is not None
         if is_template and isinstance(self.problem, SyntaxProblem):
             message = "this template is not read: check the output of `helm template`"
@@ -42,12 +42,12 @@ class Manifest(NamedTuple):
     broken: list[BrokenDocument]
 
     def problems(self, path: str, concerns: Callable[[str], object]) -> Iterator[Notice]:
-        """One for each document that could not be read and whose text satisfies `concerns`."""
-        return (each.notice(path) for each in self.broken if concerns(each.text.plain))
+        """Yield a notice for each invalid document whose text satisfies `concerns`."""
+        return (document.notice(path) for document in self.broken if concerns(document.text.plain))
 
 
 def read(text: Text) -> Manifest:
-    """The resources of `text`, also those inside a `List`; a broken document hides no other."""
+    """Parse the resources of a manifest, expanding lists and recording invalid documents."""
     manifest = Manifest([], [])
     try:
         _add(manifest, text, yaml.read(text))
@@ -58,15 +58,15 @@ def read(text: Text) -> Manifest:
         for piece in pieces:
             try:
                 _add_document(manifest, piece)
-            except InputError as own:
-                manifest.broken.append(BrokenDocument(piece, own))
+            except InputError as error:
+                manifest.broken.append(BrokenDocument(piece, error))
     except InputError as problem:
         return Manifest([], [BrokenDocument(text, problem)])
     return manifest
 
 
 def _documents(text: Text) -> Iterator[Text]:
-    """The documents of a stream: `---` at the start of a line separates them in any context."""
+    """Split a YAML stream at each `---` that starts a line."""
     content = text.content
     starts = [0, *(match.start() for match in _SEPARATOR.finditer(content) if match.start())]
     line = text.line
@@ -77,9 +77,9 @@ def _documents(text: Text) -> Iterator[Text]:
 
 
 def _add_document(manifest: Manifest, text: Text) -> None:
-    """Add the resources of one document, read as a template where it is no YAML.
+    """Add a document's resources, parsing it as a template if it is not valid YAML.
 
-    Raises InputError where it is neither.
+    Raises InputError if both attempts fail.
     """
     conditional: frozenset[int] = frozenset()
     try:
@@ -103,7 +103,7 @@ def _add(
     documents: list[yaml.Document],
     conditional: frozenset[int] = frozenset(),
 ) -> None:
-    """Add the resources of `documents`, and what kubectl reads in them and Kustomize does not."""
+    """Add the resources, and record merge keys on which kubectl and Kustomize disagree."""
     for document in documents:
         if (key := document.overridden) is not None:  # kubectl lets whatever comes last win
             message = f"kubectl takes {key.text} from the << after it, Kustomize does not"
@@ -122,12 +122,12 @@ def _add(
 
 
 def _without_else(text: Text) -> Text:
-    """A Helm template with the branches after `else` blank."""
+    """Blank out the `else` branches of a Helm template."""
     pieces: list[str] = []
     position, skips = 0, [False]  # whether the text of each open block is left out
     for tag in _BLOCK.finditer(text.content):
         piece = text.content[position : tag.start()]
-        pieces += _INK.sub(" ", piece) if any(skips) else piece, tag[0]
+        pieces += _NON_SPACE.sub(" ", piece) if any(skips) else piece, tag[0]
         position = tag.end()
         if tag[1] == "else":
             skips[-1] = True

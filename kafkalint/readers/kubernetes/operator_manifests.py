@@ -1,4 +1,4 @@
-"""The resources of an operator, as manifests and what Kustomize changes in them describe them."""
+"""Loading of an operator's resources with their Kustomize changes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ def read(
     group: str,
     kinds: Container[str] = ("ConfigMap",),
 ) -> tuple[dict[str, list[KubernetesObject]], Customized]:
-    """The resources of an API group or of `kinds` by their folders, without patches."""
+    """Return the resources of `group` or `kinds` by directory, and their kustomizations.
+
+    Patch files are excluded.
+    """
     by_folder: dict[str, list[KubernetesObject]] = {file.folder: [] for file in files}
     customized = kustomize.around(by_folder, workspace, reading)
     for file in files:
@@ -25,8 +28,8 @@ def read(
         reading.notices.extend(manifest.problems(file.path, lambda text: group in text))
         if file.path not in customized.patch_files:
             by_folder[file.folder] += [
-                customized.apply(each)
-                for each in manifest.objects
-                if each.group == group or each.kind in kinds
+                customized.apply(resource)
+                for resource in manifest.objects
+                if resource.group == group or resource.kind in kinds
             ]
     return by_folder, customized

@@ -1,4 +1,4 @@
-"""The fields of a resource that a patch changes, which are unknown in it."""
+"""Marking of patched resource fields as unknown."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 
 def nested(keys: list[str], value: Node) -> Mapping:
-    """A value at the end of a path of `keys`: `spec: {replicas: 3}`."""
+    """Wrap a value in one nested mapping per key, as in `spec: {replicas: 3}`."""
     for key in reversed(keys):
         around = Mapping(value.path, value.span)
         around.entries[key] = Entry(Scalar(value.path, value.span, key), value)
@@ -18,15 +18,15 @@ def nested(keys: list[str], value: Node) -> Mapping:
 def open_fields(
     base: Mapping, changes: Mapping, placeholder: str, budget: Budget, joins: bool = True
 ) -> Mapping:
-    """The mapping with every field unknown that `changes` have.
+    """Return `base` with each field that `changes` modifies replaced by `placeholder`.
 
-    Kustomize `joins` lists by the names of their items only in Kubernetes' own resources.
+    `joins` merges lists by item name, which Kustomize does only for built-in kinds.
     """
     budget.spend(len(base.entries) + len(changes.entries))
     merged = Mapping(base.path, base.span, base.tag)
     merged.entries = dict(base.entries)
     for key, change in changes.entries.items():
-        if key == "command" and key in base:  # another way to start what it tells us runs here
+        if key == "command" and key in base:  # the base command still identifies the program
             continue
         missing = Entry(Scalar(base.path, base.span, key), Scalar(base.path, base.span, ""))
         entry = base.entries.get(key, missing)
@@ -36,7 +36,7 @@ def open_fields(
         elif isinstance(value, Sequence) and (
             isinstance(new, Mapping) or (joins and _are_named(value, new))
         ):
-            opened = _open_items(value, new, placeholder, budget)
+            opened = _mask_items(value, new, placeholder, budget)
         elif isinstance(value, Scalar) and isinstance(new, Scalar):
             if value.text and value.text == new.text:  # "" is a change of unknown content
                 continue
@@ -51,14 +51,14 @@ def open_fields(
 
 
 def _are_named(*lists: Node) -> bool:
-    """Lists that a strategic merge joins by the names of their items: containers, variables."""
+    """Return whether all list items have the names that a strategic merge needs."""
     return all(
         isinstance(items, Sequence) and all(item.word("name") for item in items) for items in lists
     )
 
 
-def _open_items(base: Sequence, changes: Node, placeholder: str, budget: Budget) -> Sequence:
-    """The list with changes in its items, by their numbers (of a JSON patch) or their names."""
+def _mask_items(base: Sequence, changes: Node, placeholder: str, budget: Budget) -> Sequence:
+    """Mask the changed items of a list, matched by index (JSON patch) or by name."""
     if isinstance(changes, Mapping):
         names = [str(number) for number in range(len(base.items))]
         changed = {key: entry.value for key, entry in changes.entries.items() if key in names}

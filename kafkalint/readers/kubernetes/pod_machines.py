@@ -1,4 +1,4 @@
-"""Which machines pods may run on, and whether a cloud takes these back when it needs them."""
+"""Node selection of pods: required labels, zones and spot instances."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ _LABELS = {
     "kubernetes.azure.com/scalesetpriority": "spot",
     "node.kubernetes.io/lifecycle": "spot",
 }
-"""What the machines of EKS, Karpenter, GKE and AKS are labelled with, in lower case."""
+"""The spot instance labels of EKS, Karpenter, GKE and AKS, in lower case."""
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 
 
 def spot_label(pod: Field) -> Value[str]:
-    """The label with which a pod's spec asks for such machines; absent where it takes others."""
+    """Return the node label that restricts a pod to spot instances, if any."""
     for value in machine_labels(pod):
         key, _, wanted = value.data.partition(": ")
         if _LABELS.get(key.lower()) == wanted.lower():
@@ -30,13 +30,13 @@ def spot_label(pod: Field) -> Value[str]:
 
 
 def machine_labels(pod: Field) -> Iterator[Value[str]]:
-    """The labels that a machine needs ("kubernetes.io/hostname: n1"), each with its one value."""
+    """Yield the node labels that a pod requires, such as "kubernetes.io/hostname: n1"."""
     for key, field in pod.get("nodeSelector").entries():
         yield known(f"{key}: {field.word}", field.place)
     terms = pod.get("affinity", "nodeAffinity", _REQUIRED, "nodeSelectorTerms").items()
-    alternatives = [dict(_wanted(term)) for term in terms]
+    alternatives = [dict(_required_labels(term)) for term in terms]
     for key, place in alternatives[0].items() if alternatives else ():
-        if all(key in each for each in alternatives):
+        if all(key in labels for labels in alternatives):
             yield known(key, place)
 
 
@@ -69,8 +69,8 @@ def _zones_of_term(term: Field) -> Value[tuple[str, ...]]:
     return absent(term.place)
 
 
-def _wanted(term: Field) -> Iterator[tuple[str, Origin]]:
-    for each in term.get("matchExpressions").items():
-        values = [item.word for item in each.get("values").items()]
-        if each.get("operator").word == "In" and len(values) == 1:
-            yield f"{each.get('key').word}: {values[0]}", each.place
+def _required_labels(term: Field) -> Iterator[tuple[str, Origin]]:
+    for expression in term.get("matchExpressions").items():
+        values = [item.word for item in expression.get("values").items()]
+        if expression.get("operator").word == "In" and len(values) == 1:
+            yield f"{expression.get('key').word}: {values[0]}", expression.place

@@ -1,9 +1,8 @@
-"""The variables that Ansible gives a template, as far as they stand beside it.
+"""Resolution of Ansible variables for templates.
 
-Role defaults, role vars, group_vars and host_vars, in Ansible's order of precedence. A
-variable that some hosts may be given another value for cannot be known, nor can one on which
-files of the same rank disagree; one that only has a default is known, and supplied by the user's
-own files.
+Role defaults, role vars, group_vars and host_vars apply in Ansible's order of precedence.
+A variable is unknown if it may differ between hosts or if files of equal precedence
+disagree. A variable with only a default is known.
 """
 
 from __future__ import annotations
@@ -25,7 +24,7 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 from kafkalint.workspace import environment_files
 
 _MAX_DEPTH = 8
-_MOST_EXPRESSIONS = 1_000  # different ones, in one template
+_MAX_EXPRESSIONS = 1_000  # distinct expressions per template
 _YAML = (".yml", ".yaml")
 _HOST_FACTS = frozenset(
     "env group_names groups grains host hostvars inventory_hostname inventory_hostname_short item"
@@ -42,29 +41,29 @@ _WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
 
 
 class Resolved(NamedTuple):
-    """What an expression becomes, and where the variables in it were set."""
+    """The rendered text of an expression and the locations of its variables."""
 
     text: str
     origins: tuple[Origin, ...]
 
 
 class Variables:
-    """What the template at `path` can be told; files are read when first needed."""
+    """The variables available to the template at `path`, loaded lazily."""
 
-    def __init__(self, path: str, workspace: Workspace, own: Iterable[str] = ()) -> None:
+    def __init__(self, path: str, workspace: Workspace, local_names: Iterable[str] = ()) -> None:
         self._workspace = workspace
-        self._own = frozenset(own)  # names that the template sets itself
+        self._local_names = frozenset(local_names)  # names that the template sets itself
         folder = path.rpartition("/")[0]
         role, templates, _ = f"/{path}".rpartition("/templates/")
         self.is_ansible = bool(templates) and path.endswith(".j2")
         self._role = role.lstrip("/") if templates else folder
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
         names = ("", *environment_files.NAMES)
-        inventories = [f"{each}/{name}".rstrip("/") for each in _INVENTORIES for name in names]
-        around = [parent, *(_join(parent, each) for each in inventories)] if last == "roles" else []
+        inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]
+        around = [parent, *(_join(parent, path) for path in inventories)] if last == "roles" else []
         self._roots = around or [self._role]
         self._depth = 0
-        self._left = _MOST_EXPRESSIONS
+        self._left = _MAX_EXPRESSIONS
         self._is_partial = False  # variables of the role could not be read
         self._disputed: set[str] = set()
         self._used: list[Origin] = []
@@ -72,7 +71,7 @@ class Variables:
         self.decide = cache(self._decide)
 
     def _resolve(self, expression: str) -> Resolved | None:
-        """What `{{ … }}` becomes, None where that cannot be known."""
+        """Render an expression, or return None if its value is unknown."""
         self._used = []
         try:
             self._spend()
@@ -82,7 +81,7 @@ class Variables:
         return Resolved(text, tuple(dict.fromkeys(self._used)))
 
     def _decide(self, condition: str) -> bool | None:
-        """Whether a condition holds, None where that cannot be known."""
+        """Evaluate a condition, or return None if its value is unknown."""
         try:
             self._spend()
             return holds(condition, self._data)
@@ -95,7 +94,7 @@ class Variables:
             raise UnresolvedError("too many expressions")
 
     def _data(self, name: str) -> Any:
-        if name in self._own or name in _HOST_FACTS or name.startswith("ansible_"):
+        if name in self._local_names or name in _HOST_FACTS or name.startswith("ansible_"):
             raise UnresolvedError(name)
         supplied = self._workspace.variables()
         if name in supplied:
@@ -113,12 +112,15 @@ class Variables:
             self._depth -= 1
 
     def _node(self, name: str) -> Node:
-        """The definition in force. Raises KeyError where there is none, UnresolvedError."""
-        own, usual, narrower = self._layers
+        """Return the effective definition of a variable.
+
+        Raises KeyError if it is undefined and UnresolvedError if it is ambiguous.
+        """
+        role_vars, usual, narrower = self._layers
         if name in self._disputed:
             raise UnresolvedError(name)
-        if name in own:
-            return own[name]
+        if name in role_vars:
+            return role_vars[name]
         chosen = next((layer[name] for layer in usual if name in layer), None)
         others = (layer[name] for layer in narrower if name in layer)
         if any(chosen is None or not _same(chosen, other) for other in others):
@@ -131,20 +133,25 @@ class Variables:
 
     @cached_property
     def _layers(self) -> tuple[dict[str, Node], list[dict[str, Node]], list[dict[str, Node]]]:
-        """The role's own variables; those for all hosts, defaults and those of groups; and those
-        of some groups, some hosts or some platforms.
+        """The role vars, the general layers, and the host-, group- or platform-specific ones.
 
-        A role that reads what only one group has runs on that group.
+        A role that uses a variable of only one group is assumed to run on that group.
         """
-        defaults, own = (self._main(self._role, name, "main") for name in ("defaults", "vars"))
+        defaults, role_vars = (
+            self._main(self._role, name, "main") for name in ("defaults", "vars")
+        )
         everywhere = [x for root in self._roots for x in self._main(root, "group_vars", "all")]
-        groups = self._of_hosts(self._roots, "group_vars")
+        groups = self._inventory_files(self._roots, "group_vars")
         some = [*self._listed(_join(self._role, "vars")), *groups]
-        some += self._of_hosts(self._roots, "host_vars")
-        some += self._of_hosts(self._other_roots, "group_vars", "host_vars")
-        narrower = [self._read([path]) for path in some if path not in {*own, *everywhere}]
+        some += self._inventory_files(self._roots, "host_vars")
+        some += self._inventory_files(self._other_roots, "group_vars", "host_vars")
+        narrower = [self._read([path]) for path in some if path not in {*role_vars, *everywhere}]
         of_groups = [self._read([path]) for path in groups]
-        return self._read(own), [self._read(everywhere), self._read(defaults), *of_groups], narrower
+        return (
+            self._read(role_vars),
+            [self._read(everywhere), self._read(defaults), *of_groups],
+            narrower,
+        )
 
     @cached_property
     def _other_roots(self) -> list[str]:
@@ -154,12 +161,14 @@ class Variables:
         roots = [*environment_files.for_production(folders, project), _join(project, "playbooks")]
         return [root for root in roots if root not in self._roots]
 
-    def _of_hosts(self, roots: Iterable[str], *names: str) -> list[str]:
-        return [path for root in roots for x in names for path in self._of_each(_join(root, x))]
+    def _inventory_files(self, roots: Iterable[str], *names: str) -> list[str]:
+        return [
+            path for root in roots for x in names for path in self._nested_files(_join(root, x))
+        ]
 
     @property
     def has_other_delimiters(self) -> bool:
-        """Whether a task may give Jinja others than its own."""
+        """Whether a task may override the Jinja delimiters."""
         return self.is_ansible and not _DELIMITERS.isdisjoint(self._mentioned)
 
     @cached_property
@@ -175,30 +184,32 @@ class Variables:
         return frozenset(names)
 
     def _main(self, root: str, folder: str, name: str) -> list[str]:
-        """defaults/main.yml, or all the files of defaults/main/."""
+        """Return the files of a variable set, such as defaults/main.yml or defaults/main/*."""
         base = _join(root, folder)
         self._is_partial |= bool(self._workspace.refusal(base))
         files = [path for path in self._listed(base) if _stem(path) == name]
-        return files + self._of_each(f"{base}/{name}")
+        return files + self._nested_files(f"{base}/{name}")
 
     def _listed(self, folder: str) -> list[str]:
-        """Ansible also reads files of variables that have no extension."""
+        """Return the variable files in a directory, including those without an extension."""
         paths = self._workspace.list(folder)
         return [path for path in paths if path.endswith((*_YAML, ".json", f"/{_stem(path)}"))]
 
-    def _of_each(self, folder: str) -> list[str]:
-        """The files of groups or hosts, each of which may have a folder."""
+    def _nested_files(self, folder: str) -> list[str]:
+        """Return the variable files in a directory and its direct subdirectories."""
         folders = (folder, *self._workspace.folders(folder))
-        return [path for each in folders for path in self._listed(each)]
+        return [path for directory in folders for path in self._listed(directory)]
 
     def _read(self, paths: Iterable[str]) -> dict[str, Node]:
         variables: dict[str, Node] = {}
         for path in paths:
             roots = yaml.mappings(self._text(path))
-            own = {entry.key.text: entry.value for root in roots for entry in root}
-            both = own.keys() & variables.keys()
-            self._disputed.update(name for name in both if not _same(own[name], variables[name]))
-            variables |= own
+            defined = {entry.key.text: entry.value for root in roots for entry in root}
+            both = defined.keys() & variables.keys()
+            self._disputed.update(
+                name for name in both if not _same(defined[name], variables[name])
+            )
+            variables |= defined
         return variables
 
     def _text(self, path: str) -> Text | None:
@@ -209,7 +220,7 @@ class Variables:
             return None
 
     def _plain(self, node: Node, depth: int = 0) -> Any:
-        """The data of a node; text with expressions in it is rendered."""
+        """Convert a YAML node to plain data, rendering any expressions."""
         if node.tag or depth > _MAX_DEPTH:
             raise UnresolvedError("an encrypted or tagged value")
         if isinstance(node, Scalar):
@@ -229,7 +240,7 @@ class Variables:
 
 
 def _typed(node: Scalar) -> Any:
-    """A scalar as Ansible has it: YAML 1.1's booleans and numbers, else text."""
+    """Convert a scalar as Ansible does, with YAML 1.1 booleans and numbers."""
     if node.style or len(node.text) > 64:
         return node.text
     import yaml as pyyaml

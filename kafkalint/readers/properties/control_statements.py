@@ -44,21 +44,22 @@ class Statement(NamedTuple):
 
 
 def is_template(content: str) -> bool:
-    """Whether the text holds statements or expressions of a template language."""
+    """Return whether the text contains template statements or expressions."""
     return "<%=" in content or _OPENINGS.search(content) is not None
 
 
 def other_language(content: str) -> int:
-    """The line of the first statement in ERB, FreeMarker or Mustache, 0 where there is none.
+    """Return the line of the first unsupported template construct, or 0.
 
-    In Ansible, the first line can give Jinja other delimiters.
+    These are ERB, FreeMarker and Mustache statements, and Ansible headers that override the
+    Jinja delimiters.
     """
     match = _OTHER_LANGUAGE.search(content)
     return content.count("\n", 0, match.start()) + 1 if match is not None else 0
 
 
 def statements(content: str) -> Iterator[Statement]:
-    """All statements in order; expressions stay where they are."""
+    """Yield the control statements and comments of a template in order."""
     for start, end, source in template_tags.closed(content, _OPENINGS):
         opening, body = source[:2], source[2:-2]
         written = body.strip("-+ \t\r\n")
@@ -72,7 +73,7 @@ def statements(content: str) -> Iterator[Statement]:
 
 
 def _kind(opening: str, word: str, rest: str) -> str:
-    """What a statement does, "" for an expression; Jinja's never begin with Go's words."""
+    """Return a tag's `Statement.kind`, or "". Jinja expressions never start with Go keywords."""
     is_go = opening == "{{"
     if opening == "{#" or (is_go and (rest.startswith("/*") or _WRITES_A_COMMENT.search(rest))):
         return "comment"
@@ -87,7 +88,7 @@ def _kind(opening: str, word: str, rest: str) -> str:
 
 
 def _with_condition(statement: Statement, rest: str) -> Statement:
-    """A statement of Jinja with its expression, and the names that it sets."""
+    """Return a Jinja statement with its condition and the names that it binds."""
     if statement.word in ("if", "elif"):
         return statement._replace(condition=rest)
     if statement.word == "for":

@@ -1,4 +1,4 @@
-"""What one property file says: its settings, built up entry by entry."""
+"""The settings of a property file, built entry by entry."""
 
 from __future__ import annotations
 
@@ -12,19 +12,18 @@ from kafkalint.model.node import KeysUnder
 from kafkalint.syntax.properties import Property
 
 SED_MARK = "#init#"
-"""What init containers replace with sed: `#init#broker.id=#init#`."""
-_HOLE_IN_KEY = regex(r"[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
-_TO_FILL = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
-_MOST_ORIGINS = 20
+"""A marker that init containers replace with sed: `#init#broker.id=#init#`."""
+_KEY_PLACEHOLDER = regex(r"[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
+_VALUE_PLACEHOLDER = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
+_MAX_ORIGINS = 20
 
 
 @dataclass(slots=True)
 class PropertyFile:
-    """The settings of a file.
+    """The settings of a property file.
 
-    `partial` is "" for a plain file, else why keys that are not in `settings` may be set.
-    `anchor` is the first entry, or the first line where there is none. `is_rendered` where
-    the file is a template that something else makes one or more files of.
+    `partial` explains why more keys may be set, or is empty. `anchor` locates the first entry,
+    or else the first line. `is_rendered` is true for a template.
     """
 
     path: str
@@ -37,29 +36,29 @@ class PropertyFile:
     prefixes: list[str] = field(default_factory=list)  # of keys whose rest is a placeholder
     is_open: bool = False  # any key may be set
     _texts: dict[str, set[str | None]] = field(default_factory=dict)
-    """What each key may be set to; None stands for what cannot be read."""
+    """The possible values of each key, with None for an unknown value."""
 
     def text(self, key: str) -> str:
-        """The text of `key`, "" where it is not set or not known."""
+        """Return the value of `key`, or "" if it is absent or unknown."""
         value = self.settings.get(key)
         return value.data if value is not None and value.is_known else ""
 
     def write(self, key: str, value: Value[str]) -> None:
-        """`key` is set to `value`, whatever stood before."""
+        """Set `key` unconditionally."""
         self._texts[key] = {value.data}
         self.settings[key] = value
 
     def may_write(self, key: str, value: Value[str], is_alternative: bool) -> None:
-        """`key` may be set to `value`, by one of several branches or none.
+        """Record a conditional assignment of `value` to `key`.
 
-        A secret is one whether it is written or not. Where nothing else sets the key, what a
-        condition adds is taken as written; of several branches, only what they agree on.
+        A secret is always kept, because it is exposed either way. A sole optional assignment
+        counts as set. Alternative branches count only if they agree.
         """
         before = self.settings.get(key)
         texts = self._texts.setdefault(key, set())
         texts.add(value.data)
         if value.sensitive and value.is_known:
-            origins = (*(before.origins if before else ()), *value.origins)[:_MOST_ORIGINS]
+            origins = (*(before.origins if before else ()), *value.origins)[:_MAX_ORIGINS]
             self.settings[key] = value.at(origins)
         elif (before is None and not is_alternative) or (before and texts == {value.data}):
             self.settings[key] = value
@@ -68,16 +67,16 @@ class PropertyFile:
             self.settings[key] = self._unknown(key, reason, value.origins)
 
     def doubt(self, key: str, reason: str, entry: Property) -> None:
-        """What `key` is set to cannot be read, because of `entry`."""
+        """Mark `key` as unknown because of `entry`."""
         self._texts.setdefault(key, set()).add(None)
         self.settings[key] = self._unknown(key, f"{key}: {reason}", (origin(entry),))
 
     def admit_more(self, line: int, key: str = "") -> None:
-        """Something else fills in what `line` of the file sets, a key that begins like `key`."""
+        """Record that a placeholder on `line` may set any key with the literal prefix of `key`."""
         self.partial = (
             self.partial or f"line {line} is a placeholder for settings that are not in these files"
         )
-        unresolved = _HOLE_IN_KEY.search(key)
+        unresolved = _KEY_PLACEHOLDER.search(key)
         prefix = key[: unresolved.start()] if unresolved is not None else ""
         if prefix.endswith("."):
             self.prefixes.append(prefix)
@@ -86,24 +85,24 @@ class PropertyFile:
 
     @property
     def open_keys(self) -> KeysUnder | None:
-        """What `partial` is about; None for any key at all."""
+        """The keys that may be set elsewhere, or None if any key may be."""
         return None if self.is_open or not self.prefixes else KeysUnder(tuple(self.prefixes))
 
     def _unknown(self, key: str, reason: str, origins: tuple[Origin, ...]) -> Value[str]:
         before = self.settings.get(key)
         places = dict.fromkeys((*(before.origins if before else ()), *origins))
-        return unknown(reason, *list(places)[:_MOST_ORIGINS])
+        return unknown(reason, *list(places)[:_MAX_ORIGINS])
 
 
 def has_placeholder_in_key(entry: Property) -> bool:
-    """Whether the key itself has a placeholder: the line may set anything."""
-    return _HOLE_IN_KEY.search(entry.key) is not None
+    """Return whether the entry's key contains a placeholder."""
+    return _KEY_PLACEHOLDER.search(entry.key) is not None
 
 
 def explicit(entry: Property) -> Value[str]:
-    """The value as written; unknown where it holds what only sed or str.format fill in."""
+    """Return an entry's value, or unknown if it has a sed or str.format placeholder."""
     data = _without_later_secrets(entry).strip()
-    unresolved = _TO_FILL.search(data) if "{" in data or SED_MARK in data else None
+    unresolved = _VALUE_PLACEHOLDER.search(data) if "{" in data or SED_MARK in data else None
     if unresolved is not None:
         return unknown(
             f"{entry.key}: {unresolved.group()} has no value in these files", origin(entry)
@@ -112,7 +111,7 @@ def explicit(entry: Property) -> Value[str]:
 
 
 def _without_later_secrets(entry: Property) -> str:
-    """A backslash too many makes the next line a part of the value, and a secret on it as well."""
+    """Return the value, masking secrets that a stray line continuation appended."""
     if is_sensitive(entry.key) or not any(lines.find(entry.later_lines)):
         return entry.value
     start = entry.value.find(entry.later_lines[0].lstrip().partition("\\")[0])
@@ -120,5 +119,5 @@ def _without_later_secrets(entry: Property) -> str:
 
 
 def origin(entry: Property) -> Origin:
-    """The place of the entry, and its key as the logical one."""
+    """Return the location of an entry, with its key as the logical location."""
     return entry.origin._replace(logical=entry.key)

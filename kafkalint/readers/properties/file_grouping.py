@@ -1,8 +1,7 @@
-"""Which files describe nodes of one cluster, and which are alternatives to each other.
+"""Recognition of property files and their grouping into clusters.
 
-Files that name the same quorum, the same ensemble or the same cluster belong together,
-unless two of them are the same node: then they are different versions of it (a folder of
-examples, test and production side by side), and the folders they are in tell them apart.
+Files with the same quorum, ensemble or cluster ID belong together. Two files for the same
+node are alternatives, such as test and production, and are separated by path.
 """
 
 from __future__ import annotations
@@ -34,10 +33,9 @@ _ESCAPE = regex(rb"\\(?:u00([2-7][0-9a-fA-F])|\r?\n[ \t\f]*|\r[ \t\f]*|(.))")
 
 
 def may_be_properties(path: str, content: bytes) -> bool:
-    """Whether the file may be Java properties, or a template of them.
+    """Return whether the file may be Java properties or a template for them.
 
-    The usual names are taken at their word; a file with any other name must consist of
-    `key=value` lines and comments alone.
+    A file without a typical name must contain only `key=value` lines and comments.
     """
     if is_named_properties(path):
         return True
@@ -45,7 +43,7 @@ def may_be_properties(path: str, content: bytes) -> bool:
 
 
 def mentions(path: str, content: bytes, keys: Iterable[bytes]) -> bool:
-    """Whether one of `keys` stands in the file as Java reads it: `broker\\.id` is broker.id."""
+    """Return whether the file contains one of `keys`, after resolving Java escapes."""
     if any(key in content for key in keys):
         return True
     if b"\\" not in content or not is_named_properties(path):
@@ -55,7 +53,7 @@ def mentions(path: str, content: bytes, keys: Iterable[bytes]) -> bool:
 
 
 def unescaped(content: bytes) -> bytes:
-    """Java properties with the ASCII characters of their escapes, and continued lines as one."""
+    """Resolve the ASCII escapes and line continuations in Java properties."""
     return _ESCAPE.sub(_plain, content)
 
 
@@ -64,7 +62,7 @@ def _plain(escape: re.Match[bytes]) -> bytes:
 
 
 def is_named_otherwise(path: str) -> bool:
-    """Whether the name says that the file is something else."""
+    """Return whether the file name indicates another format or a backup copy."""
     name = path.rpartition("/")[2].lower()
     extension = name.rpartition(".")[2]
     is_other = name.startswith(_OTHER_NAMES) and extension != "properties"
@@ -72,7 +70,7 @@ def is_named_otherwise(path: str) -> bool:
 
 
 def is_named_properties(path: str) -> bool:
-    """Whether the name is one that properties usually have."""
+    """Return whether the file name is typical of a property file."""
     if is_named_otherwise(path):
         return False
     return _PROPERTIES.search(path.rpartition("/")[2].lower()) is not None
@@ -84,7 +82,7 @@ _MAX_DEPTH = 5
 
 
 class Member:
-    """A property file as a node of a cluster that is still to be found."""
+    """A node's property file before it is assigned to a cluster."""
 
     def __init__(self, file: PropertyFile) -> None:
         self.file = file
@@ -93,26 +91,26 @@ class Member:
 
     @property
     def id(self) -> str:
-        """The number of its node, "" where it is not known."""
+        """The node ID, or "" if it is unknown."""
         raise NotImplementedError
 
     @property
     def kind(self) -> Hashable:
-        """What no alternatives to each other differ in."""
+        """A key that separates alternative versions of a cluster."""
         raise NotImplementedError
 
     @property
     def peers(self) -> Collection[str]:
-        """The nodes that the file names, its own with them."""
+        """The quorum members that the file lists, including this node."""
         raise NotImplementedError
 
     @property
     def place(self) -> tuple[str, str]:
-        """What tells nodes apart on one machine: where this one listens, and where it stores."""
+        """The listen address and data directory, which distinguish nodes on one host."""
         raise NotImplementedError
 
     def links(self) -> Iterable[Hashable]:
-        """What another file of the same cluster has in common with this one."""
+        """Return keys that files of the same cluster share."""
         raise NotImplementedError
 
 
@@ -120,16 +118,16 @@ M = TypeVar("M", bound=Member)
 
 
 def grouped(members: Sequence[M]) -> list[list[M]]:
-    """The files of each cluster together, its nodes in order of their ids."""
+    """Group files by cluster, and sort each group by node ID."""
     return [
-        sorted(part, key=lambda each: (int(each.id) if each.id else 1 << 40, each.path))
+        sorted(part, key=lambda file: (int(file.id) if file.id else 1 << 40, file.path))
         for group in linked(members, lambda member: member.links())
         for part in _without_alternatives(group)
     ]
 
 
 def names(members: Sequence[Member]) -> tuple[str, list[str]]:
-    """What a cluster is called by its files, "folder#a,b", and each of its nodes."""
+    """Return the cluster name ("directory#a,b") and node names derived from the paths."""
     paths = sorted(member.path for member in members)
     folder = "/".join(commonprefix([path.split("/")[:-1] for path in paths]))
     start = len(f"{folder}/") if folder else 0
@@ -138,21 +136,20 @@ def names(members: Sequence[Member]) -> tuple[str, list[str]]:
 
 
 def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
-    """The group in as few parts as possible in which no node is described twice.
+    """Split a group into the fewest parts in which no node appears twice.
 
-    Versions are distinguished by what is in their names besides numbers (`server-1.properties`,
-    `server-1.tls.properties`), by folder, or by their kind (combined and dedicated roles do not
-    mix in alternatives); what cannot be told apart stands alone.
+    Split by file name without numbers (`server-1.properties`, `server-1.tls.properties`), by
+    directory or by `kind`. Files that cannot be separated this way each form a part.
     """
     ids = [member.id for member in members if member.id]
-    if len({*ids}) == len(ids) or _are_mistaken(members) or _are_copies(members):
+    if len({*ids}) == len(ids) or _are_numbered_nodes(members) or _are_copies(members):
         return [members]
     best = [[member] for member in members]
     shared = len(commonprefix([member.path.split("/")[:-1] for member in members]))
     partitions = (
-        _by(members, lambda member: _SUFFIX.sub("", member.path)),
-        _by(members, lambda member: tuple(member.path.split("/")[shared:-1][:1])),
-        _by(members, lambda member: member.kind),
+        _group_by(members, lambda member: _SUFFIX.sub("", member.path)),
+        _group_by(members, lambda member: tuple(member.path.split("/")[shared:-1][:1])),
+        _group_by(members, lambda member: member.kind),
     )
     for parts in partitions if depth < _MAX_DEPTH else ():
         if len(parts) > 1:
@@ -161,10 +158,10 @@ def _without_alternatives(members: list[M], depth: int = 0) -> list[list[M]]:
     return best
 
 
-def _are_mistaken(members: Sequence[Member]) -> bool:
-    """Whether nodes with one id are still different nodes: numbered, each with its own place.
+def _are_numbered_nodes(members: Sequence[Member]) -> bool:
+    """Return whether files with duplicate IDs are distinct nodes of a numbered series.
 
-    Their paths differ in one number alone, as server-1 and server-2 do.
+    Their paths differ in exactly one number, and their addresses or data directories differ.
     """
     shapes = {shape(member.path) for member in members}
     numbers = {tuple(_NUMBER.findall(member.path)) for member in members}
@@ -179,28 +176,29 @@ def _are_mistaken(members: Sequence[Member]) -> bool:
 
 
 def _are_copies(members: Sequence[Member]) -> bool:
-    """Whether nodes with one id run beside each other: each listens and stores somewhere else.
+    """Return whether files with duplicate IDs are adjacent copies for distinct nodes.
 
-    They lie in one folder, as server.properties and server-1.properties do.
+    Each has its own address and data directory, like server.properties and
+    server-1.properties.
     """
     stems = {_SUFFIX.sub("", member.path) for member in members}
-    listens, stores = ({*part} for part in zip(*(each.place for each in members), strict=True))
+    listens, stores = ({*part} for part in zip(*(file.place for file in members), strict=True))
     is_complete = "" not in listens | stores and len(listens) == len(stores) == len(members)
     return len(stems) == 1 and is_complete
 
 
 def shape(path: str) -> str:
-    """`path` with its numbers made alike: `node1/server.properties` as node2's."""
+    """Replace every number in `path` with 0, so that node1 matches node2."""
     return _NUMBER.sub("0", path)
 
 
 def numbered_as(path: str, number: str) -> str:
-    """`path` without its last number if that is `number`: what node-1 and node-2 share; else ""."""
+    """Return `path` with its last number masked if that is `number`, or else an empty string."""
     before, separator, after = path.rpartition(number)
     return f"{before}#{after}" if separator and not _NUMBER.search(before[-1:] + after) else ""
 
 
-def _by(members: Sequence[M], key: Callable[[M], Hashable]) -> list[list[M]]:
+def _group_by(members: Sequence[M], key: Callable[[M], Hashable]) -> list[list[M]]:
     parts: dict[Hashable, list[M]] = {}
     for member in members:
         parts.setdefault(key(member), []).append(member)

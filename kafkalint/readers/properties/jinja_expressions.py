@@ -1,8 +1,7 @@
-"""Jinja expressions with known variables, worked out without running anything of theirs.
+"""Sandboxed evaluation of a safe subset of Jinja expressions.
 
-Only expressions that pick, default, join and compare are evaluated; calls, arithmetic and
-filters that read files or can blow a text up are left unresolved. Jinja itself parses and
-renders, in its sandbox.
+Only lookups, defaults, joins and comparisons are evaluated. Calls, arithmetic and filters
+that read files or can produce huge output remain unresolved.
 """
 
 from __future__ import annotations
@@ -14,9 +13,9 @@ from typing import Any
 
 MAX_EXPRESSION = 2_000
 MAX_RESULT = 20_000
-"""Longer than any listener list met, and short enough that nothing explodes."""
+"""Maximum characters in a result; longer than any listener list observed."""
 MAX_DEPTH = 50
-"""Of an expression's tree. Jinja writes Python of it, which refuses 200 nested parentheses."""
+"""Maximum expression depth. Jinja compiles to Python, which rejects 200 nested parentheses."""
 
 _FILTERS = frozenset(
     "bool count d default first float int join last length list lower mandatory sort string"
@@ -31,14 +30,13 @@ _TRUE = frozenset({"yes", "on", "1", "true"})
 
 
 class UnresolvedError(Exception):
-    """The expression needs something that is not here, or does what we do not follow."""
+    """An expression needs an unknown variable or an unsupported operation."""
 
 
 def holds(condition: str, lookup: Callable[[str], Any]) -> bool:
-    """Whether `{% if condition %}` holds; every variable in it must be at hand.
+    """Evaluate the condition of a Jinja `if` statement.
 
-    That nothing here defines a variable does not mean that nothing does. Raises
-    UnresolvedError.
+    Raises UnresolvedError even for an undefined variable, since it may be defined elsewhere.
     """
 
     def defined(name: str) -> Any:
@@ -51,24 +49,24 @@ def holds(condition: str, lookup: Callable[[str], Any]) -> bool:
 
 
 def render(expression: str, lookup: Callable[[str], Any]) -> str:
-    """The text that `{{ … }}` becomes; `lookup` gives a variable's data by its name.
+    """Render text with Jinja expressions, or raise UnresolvedError.
 
-    `lookup` raises KeyError for a variable that nothing defines and UnresolvedError for one
-    whose value cannot be known. Raises UnresolvedError.
+    `lookup` returns a variable's value. It raises KeyError if the variable is undefined and
+    UnresolvedError if its value is unknown.
     """
     if len(expression) > MAX_EXPRESSION:
         raise UnresolvedError(expression)
     from jinja2 import TemplateError
 
-    odd = (TypeError, ValueError, AttributeError, NameError, SyntaxError)  # of a filter
+    filter_errors = (TypeError, ValueError, AttributeError, NameError, SyntaxError)  # of a filter
     try:
         names, template = _compiled(expression)
         variables: dict[str, Any] = {}
         for name in names:
             with suppress(KeyError):
-                variables[name] = _short(lookup(name))
+                variables[name] = _check_length(lookup(name))
         text: str = template.render(variables)
-    except (TemplateError, ArithmeticError, LookupError, RecursionError, *odd) as error:
+    except (TemplateError, ArithmeticError, LookupError, RecursionError, *filter_errors) as error:
         raise UnresolvedError(expression) from error
     if len(text) > MAX_RESULT:
         raise UnresolvedError("too long")
@@ -77,7 +75,7 @@ def render(expression: str, lookup: Callable[[str], Any]) -> str:
 
 @lru_cache(maxsize=512)
 def _compiled(expression: str) -> tuple[list[str], Any]:
-    """Its variables and Jinja's template; each proof of an edit asks for them again."""
+    """Return the variable names and compiled template, cached for verifying fixes."""
     environment = _environment()
     tree = environment.parse(expression)
     names = [name for name in _names(tree) if name not in environment.globals]
@@ -90,7 +88,7 @@ def _environment() -> Any:
     from jinja2.sandbox import ImmutableSandboxedEnvironment
 
     environment = ImmutableSandboxedEnvironment(
-        undefined=StrictUndefined, finalize=_written, keep_trailing_newline=True
+        undefined=StrictUndefined, finalize=_finalize, keep_trailing_newline=True
     )
     environment.filters["bool"] = _as_bool
     environment.filters["join"] = _joined
@@ -100,10 +98,7 @@ def _environment() -> Any:
 
 
 def _names(tree: Any) -> dict[str, None]:
-    """The names that the tree asks for.
-
-    Raises UnresolvedError where it does more than pick, default, join and compare.
-    """
+    """Return the variable names in a tree; raise UnresolvedError for unsupported operations."""
     names: dict[str, None] = {}
     pending = [(tree, 0)]
     while pending:
@@ -126,8 +121,8 @@ def _names(tree: Any) -> dict[str, None]:
     return names
 
 
-def _written(value: Any) -> Any:
-    """As Ansible writes a value into a file; structures are not written but joined."""
+def _finalize(value: Any) -> Any:
+    """Convert a scalar for output as Ansible does, and reject collections."""
     if value is None:
         return ""
     if isinstance(value, (str, int, float)):
@@ -140,18 +135,18 @@ def _written(value: Any) -> Any:
 
 
 def _joined(items: Any, separator: Any = "") -> str:
-    """Jinja's `join`, which looks at the length before it makes a text."""
+    """Implement Jinja's `join` filter, checking the length first."""
     texts = [str(item) for item in items]
-    _short(range(sum(map(len, texts)) + len(str(separator)) * len(texts)))
+    _check_length(range(sum(map(len, texts)) + len(str(separator)) * len(texts)))
     return str(separator).join(texts)
 
 
-def _short(data: Any) -> Any:
+def _check_length(data: Any) -> Any:
     if isinstance(data, (str, range)) and len(data) > MAX_RESULT:
         raise UnresolvedError("too long")
     return data
 
 
 def _as_bool(value: Any) -> bool:
-    """Ansible's `bool` filter."""
+    """Implement Ansible's `bool` filter."""
     return value.lower() in _TRUE if isinstance(value, str) else value in (1, True)

@@ -1,7 +1,4 @@
-"""Property files to settings: what each key says, and what cannot be known of it.
-
-Shared by all that is configured with Java's properties: brokers, controllers, ZooKeeper.
-"""
+"""Parsing of broker, controller and ZooKeeper property files into settings."""
 
 from __future__ import annotations
 
@@ -23,19 +20,19 @@ from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
 
 MAX_LENGTH = 50_000
-"""Ten times the longest property file met, comments apart."""
+"""Maximum characters without comments; ten times the longest file observed."""
 _TEMPLATES = regex(r"(?i)(?:^|/)templates/|\.(?:j2|jinja2?|tmpl|tpl|template|gotmpl)$")
 """Names of templates: in any other file, a tag within a comment is part of the comment."""
 _COMMENTS = regex(r"(?:^|(?<=[\r\n]))[ \t\f]*[#!][^\r\n]*")
 
 
 def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
-    """The settings in `text`.
+    """Parse a property file or template into settings.
 
-    Raises SyntaxProblem where Java refuses the file, LimitExceeded where it is no longer
-    a plausible hand-written file, UnreadableError for templates whose conditions are not read.
+    Raises SyntaxProblem if Java would reject the file, LimitExceeded if it is implausibly
+    long, and UnreadableError if its template language is unsupported.
     """
-    properties.check_mark(text)  # which a template passes on
+    properties.check_mark(text)  # rendering preserves a byte order mark
     if len(text.content) > MAX_LENGTH and len(_COMMENTS.sub("", text.content)) > MAX_LENGTH:
         message = f"longer than {MAX_LENGTH:,} characters"
         raise LimitExceeded(message, path=text.path)
@@ -71,9 +68,9 @@ def _plain(text: Text, file: PropertyFile) -> list[Property]:
 
 
 def _with_sed_marks_open(text: Text) -> Text:
-    """Settings that a script uncomments: `#init#broker.id=#init#` sets broker.id to something.
+    """Uncomment lines such as `#init#broker.id=#init#`, as an init script would.
 
-    Their values are never known, as the script may not exist.
+    Their values remain unknown, because the script may not exist.
     """
     marked = rf"(?m)^([ \t]*){SED_MARK}([\w.][^\r\n]*)"
     return text._replace(content=re.sub(marked, rf"\1      \2{SED_MARK}", text.content))

@@ -1,8 +1,7 @@
-"""Templates of property files: what they set, whatever a renderer makes of the rest.
+"""Extraction of settings from Jinja (Ansible, Salt) and Go templates.
 
-Jinja (Ansible, Salt) and Go templates mix literal lines with control statements. These are taken
-out as a renderer does it, and what they do to the text between them is remembered: a line inside a
-condition may not be there, a value with a loop inside cannot be read.
+Control statements are removed as a renderer would, and their effects are recorded: a line
+inside a condition is optional, and a value that contains a loop is unknown.
 """
 
 from __future__ import annotations
@@ -40,7 +39,7 @@ Decide = Callable[[str], bool | None]
 
 
 class _State(Enum):
-    """Whether a stretch of a template is written."""
+    """Whether a section of a template appears in the output."""
 
     WRITTEN = "written once"
     LEFT_OUT = "left out"
@@ -58,7 +57,7 @@ class _Block:
         self.uncertain = _State.ALTERNATIVE if branching else _State.OPTIONAL
 
     def enter(self, holds: bool | None) -> _State:
-        """The state of the next branch, whose condition `holds`."""
+        """Enter the next branch, whose condition evaluates to `holds`, and return its state."""
         if self.around is _State.LEFT_OUT or self.taken or holds is False:
             return _State.LEFT_OUT
         certain = holds is True and self.taken is False
@@ -67,7 +66,7 @@ class _Block:
 
 
 class _Piece(NamedTuple):
-    """Text between two statements: where it begins in what is written, and in the template."""
+    """The text between two statements, with its offsets in the output and the template."""
 
     start: int
     source: int
@@ -75,7 +74,7 @@ class _Piece(NamedTuple):
 
 
 class _Template:
-    """What a template writes, its expressions as they are, and what its statements do to it."""
+    """A template's output with statements applied and expressions left unevaluated."""
 
     def __init__(self, text: Text, control: list[Statement], variables: Variables) -> None:
         self._lines = Lines(text)
@@ -99,22 +98,24 @@ class _Template:
                 state = blocks[-1].enter(_holds(statement, variables.decide))
             elif statement.kind == "close" and blocks:
                 state = blocks.pop().around
-            self._go_on(text.content, statement, state, variables.is_ansible)
+            self._start_piece(text.content, statement, state, variables.is_ansible)
         self._write(text.content, None)
         self._starts = Lines(Text("", self.written)).starts
 
     def _write(self, content: str, behind: Statement | None) -> None:
-        """Write the last piece, up to the statement behind it."""
+        """Append the current piece to the output, up to the statement `behind`."""
         _, start, state = self._pieces[-1]
         piece = content[start : behind.start if behind else None]
         if state is not _State.LEFT_OUT:
             self.written += piece.rstrip() if behind and behind.trims_before else piece
 
-    def _go_on(self, content: str, statement: Statement, state: _State, is_ansible: bool) -> None:
-        """Begin a piece behind a statement, without the line end that goes with it.
+    def _start_piece(
+        self, content: str, statement: Statement, state: _State, is_ansible: bool
+    ) -> None:
+        """Start a piece after a statement, skipping the statement's line break.
 
-        A renderer may leave an empty line, which changes nothing but a continued value. Ansible
-        drops every line end; where text stands before it, that shows only in lists.
+        An empty line left by a renderer affects only continued values. Ansible drops every such
+        line break; after other text, this matters only in lists.
         """
         position = statement.end
         if statement.trims_after:
@@ -127,12 +128,12 @@ class _Template:
 
     @cached_property
     def entries(self) -> list[tuple[Property, _State, bool]]:
-        """Each entry in its place, its state, and whether statements decide what it says."""
+        """Each entry with its state and whether statements generate its value."""
         entries = []
         for entry in properties.read(Text(self._lines.text.path, self.written)):
-            (start, end), (value, _) = map(self._stretch, (entry.origin, entry.value_origin))
-            inside = [each for each in self._statements if start < each[0] <= end]
-            is_made = any(
+            (start, end), (value, _) = map(self._offsets, (entry.origin, entry.value_origin))
+            inside = [tag for tag in self._statements if start < tag[0] <= end]
+            is_generated = any(
                 kind in ("other", "open") or (kind != "comment" and self.written[at:end].strip())
                 for at, kind in inside
             )
@@ -140,12 +141,12 @@ class _Template:
             places = (self._lines.origin(self._source(at), source) for at in (start, value))
             origin, value_origin = places
             placed = entry._replace(origin=origin, value_origin=value_origin)
-            entries.append((placed, self._piece(start).state, is_made))
+            entries.append((placed, self._piece(start).state, is_generated))
         return entries
 
     def agrees_with(self, plain: _Template) -> bool:
-        """Whether it has all of Kafka's settings in `plain`, and no others for certain."""
-        own = [each for each in self.entries if exists_in_any_version(each[0].key)]
+        """Return whether the output has all Kafka settings of `plain` and no other certain ones."""
+        settings = [item for item in self.entries if exists_in_any_version(item[0].key)]
         literal = {
             (entry.line, entry.key, entry.value)
             for entry, _, _ in plain.entries
@@ -153,13 +154,13 @@ class _Template:
         }
         certain = {
             (entry.line, entry.key, entry.value)
-            for entry, state, is_made in own
-            if state is _State.WRITTEN and not is_made
+            for entry, state, is_generated in settings
+            if state is _State.WRITTEN and not is_generated
         }
-        lines = {entry.line for entry, _, _ in own}
+        lines = {entry.line for entry, _, _ in settings}
         return certain <= literal and all(line in lines for line, _, _ in literal)
 
-    def _stretch(self, place: Origin) -> tuple[int, int]:
+    def _offsets(self, place: Origin) -> tuple[int, int]:
         line, column, end_line, end_column = place.span or Span(1, 1, 1, 1)
         return self._starts[line - 1] + column - 1, self._starts[end_line - 1] + end_column - 1
 
@@ -172,7 +173,7 @@ class _Template:
 
 
 def _branching(control: list[Statement]) -> set[int]:
-    """Which of the statements open a block that has several branches."""
+    """Return the indexes of the statements that open a block with several branches."""
     openers: set[int] = set()
     opened: list[int] = []
     for index, statement in enumerate(control):
@@ -186,7 +187,7 @@ def _branching(control: list[Statement]) -> set[int]:
 
 
 def _holds(statement: Statement, decide: Decide) -> bool | None:
-    """Whether a branch is written; a loop over something is, an unknown number of times."""
+    """Return whether a branch is rendered, or None if unknown or for a non-empty loop."""
     if statement.word == "else":
         return True
     holds = decide(statement.condition) if statement.condition else None
@@ -194,14 +195,14 @@ def _holds(statement: Statement, decide: Decide) -> bool | None:
 
 
 def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[Property]:
-    """The entries of a template; `file` gets what they set, as far as it is certain.
+    """Return the entries of a template and store their settings in `file`.
 
-    What depends on how the template is rendered becomes unknown. Raises SyntaxProblem where Java
-    would refuse the file in any case, UnreadableError where Ansible reads it otherwise.
+    Values that depend on rendering become unknown. Raises SyntaxProblem if Java would reject
+    any output, and UnreadableError if an Ansible task overrides the delimiters.
     """
     control = [*statements(text.content)]
-    own = {name for statement in control for name in statement.names}
-    variables = Variables(text.path, workspace, own)
+    local_names = {name for statement in control for name in statement.names}
+    variables = Variables(text.path, workspace, local_names)
     if variables.has_other_delimiters:
         message = (
             "a task gives this template other delimiters than Jinja's: check the rendered file"
@@ -216,11 +217,11 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
         file.partial = f"line {template.adds_lines} of the template includes other content"
         file.is_open = True
     entries = []
-    for entry, state, is_made in template.entries:
+    for entry, state, is_generated in template.entries:
         entries.append(entry)
         if has_placeholder_in_key(entry):
             file.admit_more(entry.line, entry.key)
-        elif is_made:
+        elif is_generated:
             file.doubt(entry.key, "template statements generate the value", entry)
         elif state is _State.WRITTEN:
             file.write(entry.key, _expanded(entry, variables))
@@ -231,7 +232,7 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
 
 
 def _release(variables: Variables) -> Value[str]:
-    """The Kafka release that the variables beside the template say is installed."""
+    """Return the Kafka release that the Ansible variables specify."""
     for name in _VERSIONS:
         resolved = variables.resolve(f"{{{{ {name} }}}}")
         numbers = _NUMBERS.fullmatch(resolved.text) if resolved else None
@@ -241,7 +242,7 @@ def _release(variables: Variables) -> Value[str]:
 
 
 def _expanded(entry: Property, variables: Variables) -> Value[str]:
-    """The value with the expressions replaced that the variables at hand decide."""
+    """Return an entry's value with its resolvable expressions rendered."""
     value = explicit(entry)
     if not value.is_known or "{{" not in value.data or len(value.data) > _LONGEST:
         return value

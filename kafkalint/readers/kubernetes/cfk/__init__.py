@@ -11,7 +11,7 @@ _API = b"platform.confluent.io/"
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may hold resources of Confluent's operator."""
+    """Return whether the file may contain Confluent for Kubernetes resources."""
     return _API in content and is_named_manifest(path)
 
 

@@ -1,4 +1,4 @@
-"""From resources of Confluent's operator to clusters: a `Kafka` and what it depends on."""
+"""Clusters built from Confluent for Kubernetes resources."""
 
 from __future__ import annotations
 
@@ -16,21 +16,27 @@ _GROUP = "platform.confluent.io"
 _CONTROLLER = ("dependencies", "kRaftController", "clusterRef", "name")
 _ENSEMBLE = ("dependencies", "zookeeper", "endpoint")
 _FIRST_ID = "platform.confluent.io/broker-id-offset"
-"""The annotation that keeps apart the ids of a cluster that several `Kafka` make up."""
+"""The annotation that offsets broker IDs when several `Kafka` resources form one cluster."""
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters in these files; a folder's resources are applied together."""
+    """Build the clusters, treating the resources of a directory as one deployment."""
     reading = Reading()
     by_folder, _ = operator_manifests.read(files, workspace, reading, _GROUP)
     for resources in by_folder.values():
         clusters = [
-            each for each in resources if each.kind == "Kafka" and each.has("replicas", "image")
+            resource
+            for resource in resources
+            if resource.kind == "Kafka" and resource.has("replicas", "image")
         ]
         for kafka in clusters:
             path, beside = kafka.root.path, resources
-            if any(each.name == kafka.name and each.root.path != path for each in clusters):
-                beside = [each for each in resources if each.root.path == path]  # alternatives
+            if any(
+                resource.name == kafka.name and resource.root.path != path for resource in clusters
+            ):
+                beside = [
+                    resource for resource in resources if resource.root.path == path
+                ]  # alternatives
             reading.clusters.append(_cluster(kafka, beside))
     return reading
 
@@ -41,12 +47,16 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
     kind = "KRaftController" if is_kraft else "Zookeeper"
     address = spec.get(*(_CONTROLLER if is_kraft else _ENSEMBLE)).word
     beside = _named(resources, kafka, kind, address.partition(":")[0].partition(".")[0])
-    topics = [each for each in resources if each.kind == "KafkaTopic" and _is_for(each, kafka)]
+    topics = [
+        resource
+        for resource in resources
+        if resource.kind == "KafkaTopic" and _is_for(resource, kafka)
+    ]
     reason = "" if beside else f"its {kind} is not in these files"
     if _FIRST_ID in kafka.annotations:
         reason = f"{_FIRST_ID} is set, so other Kafka resources have brokers of the same cluster"
     members = [kafka, beside] if beside else [kafka]
-    nodes = tuple(confluent_nodes.node(each, is_kraft) for each in members)
+    nodes = tuple(confluent_nodes.node(member, is_kraft) for member in members)
     return Cluster(
         kafka.name,
         nodes[0].anchor,
@@ -55,17 +65,19 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         nodes=nodes,
         declared_topics=tuple(map(_topic, topics)),
         unknown_nodes_reason=reason,
-        files=tuple(dict.fromkeys(each.root.path for each in (*members, *topics))),
+        files=tuple(dict.fromkeys(member.root.path for member in (*members, *topics))),
     )
 
 
 def _named(
     resources: Sequence[KubernetesObject], kafka: KubernetesObject, kind: str, name: str
 ) -> KubernetesObject | None:
-    """The resource that a cluster names; the only one of its kind where it names none."""
+    """Return the resource of `kind` called `name`, or the only one if `name` is empty."""
     spaces = ("", kafka.namespace)
-    near = [each for each in resources if each.kind == kind and each.namespace in spaces]
-    named = [each for each in near if each.name == name]
+    near = [
+        resource for resource in resources if resource.kind == kind and resource.namespace in spaces
+    ]
+    named = [resource for resource in near if resource.name == name]
     return next(iter(named or (near if len(near) == 1 and not name else ())), None)
 
 

@@ -29,7 +29,7 @@ _SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "advertised.listeners
 
 
 def node(resource: KubernetesObject, is_kraft: bool) -> Node:
-    """The node that stands for all replicas of a `Kafka`, a `KRaftController` or a `Zookeeper`."""
+    """Build one node for all replicas of a `Kafka`, `KRaftController` or `Zookeeper`."""
     spec = root(resource).get("spec")
     replicas, size = spec.get("replicas"), spec.get("dataVolumeCapacity")
     is_kafka, is_broker = resource.kind != "Zookeeper", resource.kind == "Kafka"
@@ -41,14 +41,18 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
     if is_kafka:
         fields = dict(_listener_fields(spec.get("listeners"), is_broker))
         listeners = [_listener(name, field, fields) for name, field in fields.items()]
-        own = node_parts.authorization(
+        generated = node_parts.authorization(
             spec.get("authorization"), lambda kind: _AUTHORIZERS.get(kind, kind), user=""
         )
-        for each, field in zip(listeners, fields.values(), strict=True):
-            own.update(_authentication(each, field.get("authentication", "type").word))
+        for listener_spec, field in zip(listeners, fields.values(), strict=True):
+            generated.update(
+                _authentication(listener_spec, field.get("authentication", "type").word)
+            )
         reason = "each broker reads its zone from its machine"
-        own["broker.rack"] = absent(spec.place) if racks.is_absent else unknown(reason, racks.place)
-        settings = {**own, **settings}
+        generated["broker.rack"] = (
+            absent(spec.place) if racks.is_absent else unknown(reason, racks.place)
+        )
+        settings = {**generated, **settings}
         if is_kraft:
             settings["process.roles"] = supplied(
                 "broker" if is_broker else "controller", spec.place, _WHY
@@ -77,7 +81,7 @@ def node(resource: KubernetesObject, is_kraft: bool) -> Node:
 
 
 def _listener_fields(listeners: Field, is_broker: bool) -> Iterator[tuple[str, Field]]:
-    """The listeners that are written, and those that there always are."""
+    """Yield the name and field of each configured or built-in listener."""
     for name in ("internal", "external", "replication") if is_broker else ("controller",):
         if name != "external" or not listeners.get(name).is_absent:
             yield name, listeners.get(name)
@@ -88,7 +92,7 @@ def _listener_fields(listeners: Field, is_broker: bool) -> Iterator[tuple[str, F
 def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec:
     secure = field.get("tls", "enabled")
     tls = secure.boolean()
-    if tls.is_absent and name == "replication":  # that of clients inside may hold for it, too
+    if tls.is_absent and name == "replication":  # may inherit TLS from the internal listener
         inside = others["internal"].get("tls", "enabled").boolean()
         is_plaintext = inside.is_absent or inside.data is False
         reason = "the operator decides whether the replication listener uses TLS"
@@ -107,7 +111,7 @@ def _listener(name: str, field: Field, others: dict[str, Field]) -> ListenerSpec
 
 
 def _authentication(listener: ListenerSpec, kind: str) -> Iterator[tuple[str, Value[str]]]:
-    """How a listener authenticates clients."""
+    """Yield the Kafka settings for a listener's authentication type."""
     prefix = f"listener.name.{listener.name.lower()}."
     wanted = "required" if kind == "mtls" else "none"
     yield f"{prefix}ssl.client.auth", supplied(wanted, listener.place, _WHY)

@@ -14,23 +14,23 @@ _MARKS = regex(
     rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
     rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
 )
-_OF_KAFKA = regex(rb"kafka|sentry-kubernetes|offsetsTopicReplicationFactor")
-"""The second has a chart that brings Kafka, and the last is a value of Kafka's charts alone."""
+_KAFKA_HINT = regex(rb"kafka|sentry-kubernetes|offsetsTopicReplicationFactor")
+"""Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
 _TEMPLATE = regex(rb"(?m)^\{\{-")
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may set values for a chart of Kafka."""
+    """Return whether the file may set values for a Kafka chart."""
     if not path.lower().endswith((".yaml", ".yml")) or _TEMPLATE.search(content[:200]):
         return False
-    if not _OF_KAFKA.search(content) and "kafka" not in path:
+    if not _KAFKA_HINT.search(content) and "kafka" not in path:
         return False
     return path.endswith(_DEPENDENCIES) or _MARKS.search(content) is not None
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that installed charts make."""
+    """Build the clusters that the Helm releases in these files install."""
     claimed = [file for file in files if claims(file.path, file.text.plain.encode())]
     if not claimed:
         return Reading()

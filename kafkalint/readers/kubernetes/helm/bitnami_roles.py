@@ -37,11 +37,11 @@ _USERS = (
     'username="{user}" password="${{password}}" user_{user}="${{password}}";'
 )
 """The chart lists users in the configuration; their passwords are in a Secret."""
-_LOGINS = {
+_SASL_USERS = {
     "inter-broker": ("interbroker.user", "inter_broker_user", "interBrokerMechanism"),
     "controller": ("controller.user", "controller_user", "controllerMechanism"),
 }
-"""The user of the nodes on such a listener: its value under `sasl`, the default, the mechanism."""
+"""By listener purpose: the user's key under `sasl`, its default, and the mechanism's key."""
 _OVERRIDES = ("extraConfig", "extraConfigYaml", "overrideConfiguration")
 _WHY = "set by the chart"
 _SUPPLIED = frozenset(
@@ -55,7 +55,7 @@ _SUPPLIED = frozenset(
 
 
 def nodes(values: ChartValues) -> Iterator[Node]:
-    """A node for the pods of each role that has any."""
+    """Yield one node for each role (controller, broker) that has replicas."""
     is_kraft = values.flag("kraft.enabled")
     if values.chart.ignores("kraft"):
         is_kraft = known(True, values.place)
@@ -70,14 +70,20 @@ def _node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
     if role == "controller":
         alone = values.flag("controller.controllerOnly")
         roles = alone.map(lambda is_alone: "controller" if is_alone else "broker,controller")
-    listeners = [each for each in _listeners(values, is_kraft) if _is_of(each.purpose, roles)]
+    listeners = [
+        listener
+        for listener in _listeners(values, is_kraft)
+        if _roles_have_listener(listener.purpose, roles)
+    ]
     replaced, written, added = (
         values.properties(*_paths(values, role, *names))
         for names in (("config",), _OVERRIDES, ("secretConfig",))
     )
-    # `config` holds the whole file in the place of the chart's own, to which a Secret is added
-    own = {**(replaced or written), **added}
-    settings = own if replaced else {**_settings(values, roles, is_kraft, listeners), **own}
+    # `config` replaces the generated file; `secretConfig` is appended in both cases.
+    configured = {**(replaced or written), **added}
+    settings = (
+        configured if replaced else {**_settings(values, roles, is_kraft, listeners), **configured}
+    )
     names_listeners = replaced or any(map(values.written, _AS_SETTINGS))
     fields = (values.field(path) for path in _OVERRIDES)
     return role_pods.node(
@@ -85,18 +91,17 @@ def _node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
         f"{role}.",
         listeners,
         _SECRETS,
-        names_listeners=bool(names_listeners or own.keys() & set(_AS_SETTINGS.values())),
+        names_listeners=bool(names_listeners or configured.keys() & set(_AS_SETTINGS.values())),
         settings=settings,
         partial=values.elsewhere(
             *_paths(values, role, "existingConfigmap", "existingSecretConfig")
         ),
-        supplied=_SUPPLIED - own.keys(),
-        settings_anchor=next((each.place for each in fields if each.is_known), values.place),
+        supplied=_SUPPLIED - configured.keys(),
+        settings_anchor=next((field.place for field in fields if field.is_known), values.place),
     )
 
 
-def _is_of(purpose: str, roles: Value[str]) -> bool:
-    """Whether a process with these roles has a listener for `purpose`."""
+def _roles_have_listener(purpose: str, roles: Value[str]) -> bool:
     return ("controller" if purpose == "controller" else "broker") in roles.or_else("broker")
 
 
@@ -128,11 +133,13 @@ def _listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[ListenerS
 def _settings(
     values: ChartValues, roles: Value[str], is_kraft: Value[bool], listeners: list[ListenerSpec]
 ) -> dict[str, Value[str]]:
-    """The lines of server.properties that the chart writes."""
+    """Return the server.properties settings that the chart generates."""
     settings = {
-        "listeners": by_name("://:", ((each.name.upper(), each.port) for each in listeners)),
+        "listeners": by_name(
+            "://:", ((listener.name.upper(), listener.port) for listener in listeners)
+        ),
         "listener.security.protocol.map": by_name(
-            ":", ((each.name.upper(), each.protocol) for each in listeners)
+            ":", ((listener.name.upper(), listener.protocol) for listener in listeners)
         ),
         "inter.broker.listener.name": values.text("listeners.interbroker.name"),
         "ssl.client.auth": values.text("tls.sslClientAuth"),
@@ -160,19 +167,19 @@ def _settings(
 def _authentication(
     values: ChartValues, listeners: list[ListenerSpec]
 ) -> Iterator[tuple[str, Value[str]]]:
-    """What the chart writes for single listeners: nothing where none of them uses SASL."""
-    if not any("SASL" in each.protocol.or_else("SASL") for each in listeners):
+    """Yield the per-listener authentication settings if any listener uses SASL."""
+    if not any("SASL" in listener.protocol.or_else("SASL") for listener in listeners):
         return
     has_plain = "PLAIN" in values.text("sasl.enabledMechanisms").or_else("").upper().split(",")
     paths = {purpose: path for path, purpose in _PURPOSES.items()}
-    for each in listeners:
-        prefix = f"listener.name.{each.name.lower()}."
-        wanted = values.written(f"listeners.{paths[each.purpose]}.sslClientAuth")
+    for spec in listeners:
+        prefix = f"listener.name.{spec.name.lower()}."
+        wanted = values.written(f"listeners.{paths[spec.purpose]}.sslClientAuth")
         if wanted is not None:
             yield f"{prefix}ssl.client.auth", wanted
-        if "SASL" not in each.protocol.or_else(""):
+        if "SASL" not in spec.protocol.or_else(""):
             continue
-        path, user, mechanism = _LOGINS.get(each.purpose, ("client.users", "user", ""))
+        path, user, mechanism = _SASL_USERS.get(spec.purpose, ("client.users", "user", ""))
         if mechanism and (written := values.written(f"sasl.{path}")):
             user = written.or_else("${user}")
         used = (values.text(f"sasl.{mechanism}").or_else("") or "").lower() if mechanism else ""
@@ -186,6 +193,6 @@ def _authentication(
 
 
 def _paths(values: ChartValues, role: str, *names: str) -> list[str]:
-    """Values for all roles and then those of one, which win."""
+    """Return the value paths for `names`: global ones first, then the role's overrides."""
     read = [name for name in names if not values.chart.ignores(name)]
     return [*read, *(f"{role}.{name}" for name in read)]

@@ -34,7 +34,7 @@ _SUPPLIED = frozenset(
 
 
 def nodes(values: ChartValues) -> Iterator[Node]:
-    """The node that stands for all pods of the chart's StatefulSet."""
+    """Yield one node for all pods of the chart's StatefulSet."""
     is_kraft = values.flag("kraft.enabled")
     variables, config = _variables(values), values.properties("config")
     paths = {**values.chart.settings, _VOTERS: "controller.quorum.voters"}
@@ -50,7 +50,8 @@ def nodes(values: ChartValues) -> Iterator[Node]:
         list(_listeners(values, is_kraft)),
         _SECRETS,
         names_listeners=bool(names_listeners),
-        settings=config or {**_settings(values, is_kraft), **variables},  # in the place of all else
+        settings=config
+        or {**_settings(values, is_kraft), **variables},  # `config` replaces all others
         partial=values.elsewhere("existingConfigmap", "extraEnvVarsCM", "extraEnvVarsSecret"),
         supplied=_SUPPLIED - written - variables.keys() - config.keys(),
         settings_anchor=values.place,
@@ -89,21 +90,21 @@ def _settings(values: ChartValues, is_kraft: Value[bool]) -> dict[str, Value[str
 
 
 def _client_auth(values: ChartValues) -> Value[str]:
-    """Any listener with mtls makes all with TLS ask for a certificate."""
+    """Return ssl.client.auth, which one mtls listener sets for all TLS listeners."""
     protocols = [values.text(f"auth.{name}Protocol") for name in ("client", "externalClient")]
-    protocol = next((each for each in protocols if each.or_else("") == "mtls"), protocols[0])
+    protocol = next((value for value in protocols if value.or_else("") == "mtls"), protocols[0])
     return protocol.map(lambda text: "required" if text == "mtls" else "none")
 
 
 def _variables(values: ChartValues) -> dict[str, Value[str]]:
-    """What variables of the user's own set: they come after the chart's, and win."""
+    """Return the settings from `extraEnvVars`, which override those of the chart."""
     family = images.recognise("bitnami/kafka")
     assert family is not None
     items = values.field("extraEnvVars").items()
     written = {
         images.property_of(family, item.get("name").word): item.get("value") for item in items
     }
-    return {key: each.text() for key, each in written.items() if key and not each.is_absent}
+    return {key: field.text() for key, field in written.items() if key and not field.is_absent}
 
 
 def _listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[ListenerSpec]:
@@ -112,8 +113,8 @@ def _listeners(values: ChartValues, is_kraft: Value[bool]) -> Iterator[ListenerS
     if is_kraft.or_else(False):
         yield _listener(values, "CONTROLLER", "controller", "auth.controllerProtocol")
     if values.flag("externalAccess.enabled").or_else(False):
-        own = "auth.externalClientProtocol"  # "" for that of other clients
-        path = own if values.written(own) else "auth.clientProtocol"
+        external = "auth.externalClientProtocol"  # defaults to auth.clientProtocol
+        path = external if values.written(external) else "auth.clientProtocol"
         yield _listener(values, "EXTERNAL", "external", path)
 
 

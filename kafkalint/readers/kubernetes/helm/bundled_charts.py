@@ -1,4 +1,4 @@
-"""Charts of other programs that install bitnami/kafka below a key, with values of their own."""
+"""Third-party charts that install bitnami/kafka as a dependency."""
 
 from __future__ import annotations
 
@@ -12,42 +12,42 @@ from kafkalint.readers.kubernetes.helm.chart_values import merged
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 
 KEY = "kafka"
-"""Where the values for the chart of Kafka are among those of the other."""
+"""The key of the Kafka values in the parent chart."""
 
 
 class Bundle(NamedTuple):
-    """The chart of Kafka in another one, and the values that this one sets."""
+    """A Kafka subchart and the values that its parent chart sets."""
 
     chart: Chart
     values: dict[str, Any]
 
     def complete(self, written: Mapping | None, around: Origin) -> tuple[Mapping, Origin]:
-        """All values for Kafka, and their place: `written` has those of the whole bundle."""
+        """Return the merged Kafka values and their location, given the parent's values."""
         entry = written.entries.get(KEY) if written else None
         place = entry.origin if entry else around
-        own = _planted(self.values, place)
-        assert isinstance(own, Mapping)
+        defaults = _to_node(self.values, place)
+        assert isinstance(defaults, Mapping)
         below = entry.value if entry else None
-        return merged(own, below) if isinstance(below, Mapping) else own, place
+        return merged(defaults, below) if isinstance(below, Mapping) else defaults, place
 
 
 def find(repository: str, name: str, version: str) -> Bundle | None:
-    """What a chart brings of Kafka; None where that is nothing, or unknown."""
-    for each in json_table("charts", "bundles.json")["bundles"]:
-        if name == each["name"] and each["repository"] in repository:
+    """Return the Kafka subchart of a known third-party chart, or None."""
+    for bundle in json_table("charts", "bundles.json")["bundles"]:
+        if name == bundle["name"] and bundle["repository"] in repository:
             newest = charts.chart(charts.BITNAMI, version).newest
-            since = [x for x in each["versions"] if charts.parts(x["since"]) <= newest]
+            since = [x for x in bundle["versions"] if charts.parts(x["since"]) <= newest]
             if since:
                 return Bundle(charts.chart(charts.BITNAMI, since[-1]["kafka"]), since[-1]["values"])
     return None
 
 
-def _planted(data: Any, place: Origin) -> Node:
-    """Values that no file has, at the place of those that one has."""
+def _to_node(data: Any, place: Origin) -> Node:
+    """Convert plain data to a YAML node located at `place`."""
     span = place.span or Span(1, 1, 1, 1)
     if not isinstance(data, dict):
         return Scalar(place.path, span, str(data).lower() if isinstance(data, bool) else str(data))
     mapping = Mapping(place.path, span)
     for key, item in data.items():
-        mapping.entries[key] = Entry(Scalar(place.path, span, key), _planted(item, place))
+        mapping.entries[key] = Entry(Scalar(place.path, span, key), _to_node(item, place))
     return mapping

@@ -1,4 +1,4 @@
-"""From installed charts to clusters."""
+"""Clusters built from the values of Helm releases."""
 
 from __future__ import annotations
 
@@ -25,15 +25,15 @@ _ROLES = (24, 0, 0)
 
 
 def read_charts(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that these files install."""
+    """Build the clusters that the Helm releases in these files install."""
     reading = Reading()
-    clusters = [cluster(each) for each in installations.find(files, workspace, reading.notices)]
-    reading.clusters.extend(each for each in clusters if each is not None)
+    clusters = [cluster(values) for values in installations.find(files, workspace, reading.notices)]
+    reading.clusters.extend(built for built in clusters if built is not None)
     return reading
 
 
 def cluster(values: ChartValues) -> Cluster | None:
-    """What an installation runs; None where that is nothing."""
+    """Build the cluster of a release, or return None if it has no nodes."""
     nodes = tuple(_nodes(values))
     if not nodes:
         return None
@@ -74,7 +74,7 @@ def _exporters(values: ChartValues) -> Iterator[RelatedService]:
 
 
 def _topics(values: ChartValues) -> Iterator[Topic]:
-    """The topics that a job of bitnami/kafka creates."""
+    """Yield the topics that the bitnami/kafka provisioning job creates."""
     if not values.flag("provisioning.enabled").or_else(False):
         return
     for item in values.field("provisioning.topics").items():
@@ -88,5 +88,5 @@ def _topics(values: ChartValues) -> Iterator[Topic]:
 
 
 def _count(values: ChartValues, item: Field, key: str, default: str) -> Value[int]:
-    own = item.get(key).integer()
-    return values.number(f"provisioning.{default}") if own.is_absent else own
+    count = item.get(key).integer()
+    return values.number(f"provisioning.{default}") if count.is_absent else count

@@ -1,4 +1,4 @@
-"""The values of an installed chart: what is written, else what the chart has by itself."""
+"""Values of a Helm release, with the chart's defaults as fallback."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
 
 
 def merged(base: Mapping, over: Mapping) -> Mapping:
-    """Two layers of values as Helm joins them: mappings by their keys, all else replaced."""
+    """Merge values as Helm does: mappings recursively, anything else by replacement."""
     both = Mapping(over.path, over.span)
     both.entries = dict(base.entries)
     for key, entry in over.entries.items():
@@ -32,10 +32,11 @@ def merged(base: Mapping, over: Mapping) -> Mapping:
 
 
 class ChartValues(NamedTuple):
-    """All values of one installation; `root` holds those that are written, in `files`.
+    """The values of one Helm release.
 
-    `unseen` says why there may be others, "" where there are none. `outside` are values for it
-    that stand beside its key (`key`) in those of the chart around it, where nothing reads them.
+    `root` holds the values set in `files`. `unseen` explains why there may be more, or is
+    empty. `outside` holds values that have no effect because they are next to the subchart's
+    `key` instead of below it.
     """
 
     chart: Chart
@@ -46,28 +47,28 @@ class ChartValues(NamedTuple):
     outside: tuple[Entry, ...] = ()
 
     def field(self, path: str) -> Field:
-        """The value at a path such as "controller.replicaCount", or the place for it."""
+        """Return the field at a dotted path such as "controller.replicaCount"."""
         return self.root.get(*path.split("."))
 
     def anchor(self, path: str) -> Origin:
-        """The place of the value at a path, which no other value has."""
+        """Return a location that is unique to the value at `path`."""
         return self.field(path).place._replace(logical=path)
 
     def text(self, path: str) -> Value[str]:
-        """The text at a path, else the chart's own."""
+        """Return the text at `path`, or the chart's default."""
         return self._or_default(path, self.field(path).text()).map(_as_written)
 
     def written(self, path: str) -> Value[str] | None:
-        """The text written at a path; None where that is nothing or empty."""
+        """Return the text set at `path`, or None if it is absent or empty."""
         text = self.field(path).text()
         return text if text.is_unknown or text.or_else("") else None
 
     def number(self, path: str) -> Value[int]:
-        """The number at a path, else the chart's own."""
+        """Return the integer at `path`, or the chart's default."""
         return self._or_default(path, self.field(path).integer())
 
     def flag(self, path: str) -> Value[bool]:
-        """The boolean at a path, else the chart's own; False where that has none."""
+        """Return the boolean at `path`, or the chart's default, or else False."""
         value = self._or_default(path, self.field(path).boolean())
         return value.map(bool) if not value.is_absent else Value(False, value.origins)
 
@@ -76,7 +77,7 @@ class ChartValues(NamedTuple):
             return written
         if self.unseen:
             return unknown(self.unseen, *written.origins)
-        held = [each for each in self.chart.defaults(path) if each is not None]
+        held = [default for default in self.chart.defaults(path) if default is not None]
         if len(held) > 1:
             reason = f"its default depends on the version of {self.chart.title}"
             return unknown(reason, *written.origins)
@@ -86,25 +87,25 @@ class ChartValues(NamedTuple):
         return Value(held[0], written.origins, Provenance.PLATFORM, reason)
 
     def properties(self, *paths: str) -> dict[str, Value[str]]:
-        """Kafka's own keys below these paths: maps of them, or lines of properties."""
+        """Return the Kafka settings in the mappings or properties text at `paths`."""
         return dict(node_parts.written_settings(*map(self.field, paths)))
 
     def image(self, repository: str, tag: str) -> Image:
-        """The image of which two values have the parts."""
+        """Return the image defined by the values at the paths `repository` and `tag`."""
         parts = self.text(repository), self.text(tag)
         return parse_image(derive(lambda *texts: ":".join(texts), *parts))
 
     def elsewhere(self, *paths: str) -> str:
-        """Why settings may stand where these files do not show them; "" where they do not."""
+        """Return why settings may be defined outside these files, or an empty string."""
         named = next((path for path in paths if self.written(path)), "")
         return f"{named} names settings that are not in these files" if named else self.unseen
 
     def directory(self, role: str, path: str) -> DirectorySpec:
-        """The directory with the data of pods; `role` is a path that ends with a dot, or ""."""
+        """Return the data directory of a role, given as a prefix such as "broker." or ""."""
         enabled = f"{role}persistence.enabled"
         keeps = self.flag(enabled)
         if not self.chart.defaults(enabled) and self.field(enabled).is_absent:
-            keeps = known(True, *keeps.origins)  # a chart of its own decides, and these keep data
+            keeps = known(True, *keeps.origins)  # the subcharts enable persistence by default
         kept_by = keeps.map(lambda is_kept: "volume" if is_kept else "pod")
         volume, place = self.field(f"{role}persistence"), self.field(enabled).place
         size, kind = volume.get("size").quantity(), volume.get("storageClass").text()
@@ -116,11 +117,12 @@ class ChartValues(NamedTuple):
 
     @property
     def place(self) -> Origin:
+        """The location of the values."""
         return self.root.place
 
 
 def _as_written(data: Any) -> str:
-    """`true` of YAML, and numbers without the "_" that keeps Helm from making them floats."""
+    """Format a value as YAML text, without the "_" that prevents Helm's float conversion."""
     if isinstance(data, bool):
         return str(data).lower()
     text = str(data)
@@ -142,7 +144,7 @@ _ASSIGNMENT = regex(r"(?m)^[ \t]*(?:export[ \t]+)?(\w+)[ \t]*:?=[ \t]*[\"']?([\w
 
 
 def recognise(repository: str, name: str, version: str = "") -> Chart | None:
-    """The chart that a reference names; None for any that nothing is known of."""
+    """Return the known chart that a reference identifies, or None."""
     reference = f"{repository.rstrip('/')}/{name}" if name else repository
     for chart, pattern in _KNOWN.items():
         if pattern.search(reference):
@@ -159,7 +161,7 @@ class Command(NamedTuple):
 
 
 def commands(script: Text) -> Iterator[Command]:
-    """The commands of a script or a README that install a known chart."""
+    """Yield the Helm commands in a script or README that install a known chart."""
     if "helm" not in script.content:
         return
     content = _CONTINUED.sub(lambda match: " " * len(match[0]), script.content)
@@ -168,7 +170,7 @@ def commands(script: Text) -> Iterator[Command]:
     for command in _COMMAND.finditer(content):
         words = command[1].replace('"', " ").replace("'", " ").split()
         version = _VERSION.search(command[1])
-        number = _resolved(version[1], assigned) if version else ""
+        number = _resolve_variable(version[1], assigned) if version else ""
         charts = (recognise(word, "", number) for word in words if not word.startswith("-"))
         chart = next(filter(None, charts), None)
         if chart is not None:
@@ -177,7 +179,7 @@ def commands(script: Text) -> Iterator[Command]:
             place = script.path, Span(line, 1, line, 1)
             values = Mapping(*place)
             pairs = (
-                each for groups in _SET.findall(command[1]) for each in "".join(groups).split(",")
+                pair for groups in _SET.findall(command[1]) for pair in "".join(groups).split(",")
             )
             for path, equals, text in (pair.partition("=") for pair in pairs):
                 if equals:  # of `--set a.b=1,c=2`
@@ -186,7 +188,6 @@ def commands(script: Text) -> Iterator[Command]:
             yield Command(chart, tuple(_FILE.findall(command[1])), values)
 
 
-def _resolved(text: str, assigned: dict[str, str]) -> str:
-    """A version, also where a variable of the script holds it."""
+def _resolve_variable(text: str, assigned: dict[str, str]) -> str:
     name = _VARIABLE.match(text)
     return text if name is None else assigned.get(name[1], "")

@@ -16,11 +16,11 @@ from kafkalint.readers.kubernetes.node_parts import ListenerSpec, supplied
 
 _SUPPLIED = frozenset({"broker.id", "node.id", "advertised.listeners", "log.dirs"})
 _REPORTER = "io.confluent.metrics.reporter.ConfluentMetricsReporter"
-_OF_LISTENERS = {"listeners", "listener.security.protocol.map", "advertised.listeners"}
+_LISTENER_KEYS = {"listeners", "listener.security.protocol.map", "advertised.listeners"}
 
 
 def nodes(values: ChartValues) -> Iterator[Node]:
-    """The brokers and the ensemble, as far as they are switched on."""
+    """Yield the broker and ZooKeeper nodes that the values enable."""
     if values.flag("cp-kafka.enabled").or_else(True):
         yield _brokers(values)
     yield from zookeeper_pods.nodes(values, "cp-zookeeper", "servers", "/var/lib/zookeeper/data")
@@ -41,7 +41,7 @@ def _brokers(values: ChartValues) -> Node:
     return node_parts.node(
         "cp-kafka",
         values.anchor("cp-kafka.brokers"),
-        [listener] if _OF_LISTENERS.isdisjoint(written) else None,
+        [listener] if _LISTENER_KEYS.isdisjoint(written) else None,
         [values.directory("cp-kafka.", "/opt/kafka/data-0/logs")],
         settings={
             "offsets.topic.replication.factor": supplied("3", overrides.place, why),

@@ -25,21 +25,21 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar
 
 KINDS = frozenset({"Application", "HelmRelease"})
 _DOT = regex(r"(?<!\\)\.")
-_OF_SOURCE = regex(r"\$[\w-]+/")
+_SOURCE_REFERENCE = regex(r"\$[\w-]+/")
 """`$values/kafka.yaml` is in the repository of the source with that `ref`."""
 _TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
-"""What is no text for `helm --set`, although a parameter has it in quotes."""
+"""Parameter values that `helm --set` converts from strings even if they are quoted."""
 _DATA = {"ConfigMap": "data", "Secret": "stringData"}
 
 Layer = tuple[str, Mapping | None]
-"""Where values are, "" for the application itself, and what they are: None where unseen."""
+"""The name of a values source ("" if inline) and its values (None if unavailable)."""
 
 
 class DeployedChart(NamedTuple):
-    """A chart that is installed: from a repository of charts, or the folder `path` of a project.
+    """A chart installed from a chart repository or from the project directory `path`.
 
-    `written` has all values, of which `own` are the application's. `unseen` says why there may be
-    others, "" where there are none. `files` are those that the values are written in.
+    `written` holds all values and `own` the inline ones. `unseen` explains why there may be
+    more, or is empty. `files` lists the files that set values.
     """
 
     source: Field
@@ -53,16 +53,16 @@ class DeployedChart(NamedTuple):
 
 
 def read(resource: KubernetesObject, workspace: Workspace) -> Iterator[DeployedChart]:
-    """The charts that an application of Argo CD or a release of Flux installs."""
+    """Yield the charts that an Argo CD Application or Flux HelmRelease installs."""
     spec = root(resource).get("spec")
     if resource.kind == "HelmRelease":
         chart = spec.get("chart", "spec")
         is_here = chart.get("sourceRef", "kind").word == "GitRepository"
         names = chart.get("valuesFiles").items() if is_here else ()
-        layers = [_file(each.word, "", workspace) for each in names]
+        layers = [_file(item.word, "", workspace) for item in names]
         layers += [
-            _referenced(each, resource.namespace, workspace)
-            for each in spec.get("valuesFrom").items()
+            _referenced(item, resource.namespace, workspace)
+            for item in spec.get("valuesFrom").items()
         ]
         if spec.get("postRenderers").is_filled:
             layers.append(("postRenderers", None))
@@ -73,12 +73,12 @@ def read(resource: KubernetesObject, workspace: Workspace) -> Iterator[DeployedC
     for source in [spec.get("source"), *spec.get("sources").items()]:
         repository, version = source.get("repoURL").word, source.get("targetRevision").word
         path, helm = source.get("path").word, source.get("helm")
-        layers = [_file(each.word, path, workspace) for each in helm.get("valueFiles").items()]
-        layers += _set_by(helm)
+        layers = [_file(item.word, path, workspace) for item in helm.get("valueFiles").items()]
+        layers += _argo_layers(helm)
         for name in ("", f"-{resource.name}") if path else ():  # what Argo CD itself writes back
             _, held = _file(f".argocd-source{name}.yaml", path, workspace)
             if held is not None:
-                layers += _set_by(Field(resource, held, source.place).get("helm"))
+                layers += _argo_layers(Field(resource, held, source.place).get("helm"))
         yield _deployed(source, repository, version, path, layers)
 
 
@@ -97,20 +97,20 @@ def _deployed(
     return DeployedChart(source, repository, version, path, written, own, unseen, files)
 
 
-def _set_by(helm: Field) -> Iterator[Layer]:
+def _argo_layers(helm: Field) -> Iterator[Layer]:
     yield from _inline(helm)
-    for each in helm.get("fileParameters").items():
-        yield each.get("path").word, None
-    for each in helm.get("parameters").items():
-        if value := each.get("value").node:
-            is_text = each.get("forceString").word == "true"
+    for parameter in helm.get("fileParameters").items():
+        yield parameter.get("path").word, None
+    for parameter in helm.get("parameters").items():
+        if value := parameter.get("value").node:
+            is_text = parameter.get("forceString").word == "true"
             if isinstance(value, Scalar) and _TYPED.fullmatch(value.text) and not is_text:
                 value = Scalar(value.path, value.span, value.text.lower())
-            yield "", _at(each.get("name").word, value)
+            yield "", _at(parameter.get("name").word, value)
 
 
 def _inline(field: Field) -> Iterator[Layer]:
-    """Each is a mapping or the text of one; Argo CD takes the object alone if it has both."""
+    """Yield the inline values. Argo CD prefers `valuesObject` to `values`."""
     for key in ("valuesObject", "values"):
         node = field.get(key).node
         layer = yaml.mapping(node.read_on()) if isinstance(node, Scalar) else node
@@ -120,32 +120,32 @@ def _inline(field: Field) -> Iterator[Layer]:
 
 
 def _at(path: str, value: Node) -> Mapping:
-    """A value at a path in which a backslash keeps a dot in a name."""
+    """Nest a value under a dotted path in which a backslash escapes a dot."""
     return nested([key.replace("\\.", ".") for key in _DOT.split(path)], value)
 
 
 def _file(name: str, path: str, workspace: Workspace) -> Layer:
-    shared = _OF_SOURCE.match(name)
+    shared = _SOURCE_REFERENCE.match(name)
     place = name[shared.end() :] if shared else posixpath.join(path, name)
     return name, values_in(readable(workspace, posixpath.normpath(place)))
 
 
 def values_in(text: Text | None) -> Mapping | None:
-    """What a file of values sets, if anything: Helm merges its documents."""
+    """Parse a values file and merge its documents, or return None if it has none."""
     documents = yaml.mappings(text)
     return reduce(merged, documents) if documents else None
 
 
 def _referenced(reference: Field, namespace: str, workspace: Workspace) -> Layer:
-    """The values in a ConfigMap or Secret beside the release."""
+    """Return the values of a ConfigMap or Secret in the release's directory."""
     kind, name = reference.get("kind").word, reference.get("name").word
     folder = posixpath.dirname(reference.place.path)
     for path in workspace.list(folder or "."):
         text = readable(workspace, path) if path.endswith((".yaml", ".yml")) else None
-        for each in objects.read(text).objects if text and name in text.plain else ():
-            is_near = not namespace or each.namespace in ("", namespace)
-            if (each.kind, each.name) == (kind, name) and is_near:
-                data = root(each).get(_DATA.get(kind, ""))
+        for resource in objects.read(text).objects if text and name in text.plain else ():
+            is_near = not namespace or resource.namespace in ("", namespace)
+            if (resource.kind, resource.name) == (kind, name) and is_near:
+                data = root(resource).get(_DATA.get(kind, ""))
                 held = data.get(reference.get("valuesKey").word or "values.yaml").node
                 if isinstance(held, Scalar):
                     target = reference.get("targetPath").word

@@ -14,7 +14,7 @@ from kafkalint.syntax.text import Text
 def ignored(
     folder: str, files: Sequence[str], load: Callable[[str], Text | None]
 ) -> frozenset[str]:
-    """The files that `.helmignore` leaves out: by a name, or by a path from the chart on."""
+    """Return the files of a chart that its `.helmignore` excludes."""
     path = posixpath.join(folder, ".helmignore")
     text = None
     with suppress(InputError):
@@ -23,10 +23,12 @@ def ignored(
     patterns = [line for line in lines if line and line[0] != "#"]
 
     def matches(name: str, pattern: str) -> bool:
-        own, parts = pattern.strip("/"), name.split("/")
+        glob, parts = pattern.strip("/"), name.split("/")
         parts = parts[:-1] if pattern.endswith("/") else parts
-        ways = ["/".join(parts[: own.count("/") + 1])] if "/" in pattern.rstrip("/") else parts
-        return any(fnmatchcase(way, own) for way in ways)
+        candidates = (
+            ["/".join(parts[: glob.count("/") + 1])] if "/" in pattern.rstrip("/") else parts
+        )
+        return any(fnmatchcase(candidate, glob) for candidate in candidates)
 
     return frozenset(
         path

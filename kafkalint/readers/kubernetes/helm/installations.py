@@ -1,4 +1,4 @@
-"""Which values belong to which chart: by Chart.yaml, Argo CD, Flux, scripts, and the keys."""
+"""Matching of values files to charts by Chart.yaml, Argo CD, Flux, scripts and keys."""
 
 from __future__ import annotations
 
@@ -33,34 +33,34 @@ from kafkalint.workspace import environment_files
 
 _BASE = "values.yaml"
 _IMAGES = ("", "bitnami-kafka")
-"""Families of images that bitnami/kafka runs: its own, and copies that nothing is known of."""
+"""Image families that bitnami/kafka can run; "" stands for unrecognised copies."""
 _SCRIPTS = (".sh", ".md", "Makefile", ".mk", "Taskfile.yml", "justfile")
-_MOST_SCRIPTS = 20
+_MAX_SCRIPT_FILES = 20
 MAX_SCRIPTS = 1_000_000
-"""Characters of the scripts of one folder that are searched for commands."""
+"""Maximum characters of scripts searched for Helm commands, per directory."""
 MAX_INSTALLATIONS = 100
-"""Those of one folder: each values file may set values for each dependency of a chart."""
+"""Maximum releases per directory, where values files and dependencies multiply."""
 _REMOTE = ("http", "oci:", "@")
-"""How repositories of charts begin; others are folders of the same project."""
+"""Prefixes of remote chart repositories."""
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
 _PRIVATE = charts.chart(charts.PRIVATE)
-_OF_CONFLUENT = "cp-kafka"
-_OF_ITS_BROKERS = ("enabled", "brokers", "configurationOverrides")
-"""Values that are not about how another chart connects to them."""
+_CP_KAFKA = "cp-kafka"
+_CP_BROKER_KEYS = ("enabled", "brokers", "configurationOverrides")
+"""Keys that configure cp-kafka brokers rather than a connection to them."""
 
 
 def find(
     files: Sequence[SourceFile], workspace: Workspace, notices: list[Notice]
 ) -> Iterator[ChartValues]:
-    """The values of every chart of Kafka that these files install; a notice for each other one."""
+    """Yield the values of each Kafka chart release, adding notices for unknown charts."""
     folders: dict[str, list[SourceFile]] = {}
     set_for: dict[str, list[Mapping]] = {}
     for file in files:
         may_deploy = any(kind in file.text.plain for kind in deployed_charts.KINDS)
         resources = objects.read(file.text).objects if may_deploy else []
-        deploying = [each for each in resources if each.kind in deployed_charts.KINDS]
-        for each in deploying:
-            for chart in deployed_charts.read(each, workspace):
+        deploying = [resource for resource in resources if resource.kind in deployed_charts.KINDS]
+        for release_resource in deploying:
+            for chart in deployed_charts.read(release_resource, workspace):
                 yield from _released(chart, notices)
                 if chart.path and chart.own.entries:
                     set_for.setdefault(posixpath.normpath(chart.path), []).append(chart.written)
@@ -81,7 +81,7 @@ def find(
 def values_for(
     chart: Chart | None, written: Mapping, place: Origin, *beside: str
 ) -> Iterator[ChartValues]:
-    """The values for a chart; none where neither a version nor their keys tell what they mean."""
+    """Yield the values bound to `chart` if its version is known or follows from the keys."""
     if chart is not None and not chart.is_dated:
         chart = charts.of_keys(written.entries)
     if chart is None:
@@ -102,11 +102,11 @@ def _released(deployed: DeployedChart, notices: list[Notice]) -> Iterator[ChartV
         chart = bundle.chart
         written, place = bundle.complete(written, place)
     if chart is None and name == "kafka":
-        chart = _by_keys(written, version)  # a mirror of the chart
+        chart = _infer_chart(written, version)  # a mirror of the chart
     candidates = list(values_for(chart, written, place))
     if name == "kafka" and not candidates:
         notices.append(_unknown(source.get("chart").place))
-    yield from (each._replace(unseen=deployed.unseen) for each in candidates)
+    yield from (values._replace(unseen=deployed.unseen) for values in candidates)
 
 
 def _unknown(place: Origin) -> Notice:
@@ -114,16 +114,16 @@ def _unknown(place: Origin) -> Notice:
     return Notice("skipped", place.path, place.line, message)
 
 
-def _nothing(path: str) -> Mapping:
+def _empty_values(path: str) -> Mapping:
     return Mapping(path, Span(1, 1, 1, 1))
 
 
-def _by_keys(written: Mapping, version: str = "") -> Chart | None:
-    """The chart whose generation has these keys; the newest where several do.
+def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
+    """Infer the chart from the keys of its values, preferring the newest generation.
 
-    Other charts have some of these keys too, with another image or with keys of their own.
+    A different image or foreign keys indicate a private chart.
     """
-    if any(_has(written, f"{_OF_CONFLUENT}.{key}") for key in _OF_ITS_BROKERS):
+    if any(_has(written, f"{_CP_KAFKA}.{key}") for key in _CP_BROKER_KEYS):
         return charts.chart(charts.CONFLUENT)
     repository = written.word("image", "repository")
     family = images.recognise(repository)
@@ -140,14 +140,14 @@ def _by_keys(written: Mapping, version: str = "") -> Chart | None:
     if version:
         return charts.chart(charts.BITNAMI, version)
     oldest = max(first for first, _ in matching)
-    newest = min(last for _, last in matching if last >= oldest)  # values of older ones are left
+    newest = min(last for _, last in matching if last >= oldest)  # ignore leftover older keys
     return charts.chart(charts.BITNAMI, within=(oldest, newest))
 
 
 @cache
 def _marks() -> re.Pattern[str]:
     marks = (mark for _, names in charts.generations().values() for mark in names)
-    keys = "|".join(sorted({_OF_CONFLUENT, *(mark.rpartition(".")[2] for mark in marks)}))
+    keys = "|".join(sorted({_CP_KAFKA, *(mark.rpartition(".")[2] for mark in marks)}))
     return regex(rf"(?m)^\s*[\"']?(?:{keys})[\"']?:")
 
 
@@ -156,7 +156,7 @@ def _has(written: Mapping, path: str) -> bool:
 
 
 class _Folder:
-    """One folder of values files, maybe with the Chart.yaml that they belong to."""
+    """A directory of values files with an optional Chart.yaml."""
 
     def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
         self._notices = notices
@@ -166,9 +166,9 @@ class _Folder:
     def installations(
         self, files: Sequence[SourceFile], set_by_others: Sequence[Mapping]
     ) -> Iterator[ChartValues]:
-        """An installation for each layer of values.
+        """Yield one release for each layer of values.
 
-        There is one for values.yaml alone where all others are for development and the like.
+        values.yaml alone counts as a release if no other layer may be for production.
         """
         described = yaml.mapping(self._read("Chart.yaml"))
         texts = [*(file.text for file in files), *self.for_production]
@@ -178,9 +178,11 @@ class _Folder:
             for text in values:
                 yield from self._standalone(text)
             return
-        base = yaml.mapping(self._read(_BASE)) or _nothing(self._join(_BASE))
+        base = yaml.mapping(self._read(_BASE)) or _empty_values(self._join(_BASE))
         others = (yaml.mapping(text) for text in values if text.path != self._join(_BASE))
-        layers = [each for each in (*others, *set_by_others) if each and _share_image(each, base)]
+        layers = [
+            layer for layer in (*others, *set_by_others) if layer and _share_image(layer, base)
+        ]
         for item, key, condition in self._charts(described):
             bundle = item if isinstance(item, Bundle) else None
             chart = item.chart if isinstance(item, Bundle) else item
@@ -196,47 +198,47 @@ class _Folder:
                 )
             ]
             if not environment_files.may_be_for_production(layer.path for layer in over):
-                over.insert(0, _nothing(base.path))
+                over.insert(0, _empty_values(base.path))
             for layer in over:
                 both = merged(base, layer)
                 below = both.mapping(key) if key else both
                 place = both.entries[key].origin if below and key else described.origin
-                below = below or _nothing(place.path)
+                below = below or _empty_values(place.path)
                 is_off = f"{key}.enabled" in condition and below.word("enabled").lower() == "false"
                 beside = (layer.path, *((base.path,) if base.entries else ()), described.path)
                 place = place if key else both.origin
                 if bundle:
                     below, place = bundle.complete(below, place)
-                for each in () if is_off else values_for(chart, below, place, *beside):
+                for release in () if is_off else values_for(chart, below, place, *beside):
                     is_recognised = True
-                    marks = (bundled_charts.KEY,) if bundle else charts.marks(each.chart.name)
+                    marks = (bundled_charts.KEY,) if bundle else charts.marks(release.chart.name)
                     outside = tuple(self._outside(both, marks)) if key else ()
-                    yield each._replace(key=key, outside=outside)
+                    yield release._replace(key=key, outside=outside)
             if not is_recognised:
                 self._notices.append(_unknown(described.origin))
 
     def _outside(self, written: Mapping, marks: Collection[str]) -> Iterator[Entry]:
-        """Values for a dependency among those of the chart itself, whose templates ignore them."""
+        """Yield top-level values that belong to a subchart and that the parent never uses."""
         for name in sorted({mark.partition(".")[0] for mark in marks}):
             paths = [mark for mark in marks if mark.partition(".")[0] == name]
             reading = (f"Values.{name}", f'Values "{name}"', f"name: {name}", f"alias: {name}")
-            is_read = any(text in self._own_texts for text in reading)
+            is_read = any(text in self._chart_text for text in reading)
             if any(_has(written, path) for path in paths) and not is_read:
                 yield written.entries[name]
 
     @cached_property
-    def _own_texts(self) -> str:
-        """The templates of the chart here, and the charts that it depends on."""
+    def _chart_text(self) -> str:
+        """The concatenated templates and dependency files of the chart."""
         templates = self._workspace.list(self._join("templates"))
         paths = [
             *_DEPENDENCIES,
-            *(posixpath.relpath(each, self._path or ".") for each in templates),
+            *(posixpath.relpath(template, self._path or ".") for template in templates),
         ]
         return "\n".join(text.content for path in paths if (text := self._read(path)))
 
     @cached_property
     def for_production(self) -> list[Text]:
-        """The values that the chart here is installed with there, whatever they set."""
+        """The production values files of the chart."""
         if self._read("Chart.yaml") is None:
             return []
         paths = environment_files.chart_values(self._path, self._workspace.list)
@@ -244,10 +246,7 @@ class _Folder:
         return [text for text in texts if text is not None]
 
     def _charts(self, described: Mapping) -> Iterator[tuple[Chart | Bundle, str, list[str]]]:
-        """The charts of Kafka that Chart.yaml is or depends on.
-
-        Each with the key of its values, and the values that can switch it off.
-        """
+        """Yield the chart or its Kafka dependencies, with values key and enabling conditions."""
         older = yaml.mapping(self._read("requirements.yaml"))
         for owner in filter(None, (described, older)):
             for item in owner.sequence("dependencies") or ():
@@ -264,7 +263,7 @@ class _Folder:
         if self._workspace.is_rendered(self._path):
             return
         name = described.word("name")
-        if "kafka" in name and (chart := _copied(described)):
+        if "kafka" in name and (chart := _upstream_chart(described)):
             yield chart, "", []
         elif name == "kafka":
             yield _PRIVATE, "", []
@@ -275,37 +274,37 @@ class _Folder:
         return has_chart and self._workspace.is_rendered(folder)
 
     def _standalone(self, text: Text) -> Iterator[ChartValues]:
-        """Values that a script installs a chart with, or that only one chart has."""
+        """Yield the values of a standalone file, inferring the chart from scripts or keys."""
         name = posixpath.basename(text.path)
         written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
         if written is None:
             return
         command = self._commands.get(name)
         if command is None:
-            chart = _PRIVATE if self._has_own_chart_for(written) else _by_keys(written)
+            chart = _PRIVATE if self._has_local_chart_for(written) else _infer_chart(written)
             yield from values_for(chart, written, written.origin)
         else:
             yield from values_for(command.chart, merged(written, command.values), written.origin)
 
-    def _has_own_chart_for(self, written: Mapping) -> bool:
-        """Whether a chart that this project wrote itself takes all these values."""
+    def _has_local_chart_for(self, written: Mapping) -> bool:
+        """Return whether a local chart defines all top-level keys of these values."""
         for folder in self._workspace.rendered():
             described, base = (
                 yaml.mapping(self._workspace.read(posixpath.join(folder, name)))
                 for name in ("Chart.yaml", _BASE)
             )
             if base and described and written.entries.keys() <= base.entries.keys():
-                return _copied(described) is None
+                return _upstream_chart(described) is None
         return False
 
     @cached_property
     def _scripts(self) -> list[str]:
         paths = [path for path in self._workspace.list(self._path) if path.endswith(_SCRIPTS)]
-        return paths[:_MOST_SCRIPTS]
+        return paths[:_MAX_SCRIPT_FILES]
 
     @cached_property
     def _commands(self) -> dict[str, Command]:
-        """The first command of the scripts for each name of a values file."""
+        """The first Helm command that uses each values file, by file name."""
         by_file: dict[str, Command] = {}
         room = MAX_SCRIPTS
         for path in self._scripts:
@@ -330,13 +329,13 @@ class _Folder:
 
 
 def _share_image(*layers: Mapping) -> bool:
-    """Whether a file may set values for the same program: each chart names its own image."""
-    names = {each.word("image", "repository").rpartition("/")[2] for each in layers}
+    """Return whether the layers of values agree on the image name."""
+    names = {layer.word("image", "repository").rpartition("/")[2] for layer in layers}
     return len(names - {""}) < 2
 
 
-def _copied(described: Mapping) -> Chart | None:
-    """The public chart that a Chart.yaml is a copy of."""
+def _upstream_chart(described: Mapping) -> Chart | None:
+    """Return the public chart that a Chart.yaml was copied from, if any."""
     sources = described.sequence("sources") or ()
     pages = [described.word("home"), *(getattr(item, "text", "") for item in sources)]
     version = described.word("version")

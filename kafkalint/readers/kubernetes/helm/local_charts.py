@@ -1,4 +1,4 @@
-"""Helm charts with templates, rendered with their own values as `helm template` does it."""
+"""Rendering of local Helm charts, equivalent to `helm template`."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from kafkalint.syntax.source_map import Kind, Marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping
 
-_FIRST = {
+_INSTALL = {
     "Name": "release-name",
     "Namespace": "default",
     "Service": "Helm",
@@ -37,11 +37,11 @@ _FIRST = {
     "IsInstall": True,
     "IsUpgrade": False,
 }
-_NEXT = {
-    **{**_FIRST, "Name": "another-name", "Namespace": "another"},
+_UPGRADE = {
+    **{**_INSTALL, "Name": "another-name", "Namespace": "another"},
     **{"Revision": 2, "IsInstall": False, "IsUpgrade": True},
 }
-"""What only a release knows, for two of them; the names are as long, as some charts cut them."""
+"""`.Release` for an upgrade. The name has the same length, as some charts truncate it."""
 _KUBERNETES = "v1.34.0"
 _HELM = "v3.19.0"
 _NOTES = "NOTES.txt"
@@ -55,16 +55,16 @@ _BUILTIN = regex(
     r"|authentication|(?:rbac\.)?authorization)\.k8s\.io"
 )
 _REFUSED = Text("", "refused")
-_PASSING = regex(r"\b[0-9a-f]{40,64}\b|(?<=revision)[\"']?: .*")
+_VOLATILE = regex(r"\b[0-9a-f]{40,64}\b|(?<=revision)[\"']?: .*")
 _WORDS = ("kafka", "zookeeper", "confluent")
 _TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
 
 Load = Callable[[str], Text | None]
-"""The text of the file at a path, None where there is none that can be read."""
+"""Returns the text of a file, or None if it is unavailable."""
 List = Callable[[str], Sequence[str]]
-"""The paths of the files in a folder, or of all below it."""
+"""Returns the paths of the files in or below a directory."""
 CutShort = Callable[[str, str], None]
-"""Told the path of a chart that takes too much to render, and why."""
+"""Receives the path of a chart that exceeds the rendering budget, and the reason."""
 
 
 class _Chart(NamedTuple):
@@ -78,7 +78,7 @@ class _Chart(NamedTuple):
     inner: tuple[_Chart, ...]
 
     def all(self) -> Iterator[_Chart]:
-        """The charts that it depends on, each behind its own, and itself."""
+        """Yield the subcharts depth first, then this chart."""
         for chart in self.inner:
             yield from chart.all()
         yield self
@@ -90,15 +90,15 @@ class _Chart(NamedTuple):
         return [path for path in self.files if path.startswith(start)]
 
     def named(self, path: str) -> str:
-        """What Helm calls a file of the chart."""
+        """Return Helm's name for a file of the chart."""
         return f"{self.name}/{posixpath.relpath(path, self.folder or '.')}"
 
 
 class RenderedChart(NamedTuple):
-    """What the templates of a chart and of its dependencies make, by their paths.
+    """The rendered templates of a chart and its subcharts, by path.
 
-    `templates` are all of them, and `failed` those that fail or use what is not known here.
-    `value_files` are those that its releases take values from.
+    `templates` lists all templates and `failed` those that fail or need unknown input.
+    `value_files` lists the values files of the releases.
     """
 
     folder: str
@@ -108,25 +108,25 @@ class RenderedChart(NamedTuple):
     value_files: frozenset[str] = frozenset()
 
     def covers(self, path: str) -> bool:
-        """Whether all that a template makes is here, or all that these values are for."""
+        """Return whether a template, or every template that uses a values.yaml, was rendered."""
         folder, name = posixpath.split(path)
         if name == "values.yaml":
             return self.has(folder)
         return path in self.templates and path not in self.failed
 
     def has(self, folder: str) -> bool:
-        """Whether a chart, this one or one below, has templates, and all of them are here."""
+        """Return whether the chart or subchart in `folder` has templates and all rendered."""
         start = posixpath.join(folder, "templates/")
-        own = [path for path in self.templates if path.startswith(start)]
-        return bool(own) and self.failed.isdisjoint(own)
+        paths = [path for path in self.templates if path.startswith(start)]
+        return bool(paths) and self.failed.isdisjoint(paths)
 
 
 def render(
     folder: str, load: Load, below: List, cut_short: CutShort, releases: Sequence[Mapping] = ()
 ) -> RenderedChart:
-    """Render the chart in a folder.
+    """Render the chart in `folder` with the values of each release.
 
-    It gets the values of each of `releases`: what differs between them is not known.
+    Templates whose output differs between releases count as failed.
     """
     files = below(folder)
     paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
@@ -147,7 +147,7 @@ def render(
 
 
 def has_server(folder: str, load: Load, below: List) -> bool:
-    """Whether the chart in a folder has templates, and names a server of Kafka's."""
+    """Return whether a chart has templates and uses a Kafka or ZooKeeper image or operator."""
     files = below(folder)
     has_templates = any(_TEMPLATE.search(f"/{path}") for path in files)
     return has_templates and any(_names_server(path, load) for path in files)
@@ -167,7 +167,7 @@ def _names_server(path: str, load: Load) -> bool:
 
 @lru_cache(maxsize=2)
 def _parsed(texts: tuple[Text, ...]) -> tuple[dict[str, Template], Marks]:
-    """The templates that are not broken; proving an edit of values reads all of them again."""
+    """Parse the valid templates. Cached because verifying a fix renders them again."""
     marks = Marks()
     templates = {}
     for text in texts:
@@ -196,12 +196,14 @@ class _Renderer:
         self.failed = frozenset(paths) - self._templates.keys()
 
     def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
-        """The text of each template that makes the same resources in all releases."""
-        written = [of_node(each, self._marks) for each in releases]
+        """Return the output of each template that renders identically in all releases."""
+        written = [of_node(release, self._marks) for release in releases]
         texts, *others = (dict(self._release(folder, values)) for values in written or [{}])
         for other in others:
             paths = {*texts, *other}
-            self.failed |= {p for p in paths if _essence(texts.get(p)) != _essence(other.get(p))}
+            self.failed |= {
+                p for p in paths if _normalised(texts.get(p)) != _normalised(other.get(p))
+            }
         return {path: text for path, text in texts.items() if path not in self.failed}
 
     def _release(self, folder: str, over: dict[str, Any]) -> Iterator[tuple[str, Text]]:
@@ -210,8 +212,8 @@ class _Renderer:
         definitions = self._definitions(charts)
         first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
         for chart in charts:
-            data = self._data(chart, _FIRST)
-            next_data = self._data(chart._replace(values=copied(chart.values)), _NEXT)
+            data = self._data(chart, _INSTALL)
+            next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
             for path in chart.templates:
                 name = posixpath.basename(path)
                 if path in self._templates and name[0] != "_" and not name.endswith(_NOTES):
@@ -221,17 +223,14 @@ class _Renderer:
                     }
                     text = self._rendered(path, data, first)
                     upgraded = self._rendered(path, next_data, later)
-                    is_same = upgraded is _REFUSED or _essence(upgraded) == _essence(text)
+                    is_same = upgraded is _REFUSED or _normalised(upgraded) == _normalised(text)
                     if text in (None, _REFUSED) or not is_same:
                         self.failed |= {path}
                     else:
                         yield path, text
 
     def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
-        """All named templates; of those with one name, Helm takes that of the first file.
-
-        Files of inner charts come behind.
-        """
+        """Return all named templates. As in Helm, parent charts and earlier files win."""
         names = {chart.named(path): path for chart in charts for path in chart.templates}
         definitions: dict[str, tuple[Any, ...]] = {}
         for name in sorted(names, key=lambda name: (name.count("/"), name), reverse=True):
@@ -241,7 +240,7 @@ class _Renderer:
         return definitions
 
     def _rendered(self, path: str, data: dict[str, Any], evaluator: Evaluator) -> Text | None:
-        """What a template makes; None where it fails."""
+        """Render a template, or return None if it fails."""
         try:
             marked = evaluator.render(self._templates[path], data)
         except RefusedError:
@@ -260,18 +259,18 @@ class _Renderer:
     def _yaml(self, path: str) -> dict[str, Any]:
         text = self._read(path)
         try:
-            roots = [each.root for each in yaml.read(text)] if text is not None else []
-        except LimitExceeded as problem:  # which Helm reads
+            roots = [document.root for document in yaml.read(text)] if text is not None else []
+        except LimitExceeded as problem:  # Helm has no such limit
             raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
         except InputError:
             return {}
-        documents = (of_node(each, self._marks) for each in roots if isinstance(each, Mapping))
+        documents = (of_node(root, self._marks) for root in roots if isinstance(root, Mapping))
         return reduce(merged, documents, dict(next(documents, {})))
 
     def _chart(
         self, folder: str, over: dict[str, Any], shared: dict[str, Any], above: str = ""
     ) -> _Chart:
-        """The chart in a folder, with the values that the one around it sets."""
+        """Load a chart and its enabled subcharts with the parent's overrides."""
         description = self._yaml(posixpath.join(folder, "Chart.yaml"))
         name = f"{above}{description.get('name', posixpath.basename(folder))}"
         values = merged(merged({}, self._yaml(posixpath.join(folder, "values.yaml"))), over)
@@ -285,24 +284,30 @@ class _Renderer:
         folders = [f"{start}{name}" for name, *rest in within if rest == ["Chart.yaml"]]
         named = [*(description.get("dependencies") or ()), *(older.get("dependencies") or ())]
         inner = []
-        for each in folders:
-            own = str(self._yaml(f"{each}/Chart.yaml").get("name", posixpath.basename(each)))
-            uses = [item for item in named if isinstance(item, dict) and item.get("name") == own]
+        for subchart in folders:
+            subchart_name = str(
+                self._yaml(f"{subchart}/Chart.yaml").get("name", posixpath.basename(subchart))
+            )
+            uses = [
+                item
+                for item in named
+                if isinstance(item, dict) and item.get("name") == subchart_name
+            ]
             for use in uses or [{}]:
-                key = str(use.get("alias") or own)
+                key = str(use.get("alias") or subchart_name)
                 if _is_enabled(use, values):
                     chosen = values.get(key)
                     chosen = chosen if isinstance(chosen, dict) else {}
                     shared = values.get("global") or {}
-                    chart = self._chart(each, chosen, shared, f"{name}/charts/")
+                    chart = self._chart(subchart, chosen, shared, f"{name}/charts/")
                     values[key] = chart.values
                     inner.append(chart)
         own_files = [path for path in files if not path.startswith(start)]
         return _Chart(name, folder, description, values, own_files, tuple(inner))
 
     def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
-        """What the templates of a chart can use in a release."""
-        names = {f"{key[:1].upper()}{key[1:]}": each for key, each in chart.description.items()}
+        """Return the template context of a chart for a release."""
+        names = {f"{key[:1].upper()}{key[1:]}": value for key, value in chart.description.items()}
         version = {
             "Version": _KUBERNETES,
             "GitVersion": _KUBERNETES,
@@ -315,14 +320,14 @@ class _Renderer:
             "Release": release,
             "Capabilities": _Capabilities(
                 KubeVersion=version,
-                APIVersions={"Has": _is_builtin if release is _FIRST else _may_be_added},
+                APIVersions={"Has": _is_builtin_api if release is _INSTALL else _may_be_added},
                 HelmVersion={"Version": _HELM},
             ),
             "Files": self._files(chart),
         }
 
     def _files(self, chart: _Chart) -> dict[str, Any]:
-        """`.Files`: what a chart can read of its own folder."""
+        """Return the `.Files` object of a chart."""
         prefix = f"{chart.folder}/" if chart.folder else ""
         known = set(chart.files)
 
@@ -345,7 +350,7 @@ class _Renderer:
 
 
 def _is_enabled(dependency: dict[str, Any], values: dict[str, Any]) -> bool:
-    """Whether the first condition that has a value, or else the tags, let a dependency in."""
+    """Return whether a dependency is enabled by its first set condition, or else by its tags."""
     for condition in str(dependency.get("condition") or "").split(","):
         value: Any = values
         for key in condition.strip().split("."):
@@ -356,26 +361,25 @@ def _is_enabled(dependency: dict[str, Any], values: dict[str, Any]) -> bool:
     chosen = (
         [tags.get(tag) for tag in dependency.get("tags") or ()] if isinstance(tags, dict) else []
     )
-    known = [each for each in chosen if isinstance(each, bool)]
+    known = [flag for flag in chosen if isinstance(flag, bool)]
     return any(known) or not known
 
 
-def _essence(text: Text | None) -> str | None:
-    """What should be the same in every release: all but its names, its number and checksums."""
+def _normalised(text: Text | None) -> str | None:
+    """Return rendered text with release names, revisions and checksums normalised."""
     if text is None:
         return None
-    content = _PASSING.sub("", text.content)
+    content = _VOLATILE.sub("", text.content)
     for key in ("Name", "Namespace"):
-        content = content.replace(str(_NEXT[key]), str(_FIRST[key]))
+        content = content.replace(str(_UPGRADE[key]), str(_INSTALL[key]))
     return content
 
 
 def _may_be_added(name: str) -> bool:
-    return ".openshift.io" not in str(name)  # another platform, which gives users of its own
+    return ".openshift.io" not in str(name)  # OpenShift is a different platform: it assigns UIDs
 
 
-def _is_builtin(name: str) -> bool:
-    """Whether Kubernetes has an API by itself."""
+def _is_builtin_api(name: str) -> bool:
     group = str(name).partition("/")[0]
     return "." not in group or _BUILTIN.fullmatch(group) is not None
 

@@ -1,7 +1,7 @@
-"""Values for a chart that is kept elsewhere, whose keys are Kafka's own in camelCase.
+"""Values for unavailable charts that use Kafka's setting names in camelCase.
 
-`offsetsTopicReplicationFactor: 1` says what will be deployed, whatever the templates look like.
-What is not written stays unknown.
+A value such as `offsetsTopicReplicationFactor: 1` is clear without the templates. Omitted
+settings are unknown.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.node_parts import by_name
 from kafkalint.syntax.tree_node import Mapping
 
-_LEAST = 2
-"""So many settings that only brokers have are no accident."""
+_MIN_BROKER_KEYS = 2
+"""The number of broker-only settings that identifies a mapping as broker configuration."""
 _COUNTS = ("replicaCount", "replicas", "brokers")
 _ELSEWHERE = "the chart's templates are not in these files"
 _OTHERS = ("topic", "producer", "consumer", "connect-worker")
@@ -27,7 +27,7 @@ _SUPPLIED = frozenset({"broker.id", "node.id"})
 
 
 def brokers(written: Mapping) -> Iterator[Mapping]:
-    """The mappings that describe brokers: with their settings, and with their pods if any."""
+    """Yield the mappings within the values that configure brokers."""
     if "kind" in written:
         return
     if _has_settings(written) or (_has_pods(written) and nests_settings(written)):
@@ -39,23 +39,23 @@ def brokers(written: Mapping) -> Iterator[Mapping]:
 
 
 def nests_settings(written: Mapping) -> bool:
-    """Whether a part of it has Kafka's settings in camelCase, as in no public chart."""
+    """Return whether a child mapping has camelCase broker settings, unlike any public chart."""
     parts = (entry.value for entry in written if isinstance(entry.value, Mapping))
     return any(map(_has_settings, parts))
 
 
 def _has_pods(written: Mapping) -> bool:
-    """Whether it describes pods, and not those of an application that has Kafka beside it."""
+    """Return whether the values configure Kafka pods rather than those of an application."""
     is_other = "kafka" not in (written.word("image", "repository") or "kafka")
     return not is_other and any(key in written for key in (*_COUNTS, "image", "persistence"))
 
 
 def _has_settings(mapping: Mapping) -> bool:
-    return _count(mapping) >= _LEAST
+    return _count_broker_only_keys(mapping) >= _MIN_BROKER_KEYS
 
 
 def nodes(values: ChartValues) -> Iterator[Node]:
-    """The node that stands for all brokers."""
+    """Yield one node for all brokers."""
     count = next((key for key in _COUNTS if not values.field(key).is_absent), _COUNTS[0])
     image = values.image("image.repository", "image.tag")
     keeps_data = not values.field("persistence.enabled").is_absent
@@ -76,8 +76,8 @@ def nodes(values: ChartValues) -> Iterator[Node]:
 
 
 def _settings(field: Field) -> Iterator[tuple[str, Value[str]]]:
-    """What is written below a field, in each mapping with a setting that only brokers have."""
-    is_brokers = isinstance(field.node, Mapping) and _count(field.node) > 0
+    """Yield the settings of each nested mapping that has a broker-only setting."""
+    is_brokers = isinstance(field.node, Mapping) and _count_broker_only_keys(field.node) > 0
     for name, inner in field.entries():
         key = _names().get(name.lower())
         if is_brokers and key and key not in _SUPPLIED:
@@ -86,7 +86,7 @@ def _settings(field: Field) -> Iterator[tuple[str, Value[str]]]:
 
 
 def _listeners(field: Field) -> dict[str, Value[str]]:
-    """`listeners: {client: {port: 9092, protocol: PLAINTEXT}}` as Kafka's own settings."""
+    """Convert `listeners: {client: {port: 9092, protocol: PLAINTEXT}}` to Kafka settings."""
     if not isinstance(field.node, Mapping):
         return {} if field.is_absent else {"listeners": field.text()}
     fields = field.entries()
@@ -94,7 +94,7 @@ def _listeners(field: Field) -> dict[str, Value[str]]:
     if not used or any(x.get(k).is_absent for x in used.values() for k in ("port", "protocol")):
         return {}
     ports, protocols = (
-        [(name, each.get(key).text()) for name, each in used.items()]
+        [(name, listener.get(key).text()) for name, listener in used.items()]
         for key in ("port", "protocol")
     )
     return {
@@ -103,8 +103,7 @@ def _listeners(field: Field) -> dict[str, Value[str]]:
     }
 
 
-def _count(mapping: Mapping) -> int:
-    """How many names in a mapping are settings of brokers, and of nothing else."""
+def _count_broker_only_keys(mapping: Mapping) -> int:
     keys = (_names().get(name.lower()) for name in mapping.entries)
     return sum(
         not any(kafka_settings.exists_in_any_version(key, scope) for scope in _OTHERS)
@@ -115,7 +114,7 @@ def _count(mapping: Mapping) -> int:
 
 @cache
 def _names() -> dict[str, str]:
-    """Broker settings of several words by their letters, all in lower case."""
+    """Return the dotted broker setting names, keyed by their lower-case form without dots."""
     return {
         key.replace(".", "").lower(): key for key in kafka_settings.keys("broker") if "." in key
     }

@@ -1,4 +1,4 @@
-"""What the project's own Helm charts are installed with."""
+"""Releases of local Helm charts."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from kafkalint.workspace.workspace import Files
 
 
 class Release(NamedTuple):
-    """The values that a chart gets beside its own, and the files that they are written in."""
+    """The values that override a chart's defaults, and the files that set them."""
 
     values: Mapping
     files: frozenset[str]
@@ -30,13 +30,13 @@ class Release(NamedTuple):
 def deployed(
     discovered: Discovery, files: Files, notices: list[Notice]
 ) -> dict[str, list[Release]]:
-    """What applications of Argo CD and releases of Flux set, by the folder of their chart."""
+    """Return the releases that Argo CD and Flux define, by chart directory."""
     by_chart: dict[str, list[Release]] = {}
     for file in discovered.files:
         may_deploy = any(kind.encode() in file.content for kind in deployed_charts.KINDS)
         if not may_deploy or not file.path.endswith((".yaml", ".yml")):
             continue
-        if files.trust_group(file.path):  # a step's values are not for a stranger's templates
+        if files.trust_group(file.path):  # keep trusted values away from untrusted templates
             continue
         is_for_development = telling_word(file.path).lower() in DEVELOPMENT
         with (
@@ -44,8 +44,8 @@ def deployed(
             suppress(InputError),
         ):
             resources = objects.read(files.take(file.path, file.written)).objects
-            for each in (each for each in resources if each.kind in deployed_charts.KINDS):
-                for chart in deployed_charts.read(each, files):
+            for resource in (item for item in resources if item.kind in deployed_charts.KINDS):
+                for chart in deployed_charts.read(resource, files):
                     if chart.path and chart.written.entries:
                         release = Release(chart.written, chart.files, is_for_development)
                         by_chart.setdefault(posixpath.normpath(chart.path), []).append(release)
@@ -53,19 +53,19 @@ def deployed(
 
 
 def judged(folder: str, releases: Sequence[Release], files: Files) -> Sequence[Release]:
-    """Which `releases` of the chart in a folder count, and its files for production.
+    """Select the releases of a chart to audit.
 
-    Where no release takes any of these files, Helm itself may be given them, whatever .helmignore
-    says. Releases for development count only where there is nothing else.
+    If no release uses a production values file, each such file counts as a release, regardless
+    of .helmignore. Development releases count only if there are no others.
     """
-    chosen = [each for each in releases if not each.is_for_development]
+    chosen = [release for release in releases if not release.is_for_development]
     paths = chart_values(folder, files.list)
-    if all(each.files.isdisjoint(paths) for each in chosen):
-        chosen += _of_files(paths, files)
+    if all(release.files.isdisjoint(paths) for release in chosen):
+        chosen += _releases_from_files(paths, files)
     return chosen or releases
 
 
-def _of_files(paths: Sequence[str], files: Files) -> Iterator[Release]:
+def _releases_from_files(paths: Sequence[str], files: Files) -> Iterator[Release]:
     for path in paths:
         try:
             text = files.read(path)

@@ -1,4 +1,4 @@
-"""What the pods of bitnami/kafka have in common, whichever version of the chart makes them."""
+"""Pod configuration common to all versions of bitnami/kafka."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ _MEBIBYTES = {
     **{"large": 3072, "xlarge": 6144, "2xlarge": 12288},
 }
 """Memory limits of presets: common.resources.preset of Bitnami's common chart."""
-_ASKS_FOR_PROCESS = (28, 2, 6)
-"""The first chart whose liveness probe asks for Kafka's process, not for its port."""
+_PROCESS_PROBE_SINCE = (28, 2, 6)
+"""The first chart version whose liveness probe checks the process instead of the port."""
 _LABELS = {
     "app.kubernetes.io/name": "kafka",
     "app.kubernetes.io/managed-by": "Helm",
@@ -40,9 +40,9 @@ def node(
     names_listeners: bool,
     **parts: Any,
 ) -> Node:
-    """The node that stands for all pods of a role, a path that ends with a dot, or "".
+    """Build one node for all pods of a role, given as a prefix such as "broker." or "".
 
-    `secrets` are variables, by the values that the chart puts into them.
+    `secrets` maps value paths to the environment variables that receive them.
     """
     run, replicas = _image(values), values.number(f"{role}replicaCount")
     grace = values.field(f"{role}terminationGracePeriodSeconds").integer()
@@ -70,7 +70,7 @@ def node(
             workload=known("StatefulSet", values.place),
             evictable=_evictable(values, f"{role}pdb", replicas),
             starts_one_by_one=known(False, values.place),
-            patience=_patience(values, role),
+            patience=_startup_timeout(values, role),
             is_autoscaled=values.field(f"{role}autoscaling.hpa.enabled").boolean(),
         ),
         jvm_options=() if heap.is_absent else (heap,),
@@ -82,29 +82,29 @@ def node(
 def _directories(
     values: ChartValues, role: str, settings: Mapping[str, Value[str]]
 ) -> Iterator[DirectorySpec]:
-    """The chart's own directory, or those that replace it: only its volume outlives the pod."""
-    own = values.directory(role, _DATA)
+    """Yield the log directories. Only those on the chart's volume are persistent."""
+    default = values.directory(role, _DATA)
     written = settings.get("log.dirs") or settings.get("log.dir")
     mount = values.field(f"{role}persistence.mountPath").word or posixpath.dirname(_DATA)
     if written is None or not written.is_known:
-        yield own
+        yield default
         return
     for path in filter(None, map(str.strip, written.data.split(","))):
         kept = (
-            own.kept_by
+            default.kept_by
             if f"{posixpath.normpath(path)}/".startswith(f"{mount}/")
             else known("pod", *written.origins)
         )
-        yield own._replace(name=path, place=written.origins[0], kept_by=kept)
+        yield default._replace(name=path, place=written.origins[0], kept_by=kept)
 
 
-def _patience(values: ChartValues, role: str) -> Value[int]:
-    """How long a pod may take to open its port, which the chart's liveness probe once needed."""
+def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
+    """Return the seconds that the probes of older charts allow for opening the port."""
     probe, first = values.field(f"{role}livenessProbe"), values.field(f"{role}startupProbe")
     is_off = probe.get("enabled").boolean().or_else(True) is False
     if (
         is_off
-        or values.chart.newest >= _ASKS_FOR_PROCESS
+        or values.chart.newest >= _PROCESS_PROBE_SINCE
         or values.written(f"{role}customLivenessProbe")
     ):
         return absent(probe.place)
@@ -114,19 +114,19 @@ def _patience(values: ChartValues, role: str) -> Value[int]:
 
 
 def _image(values: ChartValues) -> Image:
-    """The image: the chart's own, unless another repository or tag is written."""
+    """Return the configured image, falling back to the chart's default."""
     repository, chart = values.text("image.repository"), values.chart
     if not values.text("image.tag").is_absent:
         return values.image("image.repository", "image.tag")
     reason = f"the image tag is the default of {chart.title}"
-    own: Value[str] = unknown(reason, *repository.origins)
+    tag: Value[str] = unknown(reason, *repository.origins)
     if chart.kafka:
-        own = supplied(chart.kafka, repository.origins[0], reason)
-    return replace(parse_image(repository), tag=own)
+        tag = supplied(chart.kafka, repository.origins[0], reason)
+    return replace(parse_image(repository), tag=tag)
 
 
 def _version(values: ChartValues, run: Image) -> Value[str]:
-    """Kafka's version by the image's tag; the chart only runs images built like Bitnami's."""
+    """Return the Kafka version from the image tag, assuming Bitnami's tag scheme."""
     if run.tag.is_unknown:
         return run.tag
     if not run.tag.is_default:
@@ -136,7 +136,7 @@ def _version(values: ChartValues, run: Image) -> Value[str]:
 
 
 def _memory_limit(values: ChartValues, role: str) -> Value[int]:
-    """The limit that is written, or that of a preset where no resources are."""
+    """Return the configured memory limit, or the preset's if no resources are set."""
     resources = values.field(f"{role}resources")
     written = resources.get("limits", "memory").quantity()
     preset = values.text(f"{role}resourcesPreset")
@@ -154,12 +154,12 @@ def _secrets(values: ChartValues, variables: dict[str, str]) -> Iterator[Variabl
         field = values.field(path)
         written = [item.text() for item in field.items() or [field]]
         if all(text.is_known and text.data for text in written):
-            text = ",".join(each.data for each in written)
+            text = ",".join(part.data for part in written)
             yield Variable(name, Value(text, all_origins(written), sensitive=True))
 
 
 def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) -> Iterator[Port]:
-    """The ports of machines that the chart's Services open for listeners of a role."""
+    """Yield the external ports that the chart's Services publish for a role."""
     services = {"client": "service", "external": f"externalAccess.{role}service"}
     for listener in listeners:
         service = values.field(services.get(listener.purpose, "?"))
@@ -174,7 +174,7 @@ def _ports(values: ChartValues, role: str, listeners: Sequence[ListenerSpec]) ->
 
 
 def _evictable(values: ChartValues, path: str, replicas: Value[int]) -> Value[int]:
-    """How many pods the budget lets go that the chart makes for them."""
+    """Return how many pods the chart's PodDisruptionBudget allows to be evicted."""
     most, least = (values.text(f"{path}.{key}") for key in ("maxUnavailable", "minAvailable"))
     create = values.flag(f"{path}.create")
     if create.is_unknown:
@@ -194,13 +194,13 @@ def _rack_label(values: ChartValues) -> Value[str]:
 
 
 def _spread(values: ChartValues, role: str) -> Value[str]:
-    """Whether the pods of a role are kept on different machines."""
+    """Return the anti-affinity of a role's pods: "required", "preferred" or "none"."""
     preset = values.text(f"{role}podAntiAffinityPreset")
     field = values.field(role[:-1]) if role else values.root
-    own = node_parts.separation(field, _LABELS)
-    if own.is_unknown or own.data != "none":
-        return own
+    configured = node_parts.separation(field, _LABELS)
+    if configured.is_unknown or configured.data != "none":
+        return configured
     for constraint in (field.get("affinity"), field.get("topologySpreadConstraints")):
         if constraint.is_known and constraint.is_filled:
             return unknown("the labels of the pods depend on the release", constraint.place)
-    return own if preset.is_absent else preset.map(lambda text: _PRESETS.get(text, "none"))
+    return configured if preset.is_absent else preset.map(lambda text: _PRESETS.get(text, "none"))

@@ -1,4 +1,4 @@
-"""The ZooKeeper ensemble that a chart of Kafka brings along."""
+"""The ZooKeeper subchart of a Kafka chart."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 
 
 def nodes(values: ChartValues, path: str, count: str, directory: str) -> Iterator[Node]:
-    """The node that stands for all servers, of which the value `count` below `path` tells."""
+    """Yield one node for the ensemble configured at `path`; `count` is its replicas key."""
     if values.flag(f"{path}.enabled").or_else(False):
         replicas = values.number(f"{path}.{count}")
         if replicas.is_absent:

@@ -11,7 +11,7 @@ _API = b"kafka.banzaicloud.io/"
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may hold a `KafkaCluster`, or topics of one."""
+    """Return whether the file may contain koperator resources."""
     return _API in content and is_named_manifest(path)
 
 

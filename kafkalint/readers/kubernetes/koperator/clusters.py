@@ -24,12 +24,14 @@ _RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters in these files."""
+    """Build a cluster for each `KafkaCluster` resource."""
     reading = Reading()
     by_folder, _ = operator_manifests.read(files, workspace, reading, _GROUP)
-    resources = (each for together in by_folder.values() for each in together)
+    resources = (resource for together in by_folder.values() for resource in together)
     reading.clusters.extend(
-        _cluster(each) for each in resources if each.kind == "KafkaCluster" and each.has("brokers")
+        _cluster(resource)
+        for resource in resources
+        if resource.kind == "KafkaCluster" and resource.has("brokers")
     )
     return reading
 
@@ -51,7 +53,7 @@ def _cluster(resource: KubernetesObject) -> Cluster:
 
 
 def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
-    """One broker or controller; its own configuration wins over that of its group."""
+    """Build a broker or controller, whose configuration overrides that of its group."""
     config, shared = item.get("brokerConfig"), item.get("brokerConfigGroup").word
     group = spec.get("brokerConfigGroups", shared)
 
@@ -60,7 +62,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
 
     is_kraft = spec.get("kRaft").boolean().or_else(False)
     roles, identity = own_or_shared("processRoles"), item.get("id").text()
-    names = [each.word for each in roles.items()] or ["broker"]
+    names = [role.word for role in roles.items()] or ["broker"]
     listeners = [(field, _listener(field, purpose)) for field, purpose in _fields(spec, is_kraft)]
     settings = dict(
         node_parts.written_settings(
@@ -70,7 +72,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
     )
     settings["node.id" if is_kraft else "broker.id"] = identity
     if is_kraft:
-        written = node_parts.listed(each.text() for each in roles.items())
+        written = node_parts.listed(role.text() for role in roles.items())
         settings["process.roles"] = written.map(lambda x: x or "broker").at((roles.place,))
     else:
         settings["zookeeper.connect"] = supplied("zookeeper", spec.get("zkAddresses").place, _WHY)
@@ -89,9 +91,9 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
         f"{resource.name}-{identity.or_else('?')}",
         spec.get("brokers").place,
         [
-            each
-            for _, each in listeners
-            if ("controller" if each.purpose == "controller" else "broker") in names
+            listener
+            for _, listener in listeners
+            if ("controller" if listener.purpose == "controller" else "broker") in names
         ],
         map(_directory, own_or_shared("storageConfigs").items()),
         settings=settings,
@@ -111,7 +113,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
 
 
 def _fields(spec: Field, is_kraft: bool) -> Iterator[tuple[Field, str]]:
-    """What describes the listeners, and what each of them is for."""
+    """Yield the field and purpose of each listener."""
     for kind, purpose in (("internalListeners", "client"), ("externalListeners", "external")):
         for field in spec.get("listenersConfig", kind).items():
             if field.get("usedForControllerCommunication").boolean().or_else(False):
@@ -146,7 +148,9 @@ def _separation(spec: Field, resource: KubernetesObject) -> Value[str]:
         return alone.map(lambda _: "required")
     groups = (field for _, field in spec.get("brokerConfigGroups").entries())
     written = (node_parts.separation(group, _pod_labels(resource)) for group in groups)
-    strict = next((each for each in written if each.is_unknown or each.data == "required"), None)
+    strict = next(
+        (value for value in written if value.is_unknown or value.data == "required"), None
+    )
     return strict or known("preferred", *(alone.origins or (spec.place,)))
 
 

@@ -7,15 +7,15 @@ from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 
 NAME = "strimzi"
 
-_API = b"kafka.strimzi.io/"  # the definitions of its resources, which are long, have no slash
+_API = b"kafka.strimzi.io/"  # the slash excludes the large CRD files
 
-_ADDRESS = b"-kafka-bootstrap"  # by which programs find the brokers
+_ADDRESS = b"-kafka-bootstrap"  # the Service that clients connect to
 _OPERATOR = (b"strimzi-kafka-operator", b"strimzi/operator:")  # its chart and its image
-_DISKS = b"storage.k8s.io/"  # of the classes of disks that brokers may have
+_DISKS = b"storage.k8s.io/"  # the API group of StorageClass
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may be a manifest with resources of Strimzi's."""
+    """Return whether the file may define, patch or refer to Strimzi resources."""
     if any(mark in content for mark in (_API, _ADDRESS, _DISKS, *_OPERATOR)):
         return is_named_manifest(path)
     return is_kustomization(path) and b"afka" in content  # with patches for them

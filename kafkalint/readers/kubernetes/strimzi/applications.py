@@ -1,4 +1,4 @@
-"""Applications on Kubernetes that connect to a cluster of Strimzi's by its bootstrap Service."""
+"""Applications that connect to a Strimzi cluster through its bootstrap Service."""
 
 from __future__ import annotations
 
@@ -16,19 +16,19 @@ from kafkalint.readers.containers.image_references import parse_image
 
 KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
 _ADDRESS = regex(r"(?<![\w.-])([a-z0-9][a-z0-9.-]{0,99}?-kafka-bootstrap[\w.-]{0,99}):(\d{2,5})")
-_SETS_MORE = ("command", "args", "envFrom", "volumeMounts")
-"""What may tell a program to use TLS, beside its variables."""
+_OTHER_CONFIG_FIELDS = ("command", "args", "envFrom", "volumeMounts")
+"""Container fields other than `env` that may configure TLS."""
 
 
 def misled(
     kafka: KubernetesObject, resources: Resources, listeners: Sequence[StrimziListener]
 ) -> Iterator[RelatedService]:
-    """The containers that find no listener behind `kafka`'s Service, or one with another protocol.
+    """Yield the containers that use the wrong namespace, port or protocol for `kafka`.
 
-    The Service has the ports of the internal listeners alone.
+    The bootstrap Service exposes only the internal listeners.
     """
-    inner = [each for each in listeners if each.kind.or_else("internal") == "internal"]
-    if any(not each.port.is_known for each in inner):
+    inner = [listener for listener in listeners if listener.kind.or_else("internal") == "internal"]
+    if any(not listener.port.is_known for listener in inner):
         return
     for resource in resources.of_kind(*KINDS):
         for container in _containers(resource):
@@ -75,5 +75,5 @@ def _is_unsecured(container: Field) -> bool:
     ]
     image = parse_image(container.get("image").text())
     described = Container(container.get("name").word, image, variables=tuple(variables))
-    is_whole = all(container.get(key).is_absent for key in _SETS_MORE)
+    is_whole = all(container.get(key).is_absent for key in _OTHER_CONFIG_FIELDS)
     return is_whole and client_security.is_unsecured(described)

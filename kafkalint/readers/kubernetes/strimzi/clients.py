@@ -1,4 +1,4 @@
-"""Programs that Strimzi runs beside a cluster: Connect, MirrorMaker 2, the HTTP bridge."""
+"""Strimzi resources for Kafka Connect, MirrorMaker 2 and the HTTP bridge."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ _ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridg
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
 _CONNECTORS = ("sourceConnector", "checkpointConnector")
 _GROUPS = {"KafkaConnect": "connect-cluster", "KafkaMirrorMaker2": "mirrormaker2-cluster"}
-"""What the operator sets as group.id in v1beta2, which does not ask for one."""
+"""The default group.id by kind in v1beta2, where it is optional."""
 
 
 class KafkaClient(NamedTuple):
-    """One such resource; `target` has the address of the cluster, and how to connect to it."""
+    """A Connect, MirrorMaker 2 or bridge resource; `target` holds its connection settings."""
 
     resource: KubernetesObject
     target: Field
 
 
 def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaClient]:
-    """The programs whose bootstrap address is the one that Strimzi gives to `kafka`.
+    """Return the client resources that connect to the bootstrap Service of `kafka`.
 
-    For None, those of clusters that these files do not describe.
+    If `kafka` is None, return the clients of clusters that these files do not define.
     """
     result = []
     for resource in resources.of_kind(*_ROLES):
@@ -43,9 +43,9 @@ def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaC
 
 
 def _target(spec: Field) -> Field:
-    """The cluster whose Connect workers copy: `target`, in v1beta2 the one of `connectCluster`."""
+    """Return the cluster of the MirrorMaker 2 workers: `target`, or v1beta2's `connectCluster`."""
     clusters = _by_alias(spec)
-    aliases = [each.get("targetCluster").text().data for each in spec.get("mirrors").items()]
+    aliases = [mirror.get("targetCluster").text().data for mirror in spec.get("mirrors").items()]
     for alias in (spec.get("connectCluster").text().data, *aliases):
         if alias in clusters:
             return clusters[alias]
@@ -53,11 +53,11 @@ def _target(spec: Field) -> Field:
 
 
 def _by_alias(spec: Field) -> dict[str, Field]:
-    return {each.get("alias").word: each for each in spec.get("clusters").items()}
+    return {cluster.get("alias").word: cluster for cluster in spec.get("clusters").items()}
 
 
 def related_service(client: KafkaClient) -> RelatedService:
-    """The program with its settings, those of its connectors among them."""
+    """Build the service for a client resource, including its connector settings."""
     resource = client.resource
     place, mirrors = root(resource).place, root(resource).get("spec", "mirrors").items()
     settings = client.target.get("config").texts()
@@ -71,12 +71,12 @@ def related_service(client: KafkaClient) -> RelatedService:
 
 
 def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]:
-    """All of them, each with an earlier one that is in the same group of workers."""
+    """Yield a service for each client, noting earlier clients with the same group.id."""
     for number, client in enumerate(clients):
         service, group = related_service(client), _group(client)
         for other in clients[:number]:
             apart = distance(client.resource, other.resource) > 1
-            names = {each.resource.name for each in (client, other)}
+            names = {peer.resource.name for peer in (client, other)}
             if apart or len(names) < 2 or not group.data or _group(other).data != group.data:
                 continue
             peers = {**service.group_peers, other.resource.name: group}
@@ -85,7 +85,7 @@ def related_services(clients: Sequence[KafkaClient]) -> Iterator[RelatedService]
 
 
 def _group(client: KafkaClient) -> Value[str]:
-    """The group.id of its workers; absent where it has none."""
+    """Return the group.id of the client's workers, if any."""
     for keys in (("groupId",), ("config", "group.id")):
         if not (written := client.target.get(*keys).text()).is_absent:
             return written
@@ -100,7 +100,7 @@ def _flows(
     workers: dict[str, Value[str]],
     clusters: Mapping[str, Field],
 ) -> Iterator[tuple[str, Value[str]]]:
-    """What is copied, as the property file of MirrorMaker 2 says it."""
+    """Yield the replication flows as MirrorMaker 2 properties."""
     alias, limit = target.get("alias").word, workers.get("producer.max.request.size")
     yield f"{alias}.bootstrap.servers", target.get("bootstrapServers").text()
     if limit is not None:

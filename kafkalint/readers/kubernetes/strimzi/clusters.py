@@ -1,4 +1,4 @@
-"""From manifests to clusters: each `Kafka` with its node pools, topics and users."""
+"""Clusters built from `Kafka` resources with their node pools, topics and users."""
 
 from __future__ import annotations
 
@@ -44,12 +44,14 @@ _MORE_ACLS = "other KafkaUser resources may have ACLs"
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters in these files, and what could not be read of them."""
+    """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
     kinds = ("ConfigMap", "StorageClass", *applications.KINDS, *operator_releases.KINDS)
     by_folder, customized = operator_manifests.read(files, workspace, reading, GROUP, kinds)
     labelled = {path for folder in customized.labelled for path in workspace.list(folder)}
-    resources = Resources([each for own in by_folder.values() for each in own], labelled)
+    resources = Resources(
+        [resource for group in by_folder.values() for resource in group], labelled
+    )
     reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
     for client in strimzi_clients.clients(None, resources):
         service = strimzi_clients.related_service(client)
@@ -58,7 +60,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             cluster = of_clients([service], "strimzi", (service.anchor.path,))
             reading.clusters.append(replace(cluster, resources=(declared, *connectors)))
     for name, members in resources.of_clusters_elsewhere().items():
-        reading.clusters.append(_elsewhere(name, members, resources))
+        reading.clusters.append(_external_cluster(name, members, resources))
     return reading
 
 
@@ -110,20 +112,22 @@ def _member_resources(
             yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)
 
 
-def _elsewhere(name: str, members: Sequence[KubernetesObject], resources: Resources) -> Cluster:
-    """What is here of a cluster whose `Kafka` is in no file."""
+def _external_cluster(
+    name: str, members: Sequence[KubernetesObject], resources: Resources
+) -> Cluster:
+    """Build a cluster from topics and users whose `Kafka` is not in these files."""
     place, users = (
         fields.root(members[0]).place,
-        [each for each in members if each.kind == "KafkaUser"],
+        [member for member in members if member.kind == "KafkaUser"],
     )
     return Cluster(
         name=name,
         anchor=place,
         id=f"{place.path}#{name}",
         platform="strimzi",
-        declared_topics=tuple(topic(each) for each in members if _is_managed(each)),
+        declared_topics=tuple(topic(member) for member in members if _is_managed(member)),
         unknown_nodes_reason=f"the Kafka resource {name} is not in these files",
-        files=tuple(dict.fromkeys(each.root.path for each in members)),
+        files=tuple(dict.fromkeys(member.root.path for member in members)),
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,
@@ -145,9 +149,9 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
     topics = list(filter(_is_managed, resources.members(resource, "KafkaTopic")))
     users = resources.members(resource, "KafkaUser")
     clients = strimzi_clients.clients(resource, resources)
-    together = (resource, *members, *topics, *users, *(each.resource for each in clients))
+    together = (resource, *members, *topics, *users, *(client.resource for client in clients))
     namespace = fields.root(resource).get("metadata", "namespace").text()
-    own = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
+    inline_pools = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
     programs = [*strimzi_clients.related_services(clients)]
     programs += applications.misled(resource, resources, described.listeners)
     if exporter.is_known:
@@ -158,7 +162,7 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
         id=f"{resource.root.path}#{resource.name}",
         platform="strimzi",
         nodes=(
-            *kafka_nodes(described, pools or own),
+            *kafka_nodes(described, pools or inline_pools),
             *(() if described.is_kraft else (zookeeper_node(described),)),
         ),
         declared_topics=tuple(map(topic, topics)),
@@ -166,7 +170,7 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
         unknown_nodes_reason=""
         if pools or described.has_inline_brokers
         else "its KafkaNodePools are not in these files",
-        files=tuple(dict.fromkeys(each.root.path for each in together)),
+        files=tuple(dict.fromkeys(member.root.path for member in together)),
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,

@@ -1,4 +1,4 @@
-"""The listeners of a Strimzi cluster: those of its own, and those that the operator adds."""
+"""The configured and operator-generated listeners of a Strimzi cluster."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ _PRIVATE = {
 }
 """Annotations with which a cloud gives a load balancer no public address."""
 _PRIVATE_RANGES = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16")
-_FIRST_VERSION = {"plain": (9092, False), "tls": (9093, True), "external": (9094, True)}
-"""Listeners of v1beta1, which had fixed names: port, and TLS where nothing turns it off."""
+_V1BETA1_LISTENERS = {"plain": (9092, False), "tls": (9093, True), "external": (9094, True)}
+"""The port and default TLS setting of each fixed listener in v1beta1."""
 
 _SECURITY = "strimzi.io/internal-cluster-security"
-_OPERATORS_OWN = "Strimzi secures it with certificates of its own"
+_OPERATOR_TLS_REASON = "Strimzi secures it with certificates of its own"
 _WHY = "Strimzi sets it"
 _TOKEN_HANDLER = "oauthbearer.sasl.server.callback.handler.class"
 _VALIDATOR = "io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler"
@@ -34,7 +34,7 @@ _MECHANISMS = {"scram-sha-512": "SCRAM-SHA-512", "oauth": "OAUTHBEARER"}
 
 
 def read_listeners(listeners: Field) -> list[StrimziListener]:
-    """The listeners that `spec.kafka.listeners` describes, also in the form of v1beta1."""
+    """Parse `spec.kafka.listeners` as a list or as a v1beta1 mapping."""
     if listeners.reason:
         return [StrimziListener(listeners, *[unknown(listeners.reason, listeners.place)] * 4)]
     parsed = []
@@ -43,7 +43,7 @@ def read_listeners(listeners: Field) -> list[StrimziListener]:
         tls = item.get("tls").boolean()
         parsed.append(StrimziListener(item, name, port.integer(), kind, tls))
     for key, field in listeners.entries():
-        number, is_secure = _FIRST_VERSION.get(key, (9094, True))
+        number, is_secure = _V1BETA1_LISTENERS.get(key, (9094, True))
         kind = field.get("type").text() if key == "external" else known("internal", field.place)
         tls = field.get("tls").boolean()
         tls = known(is_secure, field.place) if tls.is_absent else tls
@@ -60,14 +60,14 @@ def _is_external(listener: StrimziListener) -> Value[bool]:
 
 
 def _is_private(configuration: Field) -> bool:
-    """Whether load balancers only serve private networks: that of each broker, and all others."""
+    """Return whether the bootstrap and broker load balancers serve only private networks."""
     ranges = [item.word for item in configuration.get("loadBalancerSourceRanges").items()]
     if ranges:
         return all(map(_is_private_range, ranges))
     services = [configuration.get("bootstrap"), *configuration.get("brokers").items()]
     return len(services) > 1 and all(
-        any(each.get("annotations", key).word.lower() == word for key, word in _PRIVATE.items())
-        for each in services
+        any(service.get("annotations", key).word.lower() == word for key, word in _PRIVATE.items())
+        for service in services
     )
 
 
@@ -76,19 +76,24 @@ def _is_private_range(text: str) -> bool:
         network = IPv4Network(text, strict=False)
     except ValueError:
         return False
-    return any(network.subnet_of(IPv4Network(each)) for each in _PRIVATE_RANGES)
+    return any(network.subnet_of(IPv4Network(private)) for private in _PRIVATE_RANGES)
 
 
 def of_node(
     listeners: list[StrimziListener], roles: Collection[str], kafka: KubernetesObject, place: Origin
 ) -> Iterator[ListenerSpec]:
-    """The listeners of a node with these roles, with those that the operator adds at `place`."""
+    """Yield the listeners of a node with `roles`; generated ones are located at `place`."""
     if "broker" in roles:
-        for each in listeners:
-            protocol = derive(node_parts.protocol, each.tls, _uses_sasl(each))
-            where = each.field.place
+        for listener in listeners:
+            protocol = derive(node_parts.protocol, listener.tls, _uses_sasl(listener))
+            where = listener.field.place
             yield ListenerSpec(
-                each.identifier, "client", protocol, each.port, where, _is_external(each)
+                listener.identifier,
+                "client",
+                protocol,
+                listener.port,
+                where,
+                _is_external(listener),
             )
         number = known(9091, place)
         yield ListenerSpec("replication-9091", "inter-broker", _internal(kafka), number, place)
@@ -98,11 +103,11 @@ def of_node(
 
 
 def _internal(kafka: KubernetesObject) -> Value[str]:
-    """The protocol between brokers and controllers: SSL, unless an annotation turns it off."""
+    """Return the protocol between nodes: SSL unless an annotation overrides it."""
     place = root(kafka).get("metadata", "annotations", _SECURITY).place
     written = kafka.annotations.get(_SECURITY)
     if written is None:
-        return supplied("SSL", place, _OPERATORS_OWN)
+        return supplied("SSL", place, _OPERATOR_TLS_REASON)
     try:
         wanted = json.loads(written)
         kinds = [wanted.get(part, {}).get("type") for part in ("encryption", "authentication")]
@@ -112,7 +117,7 @@ def _internal(kafka: KubernetesObject) -> Value[str]:
 
 
 def _uses_sasl(listener: StrimziListener) -> Value[bool]:
-    """Clients log in by SASL: always with SCRAM and OAuth, on demand with a custom type."""
+    """Return whether a listener uses SASL: always for SCRAM and OAuth, optionally for custom."""
     kind = listener.authentication
     if kind.is_absent:
         return known(False, listener.field.place)
@@ -123,19 +128,19 @@ def _uses_sasl(listener: StrimziListener) -> Value[bool]:
 
 
 def listener_settings(listeners: list[StrimziListener]) -> Iterator[tuple[str, Value[str]]]:
-    """What the operator tells the listeners, by Kafka's own keys."""
+    """Yield the per-listener Kafka settings that the operator generates."""
     for name in ("replication-9091", "controlplane-9090"):
-        required = Value("required", (), Provenance.PLATFORM, _OPERATORS_OWN)
+        required = Value("required", (), Provenance.PLATFORM, _OPERATOR_TLS_REASON)
         yield f"listener.name.{name}.ssl.client.auth", required
-    for each in listeners:
-        prefix = f"listener.name.{each.identifier.lower()}."
-        kind = each.authentication
+    for listener in listeners:
+        prefix = f"listener.name.{listener.identifier.lower()}."
+        kind = listener.authentication
         place = kind.origins[0]
         wanted = supplied("required" if kind.data == "tls" else "none", place, "")
         if kind.is_absent:
             wanted = supplied("none", place, "authentication is not set")
         yield f"{prefix}ssl.client.auth", kind if kind.is_unknown else wanted
-        for key, value in each.field.get("authentication", "listenerConfig").texts().items():
+        for key, value in listener.field.get("authentication", "listenerConfig").texts().items():
             yield f"{prefix}{key}", value
         mechanism = _MECHANISMS.get(kind.or_else(""))
         if mechanism:

@@ -24,26 +24,30 @@ _ZOOKEEPER = {
     "secureClientPort": "2181",
     "requireClientAuthScheme": "x509",
 }
-"""What the operator writes into zoo.cfg, and that only its own certificates are let in
-(`ssl.clientAuth=need`): ZookeeperConfiguration and zookeeper_config_generator.sh of 0.45."""
+"""The operator's zoo.cfg settings, including mutual TLS (`ssl.clientAuth=need`).
+
+Source: ZookeeperConfiguration and zookeeper_config_generator.sh in Strimzi 0.45.
+"""
 
 
 def read_pool(owner: KubernetesObject) -> Pool:
-    """The pool that a `KafkaNodePool` describes."""
+    """Parse a `KafkaNodePool` resource."""
     spec = root(owner).get("spec")
     roles = spec.get("roles")
     value: Value[tuple[str, ...]] = absent(spec.place)
     if roles.reason:
         value = unknown(roles.reason, roles.place)
     elif not roles.is_absent:
-        names = derive(lambda *each: tuple(sorted(each)), *(item.text() for item in roles.items()))
+        names = derive(
+            lambda *texts: tuple(sorted(texts)), *(item.text() for item in roles.items())
+        )
         value = names.at((roles.place,))
     labels = {**owner.labels, "strimzi.io/pool-name": owner.name}
     return Pool(f"pool {owner.name}", spec, value, labels)
 
 
 def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node]:
-    """The nodes that stand for all replicas of each pool of brokers or controllers."""
+    """Yield one node for all replicas of each broker or controller pool."""
     kafka, config = cluster.kafka, cluster.kafka.get("config")
     settings = strimzi_settings.settings_of(cluster)
     for pool in pools:
@@ -51,7 +55,7 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             no_roles = unknown("no roles", *pool.roles.origins)
             roles = no_roles if pool.roles.is_absent else pool.roles.map(",".join)
             settings = {**settings, "process.roles": roles}
-        resources = _own_or_shared(pool, kafka, "resources")
+        resources = _inherited_field(pool, kafka, "resources")
         names = pool.roles.or_else(()) or ("broker",)
         place = pool.place.place
         yield node_parts.node(
@@ -70,20 +74,20 @@ def kafka_nodes(cluster: DescribedKafka, pools: Sequence[Pool]) -> Iterator[Node
             reserves_memory=node_parts.reserves_memory(resources),
             separation=_separation(pool, cluster),
             zone_placement=_zone_placement(pool, cluster),
-            spot=spot_label(_own_or_shared(pool, kafka, "template").get("pod")),
+            spot=spot_label(_inherited_field(pool, kafka, "template").get("pod")),
             settings_anchor=kafka.place if config.is_absent else config.place,
             files=tuple(dict.fromkeys((pool.field.place.path, kafka.place.path))),
         )
 
 
-def _own_or_shared(pool: Pool, kafka: Field, key: str) -> Field:
-    own, shared = pool.field.get(key), kafka.get(key)
-    return shared if own.is_absent and not shared.is_absent else own
+def _inherited_field(pool: Pool, kafka: Field, key: str) -> Field:
+    override, shared = pool.field.get(key), kafka.get(key)
+    return shared if override.is_absent and not shared.is_absent else override
 
 
 def _heap(pool: Pool, kafka: Field) -> Value[str]:
-    """The option for Java's largest heap: half of the memory, if nothing is written."""
-    options = _own_or_shared(pool, kafka, "jvmOptions")
+    """Return the JVM option for the maximum heap, by default half of the memory."""
+    options = _inherited_field(pool, kafka, "jvmOptions")
     largest, share = options.get("-Xmx").text(), options.get("-XX", "MaxRAMPercentage").text()
     if not largest.is_absent:
         return known(f"-Xmx{largest.or_else('${heap}')}", *largest.origins)
@@ -92,18 +96,18 @@ def _heap(pool: Pool, kafka: Field) -> Value[str]:
 
 
 def zookeeper_node(cluster: DescribedKafka) -> Node:
-    """The node that stands for the whole ZooKeeper ensemble."""
+    """Build one node for the whole ZooKeeper ensemble."""
     zookeeper = cluster.spec.get("zookeeper")
     pool = Pool("ZooKeeper", zookeeper, absent(), {})
     place = zookeeper.place
-    own = {key: supplied(text, place, "Strimzi sets it") for key, text in _ZOOKEEPER.items()}
+    defaults = {key: supplied(text, place, "Strimzi sets it") for key, text in _ZOOKEEPER.items()}
     return node_parts.node(
         pool.name,
         pool.place.place,
         None,
         _directories("zookeeper", zookeeper.get("storage")),
         software="zookeeper",
-        settings={**own, **zookeeper.get("config").texts()},
+        settings={**defaults, **zookeeper.get("config").texts()},
         replicas=node_parts.counted(pool.replicas),
         separation=_separation(pool, cluster, "zookeeper"),
         zone_placement=_zone_placement(pool, cluster, "zookeeper"),
@@ -133,7 +137,7 @@ def _pod_labels(
 
 
 def _zone_placement(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> ZonePlacement:
-    template = _own_or_shared(pool, cluster.spec.get(software), "template").get("pod")
+    template = _inherited_field(pool, cluster.spec.get(software), "template").get("pod")
     labels = _pod_labels(pool, cluster, software, template)
     if pool.replicas.or_else(0) < 3:  # spread among themselves, they cannot fill three zones
         labels.pop("strimzi.io/pool-name", None)
@@ -142,7 +146,7 @@ def _zone_placement(pool: Pool, cluster: DescribedKafka, software: str = "kafka"
 
 
 def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") -> Value[str]:
-    """How pods are kept apart: by the pool's own template, else by the one of the `Kafka`."""
+    """Return the anti-affinity from the pool's pod template, or else that of the `Kafka`."""
     rack = cluster.kafka.get("rack")
     for owner in (pool.field, cluster.spec.get(software)):
         template = owner.get("template", "pod")
@@ -156,7 +160,7 @@ def _separation(pool: Pool, cluster: DescribedKafka, software: str = "kafka") ->
 
 
 def _directories(software: str, storage: Field) -> Iterator[DirectorySpec]:
-    """One log directory for each volume; ZooKeeper has a single one."""
+    """Yield one data directory for each volume."""
     if not storage.is_known:
         reason = storage.reason or "the storage is not described in these files"
         what: Value[Any] = unknown(reason, storage.place)

@@ -11,7 +11,7 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi_index import Resources, distance
 
 KINDS = ("Application", "Deployment", "HelmRelease", "Kustomization")
-"""What installs the operator: a chart by Argo CD, Flux or Kustomize, or its own manifest."""
+"""The resource kinds that can install the operator."""
 _CHART = "strimzi-kafka-operator"
 _IMAGE = regex(r"strimzi/operator:([\w.]+)")
 _DOWNLOAD = regex(r"strimzi-kafka-operator/(?:releases/download/|\S*[?&]ref=)([\w.]+)")
@@ -19,19 +19,19 @@ _RELEASE = regex(r"v?(\d{1,3}\.\d{1,3})(?:\.(?:\d{1,3}|x|\*))?\Z")
 
 
 def installed(resource: KubernetesObject, resources: Resources) -> dict[str, Origin]:
-    """The releases that the closest files install, "0.45", each with its place."""
+    """Return the operator releases ("0.45") installed nearest to `resource`, with locations."""
     releases = [
-        (distance(each, resource), release[1], field.place)
-        for each in resources.of_kind(*KINDS)
-        for field, text in _written(each)
+        (distance(installer, resource), release[1], field.place)
+        for installer in resources.of_kind(*KINDS)
+        for field, text in _operator_versions(installer)
         if (release := _RELEASE.match(text))
     ]
     nearest = min((apart for apart, _, _ in releases), default=0)
     return {release: place for apart, release, place in releases if apart == nearest}
 
 
-def _written(resource: KubernetesObject) -> Iterator[tuple[Field, str]]:
-    """The version of the operator that a resource installs."""
+def _operator_versions(resource: KubernetesObject) -> Iterator[tuple[Field, str]]:
+    """Yield the field and text of each operator version that a resource installs."""
     spec = root(resource).get("spec")
     if resource.kind == "Deployment":
         for container in spec.get("template", "spec", "containers").items():

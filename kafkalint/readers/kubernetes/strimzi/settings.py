@@ -1,4 +1,4 @@
-"""The settings of Strimzi's brokers and controllers: `spec.kafka` as Kafka's own keys."""
+"""Translation of Strimzi's `spec.kafka` to Kafka settings."""
 
 from __future__ import annotations
 
@@ -21,11 +21,11 @@ _REPORTER = "io.strimzi.kafka.metrics.prometheus.ServerKafkaMetricsReporter"
 _AGENT = "-javaagent:/opt/kafka/libs/jmx_prometheus_javaagent.jar"
 
 SUPPLIED = frozenset({"node.id", "broker.id", "log.dirs", "authorizer.class.name"})
-"""What the operator sets by itself or from other fields than `config`."""
+"""Settings that the operator generates or derives from fields other than `config`."""
 
 
 def describe(resource: KubernetesObject, pools: tuple[Pool, ...]) -> DescribedKafka:
-    """What a complete `Kafka` says."""
+    """Parse a `Kafka` resource and determine which operator releases may run it."""
     spec = root(resource).get("spec")
     releases = strimzi_operator.possible_releases(
         resource.version, spec.get("kafka", "version").word
@@ -35,17 +35,17 @@ def describe(resource: KubernetesObject, pools: tuple[Pool, ...]) -> DescribedKa
 
 
 def settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
-    """The settings that `spec.kafka` and the operator make, without those that it ignores."""
-    kafka, names = cluster.kafka, [each.identifier for each in cluster.listeners]
+    """Return the effective Kafka settings, without those that the operator ignores."""
+    kafka, names = cluster.kafka, [listener.identifier for listener in cluster.listeners]
     settings = {
         key: value
         for key, value in kafka.get("config").texts().items()
         if strimzi_operator.ignores(key, cluster.releases, names) is False
     }
     settings.update(listener_settings(cluster.listeners))
-    field, own = kafka.get("authorization"), _STANDARD if cluster.is_kraft else _ZOOKEEPER
+    field, default = kafka.get("authorization"), _STANDARD if cluster.is_kraft else _ZOOKEEPER
     settings |= node_parts.authorization(
-        field, lambda kind: _AUTHORIZERS.get(kind, own), user="User:"
+        field, lambda kind: _AUTHORIZERS.get(kind, default), user="User:"
     )
     if field.get("type").word == "custom":
         settings["authorizer.class.name"] = field.get("authorizerClass").text()
@@ -62,16 +62,16 @@ def settings_of(cluster: DescribedKafka) -> dict[str, Value[str]]:
 
 
 def metrics_agent(kafka: Field) -> list[Value[str]]:
-    """The option of Java that offers metrics to Prometheus."""
+    """Return the JVM option for the Prometheus JMX agent, if it is enabled."""
     fields = (kafka.get("metricsConfig"), kafka.get("metrics"))  # now, and in v1beta1
-    field = next((each for each in fields if not each.is_absent), None)
+    field = next((candidate for candidate in fields if not candidate.is_absent), None)
     if field is None or field.get("type").word == "strimziMetricsReporter":
         return []
     return [unknown(field.reason, field.place) if field.reason else known(_AGENT, field.place)]
 
 
 def kafka_version(kafka: Field) -> Value[str]:
-    """The version of Kafka that the operator is configured to run."""
+    """Return the minor Kafka version from `spec.kafka.version`."""
     written = kafka.get("version").text()
     if written.is_absent:
         return unknown(

@@ -17,7 +17,7 @@ _BY_CERTIFICATE = ("tls", "tls-external")
 
 
 def topic(resource: KubernetesObject) -> Topic:
-    """The topic that a `KafkaTopic` declares."""
+    """Build the topic that a `KafkaTopic` declares."""
     field = root(resource)
     spec = field.get("spec")
     named = spec.get("topicName").text()
@@ -36,7 +36,7 @@ def topic(resource: KubernetesObject) -> Topic:
 
 
 def acls(users: Iterable[KubernetesObject]) -> Iterator[Acl]:
-    """One ACL for each operation that a `KafkaUser` is allowed or denied."""
+    """Yield one ACL for each operation that a `KafkaUser` is allowed or denied."""
     for user in users:
         spec = root(user).get("spec")
         kind = spec.get("authentication", "type").word
@@ -47,7 +47,7 @@ def acls(users: Iterable[KubernetesObject]) -> Iterator[Acl]:
 
 
 def quotas(users: Iterable[KubernetesObject]) -> Iterator[tuple[str, Value[float]]]:
-    """The bytes a second that each `KafkaUser` may write and read."""
+    """Yield the producer and consumer quotas of each `KafkaUser` in bytes per second."""
     for user in users:
         for key in ("producerByteRate", "consumerByteRate"):
             limit = root(user).get("spec", "quotas", key).integer()
@@ -56,7 +56,7 @@ def quotas(users: Iterable[KubernetesObject]) -> Iterator[tuple[str, Value[float
 
 
 def _operations(rule: Field) -> list[Value[str]]:
-    """`operations`, or the single `operation` of v1beta2; All where neither is written."""
+    """Return an ACL rule's `operations` or v1beta2 `operation`, by default All."""
     several = rule.get("operations")
     if several.items():
         return [item.text() for item in several.items()]
@@ -66,19 +66,19 @@ def _operations(rule: Field) -> list[Value[str]]:
 
 def _acl(principal: Value[str], rule: Field, operation: Value[str]) -> Acl:
     resource = rule.get("resource")
-    kind = resource.get("type").text().map(_word)
+    kind = resource.get("type").text().map(_snake_case)
     name = resource.get("name").text()
     if kind.or_else("") == "cluster":
         name = known("kafka-cluster", resource.place)
     permission = _or_default(rule.get("type"), "allow").map(str.lower)
     pattern = _or_default(resource.get("patternType"), "literal")
-    deed = f"{operation.map(_word).or_else('?')} {kind.or_else('?')} {name.or_else('?')}"
+    action = f"{operation.map(_snake_case).or_else('?')} {kind.or_else('?')} {name.or_else('?')}"
     return Acl(
-        f"{permission.or_else('?')} {principal.data} {deed}",
+        f"{permission.or_else('?')} {principal.data} {action}",
         rule.place,
         principal=principal,
         permission=permission,
-        operation=operation.map(_word),
+        operation=operation.map(_snake_case),
         resource_type=kind,
         resource_name=name,
         pattern=pattern.map(lambda text: _PATTERNS.get(text, text)),
@@ -91,6 +91,5 @@ def _or_default(field: Field, default: str) -> Value[str]:
     return known(default, field.place) if value.is_absent else value
 
 
-def _word(text: str) -> str:
-    """ "cluster_action" of "ClusterAction"."""
+def _snake_case(text: str) -> str:
     return _CAPITAL.sub("_", text).lower()

@@ -16,11 +16,11 @@ _KINDS = regex(
     rb"(?<![\w./-])(?:StatefulSet|Deployment|DaemonSet|ReplicaSet|Pod|Job|CronJob|ConfigMap|Secret"
     rb"|Service|PodDisruptionBudget|PersistentVolume|StorageClass|HorizontalPodAutoscaler|ScaledObject|Certificate|Kustomization)(?=[\"']?\s*(?:[\r\n,}#]|\Z))"
 )
-"""One of them as a whole value, whatever stands before it: a key in quotes, a tag, an anchor."""
+"""A relevant kind as a whole YAML value, after any key, tag or anchor."""
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether this may be a manifest of a broker, or of what belongs to one or changes it."""
+    """Return whether the file may define or patch a broker workload or a related resource."""
     if is_kustomization(path):
         return True
     return (

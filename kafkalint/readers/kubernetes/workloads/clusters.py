@@ -1,4 +1,4 @@
-"""From manifests to clusters: the files of one folder are applied together."""
+"""Clusters built from plain manifests, with one deployment per directory."""
 
 from __future__ import annotations
 
@@ -34,18 +34,18 @@ _SERVER_IMAGE = regex(
     r"(?im)^(?:(?!image[\"']?\s*:).)*+image[\"']?\s*:\s*(?:[&!>|]\S*\s+){0,3}"
     r"(?!.*\{\{-?\s*(?:include|template)\b)(?:\*|.*(?:kafka|zookeeper|zk|confluentinc|broker))"
 )
-"""On the key's line or below it; an alias may stand for one."""
+"""A server image or a YAML alias, on the line of the `image` key or below it."""
 _SERVER_FILE = "server.properties"
 """An image of any name may run the broker that a ConfigMap describes."""
 
 MAX_VARIABLES = 10_000
-"""Variables of all nodes together: each pod of a workload has those of a whole ConfigMap."""
+"""Maximum variables across all nodes, since every pod may import a whole ConfigMap."""
 _OTHER_USERS = regex(r"(?i)clickhouse|solr|hbase|hadoop|druid|pinot|pulsar|nifi|flink|mesos|storm")
-"""Programs that keep their state in ZooKeeper, as they are called in names of files."""
+"""Other ZooKeeper users, as they appear in file names."""
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """The clusters that the manifests run, and what could not be read of them."""
+    """Build the clusters that the manifests run, with notices for skipped input."""
     reading = Reading()
     folders: dict[str, list[SourceFile]] = {}
     for file in files:
@@ -63,10 +63,10 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     patches = _patches(files, customized.patch_files)
     for together in running:
         resources = [
-            customized.apply(each)
+            customized.apply(resource)
             for file in together
             if file.path not in patches
-            for each in _objects(file, reading)
+            for resource in _objects(file, reading)
         ]
         for applied in _deployments(resources):
             deployed = Resources(applied, customized, reading.notices)
@@ -76,13 +76,13 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 
 def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Cluster]:
-    """What ConfigMaps say of brokers whose pods are described elsewhere."""
+    """Yield clusters from broker ConfigMaps whose pods are defined elsewhere."""
     members: list[BrokerFile] = []
-    for each in (each for each in resources.objects if each.kind == "ConfigMap"):
-        entries = resources.data(each.kind, each.name, each.namespace) or {}
+    for config_map in (resource for resource in resources.objects if resource.kind == "ConfigMap"):
+        entries = resources.data(config_map.kind, config_map.name, config_map.namespace) or {}
         for key, entry in entries.items():
             if key.endswith(_SERVER_FILE):
-                file = SourceFile(each.root.path, entry.text)
+                file = SourceFile(config_map.root.path, entry.text)
                 members += property_file_clusters.broker_files(file, workspace, resources.notices)
     for member in members:
         member.file.partial = "the pods that use the ConfigMap may add settings"
@@ -93,23 +93,20 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
 
 
 def _patches(files: Sequence[SourceFile], listed: set[str]) -> set[str]:
-    """The files among the `listed` patches that only change what others describe.
-
-    A whole workload that no other file has is deployed, whatever lists it as a patch.
-    """
+    """Return the `listed` patch files, except those that define a new, complete workload."""
     patches = [file for file in files if file.path in listed]
     others = [file for file in files if file.path not in listed] if patches else []
     described = {name for file in others for name in _workloads(_manifest(file.text).objects)}
     deployed = set()
-    for file in patches:  # Kubernetes takes no workload without a selector
-        whole = (each for each in _manifest(file.text).objects if each.has("selector"))
+    for file in patches:  # a complete workload has a selector
+        whole = (patch for patch in _manifest(file.text).objects if patch.has("selector"))
         if _workloads(whole) - described:
             deployed.add(file.path)
     return listed - deployed
 
 
 def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:
-    """Whether these run ZooKeeper beside the files of another program, and nothing of Kafka's."""
+    """Return whether the files run ZooKeeper for an application other than Kafka."""
     if any("kafka" in file.text.plain.lower() for file in files):
         return False
     beside = workspace.list(posixpath.dirname(files[0].path) or ".")
@@ -118,50 +115,63 @@ def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:
 
 @lru_cache(maxsize=256)
 def _manifest(text: Text) -> objects.Manifest:
-    """The resources of a file; proving an edit reads the other files of the folder again."""
+    """Parse a manifest. Cached because verifying a fix loads the directory again."""
     return objects.read(text)
 
 
 def _objects(file: SourceFile, reading: Reading) -> list[KubernetesObject]:
-    """The resources of a file; the last of several descriptions of one is what is applied."""
+    """Return the resources of a file, keeping the last definition of each."""
     manifest = _manifest(file.text)
     reading.notices.extend(manifest.problems(file.path, _SERVER_IMAGE.search))
     return list({(x.kind, x.name, x.namespace): x for x in manifest.objects}.values())
 
 
 def _deployments(resources: list[KubernetesObject]) -> Iterator[list[KubernetesObject]]:
-    """What is applied together: the whole folder, but workloads of one name are alternatives.
+    """Yield the sets of resources that are applied together.
 
-    Each of those goes with its own file and namespace, and with all that is no alternative.
+    Workloads with the same name are alternatives. Each is combined with the resources of its
+    file and namespace, and with all shared resources.
     """
     parts: dict[tuple[str, str], list[KubernetesObject]] = {}
-    for each in resources:
-        parts.setdefault((each.root.path, each.namespace), []).append(each)
-    counts = Counter(name for own in parts.values() for name in _workloads(own))
+    for resource in resources:
+        parts.setdefault((resource.root.path, resource.namespace), []).append(resource)
+    counts = Counter(
+        name for part_resources in parts.values() for name in _workloads(part_resources)
+    )
     alternatives = {
-        part: own for part, own in parts.items() if any(counts[x] > 1 for x in _workloads(own))
+        part: group
+        for part, group in parts.items()
+        if any(counts[x] > 1 for x in _workloads(group))
     }
-    shared = [each for part, own in parts.items() if part not in alternatives for each in own]
+    shared = [item for part, group in parts.items() if part not in alternatives for item in group]
     if not alternatives:
         yield shared
-    for own in alternatives.values():
-        yield [*own, *shared]
+    for alternative in alternatives.values():
+        yield [*alternative, *shared]
 
 
 def _workloads(resources: Iterable[KubernetesObject]) -> set[tuple[str, str]]:
-    return {(each.kind, each.name) for each in resources if each.kind in workloads.WORKLOADS}
+    return {
+        (resource.kind, resource.name)
+        for resource in resources
+        if resource.kind in workloads.WORKLOADS
+    }
 
 
 def _clusters(resources: Resources) -> list[Cluster]:
     started = [
-        workloads.read(each) for each in resources.objects if each.kind in workloads.WORKLOADS
+        workloads.read(resource)
+        for resource in resources.objects
+        if resource.kind in workloads.WORKLOADS
     ]
     members: list[ContainerMember] = []
     partial = ""
     variables = 0
     servers: set[int] = set()
     pods = (pod for workload in started for pod in workloads.pods(workload))
-    read = ((pod.workload, each) for pod in pods for each in pod_containers.read(pod, resources))
+    read = (
+        (pod.workload, member) for pod in pods for member in pod_containers.read(pod, resources)
+    )
     for workload, member in read:
         if len(members) == MAX_SERVERS or variables > MAX_VARIABLES:
             partial = f"only the first {len(members)} nodes are checked"
@@ -174,11 +184,15 @@ def _clusters(resources: Resources) -> list[Cluster]:
         variables += len(member.described.environment)
     if not members:
         resources.notices.extend(_unknown(started))
-    own = (workload.resource for workload in started if id(workload) not in servers)
-    programs = (Program(each.name, (), tuple(_texts(each.root))) for each in own)
+    applications = (workload.resource for workload in started if id(workload) not in servers)
+    programs = (
+        Program(resource.name, (), tuple(_texts(resource.root))) for resource in applications
+    )
     others = {workload.resource.root.path for workload in started}
-    others -= {each.described.anchor.path for each in members if each.described.role != "client"}
-    paths = dict.fromkeys(each.root.path for each in resources.objects)
+    others -= {
+        member.described.anchor.path for member in members if member.described.role != "client"
+    }
+    paths = dict.fromkeys(resource.root.path for resource in resources.objects)
     files = tuple(path for path in paths if path not in others)
     deployment = Deployment("kubernetes", files, programs, partial)
     clusters = container_clusters.clusters(deployment, members, resources.notices)
@@ -191,7 +205,7 @@ def _clusters(resources: Resources) -> list[Cluster]:
 
 
 def _unknown(started: Iterable[Workload]) -> Iterator[Notice]:
-    """Containers that have a broker's name, where nothing else tells what their images run."""
+    """Yield a notice for each container with a broker's name and an unrecognised image."""
     for workload in started:
         for container in workload.pod.get("containers").items():
             name, place = container.get("name").word, container.place
@@ -201,5 +215,4 @@ def _unknown(started: Iterable[Workload]) -> Iterator[Notice]:
 
 
 def _texts(root: Node) -> Iterator[str]:
-    """All texts of a resource."""
     return (node.text for node in root.all() if isinstance(node, Scalar))

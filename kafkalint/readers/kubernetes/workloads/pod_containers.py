@@ -1,4 +1,4 @@
-"""The containers of pods that have to do with Kafka, described as those of any other source."""
+"""Conversion of Kafka-related pod containers to the shared container model."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from kafkalint.readers.kubernetes.workloads.resources import Resources
 from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
 from kafkalint.syntax.tree_node import Sequence
 
-_OF_KAFKA = regex(
+_KAFKA_VARIABLE = regex(
     r"KAFKA|ZOO|CLUSTER_ID|CONFLUENT|BITNAMI|ALLOW_|JMX|LOG4J|JVM|CONNECT_|SCHEMA_REGISTRY|KSQL"
     r"|BOOTSTRAP"
 )
@@ -44,23 +44,23 @@ _CHECKS = (
     *(("livenessProbe",), ("readinessProbe",), ("startupProbe",)),
     *(("lifecycle", "postStart"), ("lifecycle", "preStop")),
 )
-"""Where a container has further commands that run in it."""
+"""The probes and hooks that run additional commands in a container."""
 MAX_CONTAINERS = 20
-"""Containers of one pod that are described."""
-_TAKE_PORT = ("cp-", "confluent", "wurstmeister")
-"""Images that take KAFKA_PORT for the broker's own port, by the names of their families."""
+"""Maximum containers audited per pod."""
+_KAFKA_PORT_FAMILIES = ("cp-", "confluent", "wurstmeister")
+"""Name prefixes of the image families that treat KAFKA_PORT as the broker port."""
 
 
 def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
-    """The containers of the pod that run Kafka, ZooKeeper or a program beside them."""
+    """Yield the pod's containers that run Kafka, ZooKeeper or a related service."""
     workload, listed = pod.workload, pod.workload.pod.get("containers").items()
     if len(listed) > MAX_CONTAINERS:
         place = listed[MAX_CONTAINERS].place
         message = f"only the first {MAX_CONTAINERS} containers of a pod are checked"
         resources.notices.append(Notice("unreadable", place.path, place.line, message))
         del listed[MAX_CONTAINERS:]
-    related = [each for item in listed if (each := _describe(item, pod, resources, len(listed)))]
-    servers = [each for each, *_ in related if each.role in SERVERS]
+    related = [found for item in listed if (found := _describe(item, pod, resources, len(listed)))]
+    servers = [container for container, *_ in related if container.role in SERVERS]
     for described, item, environment in related:
         run = _container(described, item, pod, resources)
         if len(servers) > 1:  # they reach each other on localhost
@@ -93,16 +93,16 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
 
 
 def _as_on_kubernetes(node: Node, described: DescribedContainer) -> Node:
-    """The node with those volumes of its image that hide a part of a mount.
+    """Return the node with only those image volumes that shadow part of a mount.
 
-    What is not in these files may replace the image's own settings.
+    Image defaults are dropped if configuration outside these files may override them.
     """
     assert node.container is not None
     settings = node.settings
     if described.missing:
         by_image = Provenance.IMAGE
         settings = {key: x for key, x in settings.items() if x.provenance != by_image}
-    above = tuple(f"{each.target.or_else('?').rstrip('/')}/" for each in node.container.mounts)
+    above = tuple(f"{mount.target.or_else('?').rstrip('/')}/" for mount in node.container.mounts)
     hiding = tuple(x for x in node.container.volumes_from_image if x.startswith(above))
     container = replace(node.container, volumes_from_image=hiding)
     return replace(node, container=container, settings=settings)
@@ -111,14 +111,14 @@ def _as_on_kubernetes(node: Node, described: DescribedContainer) -> Node:
 def _describe(
     item: Field, pod: Pod, resources: Resources, count: int
 ) -> tuple[DescribedContainer, Field, Environment] | None:
-    """A container that has to do with Kafka, with what its description gives it."""
+    """Return a container's description, field and environment, or None if it is unrelated."""
     reference = written_text(item.get("image"))
     untagged = reference.or_else("").partition(":")[0]
     if untagged in resources.customized.images:
         reference = reference.map(lambda _: f"{untagged}:${{newTag}}")
     image = None if reference.is_absent else parse_image(reference)
     name, repository = item.get("name").word, image.repository if image else ""
-    named = [each.get("name").word for each in item.get("env").items()]
+    named = [variable.get("name").word for variable in item.get("env").items()]
     texts = [word.text for _, word in command_words(item)]
     if not roles.may_concern_kafka(name, repository, named, texts):
         return None
@@ -146,10 +146,10 @@ def _describe(
 def _started(
     item: Field, pod: Pod, image: Image | None, environment: Environment, volumes: Volumes
 ) -> DescribedContainer | None:
-    """The container with its role, None where it has nothing to do with Kafka."""
+    """Determine a container's command and role, or return None if it is unrelated to Kafka."""
     variables, family = dict(environment.variables), roles.family_of(image)
-    known_ones = {key: _as_word(value.data) for key, value in variables.items() if value.is_known}
-    shell = Shell(known_ones, _as_word(pod.hostname.or_else("")))
+    literals = {key: _as_word(value.data) for key, value in variables.items() if value.is_known}
+    shell = Shell(literals, _as_word(pod.hostname.or_else("")))
     files = ContainerFiles(volumes.files, volumes.mounts)
     entrypoint = _line(item.get("command"), variables, shell)
     command = _line(item.get("args"), variables, shell)
@@ -164,11 +164,11 @@ def _started(
     for name, text in {**shell.exported, **dict.fromkeys(shell.unset, "")}.items():
         variables[name] = Value(text, start.text.origins)
     for name in environment.shared:
-        if not _OF_KAFKA.search(name):
+        if not _KAFKA_VARIABLE.search(name):
             del variables[name]
-    name, own = pod.workload.resource.name, item.get("name").word
-    if pod.workload.is_stateful and roles.is_called_kafka(own):
-        name = own
+    name, container_name = pod.workload.resource.name, item.get("name").word
+    if pod.workload.is_stateful and roles.is_called_kafka(container_name):
+        name = container_name
         if start.runs == "one_off" and not command_lines.only_ends(start):
             start = start._replace(runs="unknown")  # setup.sh may do more than its name says
     role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
@@ -197,7 +197,7 @@ def _started(
 
 
 def _line(field: Field, variables: dict[str, Value[str]], shell: Shell) -> Value[str]:
-    """A command as one line, with the variables that Kubernetes and the shell put into it."""
+    """Return a command as one line, with Kubernetes and shell variables expanded."""
     if field.is_absent:
         return absent(field.place)
     words = [expand(written_text(item), variables) for item in field.items()]
@@ -208,12 +208,12 @@ def _line(field: Field, variables: dict[str, Value[str]], shell: Shell) -> Value
 
 
 def _as_word(text: str) -> str:
-    """The text with tags of a template that a shell takes for a part of a word."""
+    """Replace template tags with a placeholder that the shell does not split."""
     return _TAG.sub("{{template}}", text)
 
 
 def _missing_file(volumes: Volumes, line: str) -> str:
-    """Why the configuration that a command or the image reads is not here, "" where it is."""
+    """Return why a configuration file in `line` is unavailable, or an empty string."""
     reasons = {**volumes.missing}
     for target in volumes.shared:
         text = f"an init container may write its configuration to {target}"
@@ -222,14 +222,14 @@ def _missing_file(volumes: Volumes, line: str) -> str:
 
 
 def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources) -> None:
-    """Adds KAFKA_PORT, or what else the image takes for its port, where Kubernetes sets it."""
+    """Add the Service link variable, such as KAFKA_PORT, that the image reads as its port."""
     variables, family = described.environment, described.family
     if family is None:
         return
     if "BOOTSTRAP_SERVERS" in family.needs:
         reason = "the image looks for a Service with port 9092 if it is not set"
         variables.setdefault("BOOTSTRAP_SERVERS", unknown(reason, described.anchor))
-    takes_port = family.role == "broker" and family.name.startswith(_TAKE_PORT)
+    takes_port = family.role == "broker" and family.name.startswith(_KAFKA_PORT_FAMILIES)
     name = _PORT if takes_port else family.refuses
     written = variables.get(name)
     if written is not None:
@@ -246,7 +246,6 @@ def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources)
 def _container(
     described: DescribedContainer, item: Field, pod: Pod, resources: Resources
 ) -> Container:
-    """How Kubernetes runs the container."""
     spec = pod.workload.pod
     shares_machine = spec.get("hostNetwork").boolean()
     names = pod_network.names(pod, resources, described.environment.values())
@@ -274,13 +273,16 @@ def _container(
 
 
 def _owner(item: Field, pod: Pod) -> Value[str]:
-    """The owner of new volumes, if the container can write to them: root, a group, or its user."""
+    """Return root or the fsGroup if it lets the container write to new volumes."""
     spec = pod.workload.pod.get("securityContext")
-    own, group = item.get("securityContext", "runAsUser").text(), spec.get("fsGroup").text()
-    user = spec.get("runAsUser").text() if own.is_absent else own
+    container_user, group = (
+        item.get("securityContext", "runAsUser").text(),
+        spec.get("fsGroup").text(),
+    )
+    user = spec.get("runAsUser").text() if container_user.is_absent else container_user
     if user.is_unknown or user.data == "0":
         return user
     if not group.is_absent:
         return group
-    is_prepared = any(pod_volumes.is_written_by_command(each, pod) for each in ("chown", "chmod"))
+    is_prepared = any(pod_volumes.is_written_by_command(tool, pod) for tool in ("chown", "chmod"))
     return unknown("a command gives it the volumes", item.place) if is_prepared else absent()

@@ -19,23 +19,24 @@ from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Scalar
 
 _REFERENCE = regex(r"\$(?:(\$)|\(([^()]*)\))")
-_OF_SERVICE = regex(r"_SERVICE_(?:HOST|PORT)|_PORT(?:_|\Z)")
+_SERVICE_LINK = regex(r"_SERVICE_(?:HOST|PORT)|_PORT(?:_|\Z)")
 """Variables that Kubernetes sets for each Service."""
-_OF_SHELL = regex(r"\$(?:\{(\w+)(?:[#%:/^,][^{}]*)?\}|(\w+))")
+_SHELL_REFERENCE = regex(r"\$(?:\{(\w+)(?:[#%:/^,][^{}]*)?\}|(\w+))")
 """A reference that only a shell replaces."""
 MAX_TEXT = 200_000
-"""Characters that the references of one environment may expand to: few lines can stand for many."""
+"""Maximum characters that references may expand to, as expansion can be exponential."""
 MAX_SHARED = 3_000
-"""Variables that whole ConfigMaps and Secrets may give one container."""
+"""Maximum variables that one container imports through `envFrom`."""
 _POD_INDEX = "metadata.labels['apps.kubernetes.io/pod-index']"
 _SOURCES = (("ConfigMap", "configMap"), ("Secret", "secret"))
 
 
 class Environment(NamedTuple):
-    """Variables in order, and why there may be others ("" where there are none).
+    """The environment variables of a container, in order.
 
-    `shared` are those of whole ConfigMaps and Secrets, which other programs may use as well;
-    `unresolved` those with a reference that Kubernetes does not replace.
+    `missing` explains why there may be more, or is empty. `shared` lists those from `envFrom`,
+    which other programs may also use, and `unresolved` those with a reference that Kubernetes
+    does not expand.
     """
 
     variables: dict[str, Value[str]]
@@ -45,7 +46,7 @@ class Environment(NamedTuple):
 
 
 def written_text(field: Field) -> Value[str]:
-    """A text as it is written, with its placeholders; unknown where a template decides about it."""
+    """Return a field's raw text with placeholders, or unknown if it is conditional."""
     node = field.node
     if not isinstance(node, Scalar) or node.is_null:
         return field.text()
@@ -57,9 +58,9 @@ def written_text(field: Field) -> Value[str]:
 def expand(
     value: Value[str], variables: Mapping[str, Value[str]], longest: int = MAX_TEXT
 ) -> Value[str]:
-    """`value` with the known ones of `variables` in the place of `$(NAME)`.
+    """Expand the `$(NAME)` references to known variables in `value`.
 
-    Unknown where they have more than `longest` characters together.
+    The result is unknown if the substituted text exceeds `longest` characters.
     """
     if not value.is_known or "$" not in value.data:
         return value
@@ -87,7 +88,7 @@ def expand(
 
 
 def read(container: Field, pod: Pod, resources: Resources) -> Environment:
-    """Every variable that the container's description gives it."""
+    """Return the environment that a container's `envFrom` and `env` define."""
     variables, missing = _env_from(container.get("envFrom"), pod, resources)
     shared = set(variables)
     unresolved: list[tuple[str, Value[str]]] = []
@@ -107,23 +108,23 @@ def read(container: Field, pod: Pod, resources: Resources) -> Environment:
                 room -= len(variables[name].or_else(""))
             shared.discard(name)
             reference = "" if missing else _undefined(variables[name], variables)
-            if reference := reference or _of_shell(value, known_to_shell):
+            if reference := reference or _shell_reference(value, known_to_shell):
                 unresolved.append((name, Value(reference, value.origins)))
     return Environment(variables, missing, frozenset(shared), tuple(unresolved))
 
 
 def _undefined(value: Value[str], variables: Mapping[str, Value[str]]) -> str:
-    """The first `$(NAME)` of a value that stands for no variable, "" where there is none."""
+    """Return the first `$(NAME)` reference to an undefined variable, if any."""
     for match in _REFERENCE.finditer(value.or_else("") or ""):
         name = match[2]
-        if name and name not in variables and not _OF_SERVICE.search(name):
+        if name and name not in variables and not _SERVICE_LINK.search(name):
             return match[0]
     return ""
 
 
-def _of_shell(value: Value[str], names: Collection[str]) -> str:
-    """The first reference to one of these variables that only a shell would replace."""
-    references = _OF_SHELL.finditer(value.or_else("") or "")
+def _shell_reference(value: Value[str], names: Collection[str]) -> str:
+    """Return the first reference to one of `names` that only a shell would expand."""
+    references = _SHELL_REFERENCE.finditer(value.or_else("") or "")
     return next((match[0] for match in references if (match[1] or match[2]) in names), "")
 
 
@@ -163,7 +164,7 @@ def _value(item: Field, pod: Pod, resources: Resources) -> Value[str]:
     field = source.get("fieldRef", "fieldPath")
     if field.is_absent:
         return unknown("it is known only when the pod runs", source.place)
-    return _of_pod(field, pod)
+    return _downward_api_value(field, pod)
 
 
 def _entry(kind: str, reference: Field, pod: Pod, resources: Resources) -> Value[str]:
@@ -178,7 +179,7 @@ def _entry(kind: str, reference: Field, pod: Pod, resources: Resources) -> Value
     return value.at((*value.origins, reference.place))
 
 
-def _of_pod(field: Field, pod: Pod) -> Value[str]:
+def _downward_api_value(field: Field, pod: Pod) -> Value[str]:
     path = field.word
     if path == "metadata.name":
         is_stable = pod.workload.is_stateful

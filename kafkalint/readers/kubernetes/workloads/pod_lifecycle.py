@@ -1,4 +1,4 @@
-"""When a pod counts as ready, how it is replaced, and how many may be away at once."""
+"""Probes, update strategy and disruption budget of a pod."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from kafkalint.readers.kubernetes.workloads.resources import Resources, selects,
 from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
 
 _AUTOSCALERS = ("HorizontalPodAutoscaler", "ScaledObject")
-_ASKS_SERVER = regex(
+_PROBED_SERVER = regex(
     r"--(?:zookeeper|bootstrap-server)[ =][\"']?(?!localhost|127\.|0\.0|\$)([\w.-]+):\d"
 )
 _RELOADS = regex(r"(?i)reload|wave\.pusher\.com")
-"""Annotations of what restarts pods when their secrets change."""
-_ASKS_PORT = regex(
+"""Annotations of controllers that restart pods when a Secret changes."""
+_PROBED_PORT = regex(
     r"(?:kafka-(?:topics|broker-api-versions|configs)\b.*?:|\bnc\s(?:-\w+\s+)*[\w.$-]+\s+)(\d{2,5})\b"
 )
 
@@ -32,7 +32,7 @@ def read(
     resources: Resources,
     names: tuple[str, ...],
 ) -> NodePod:
-    """How Kubernetes treats the pod that `container` runs in, which has these `names`."""
+    """Return the lifecycle settings of a container's pod, whose DNS names are `names`."""
     workload = pod.workload
     spec = workload.root.get("spec")
     policy = spec.get("podManagementPolicy")
@@ -44,7 +44,7 @@ def read(
         update=spec.get("strategy", "type").text(),
         evictable=_evictable(pod, resources),
         ready_port=_port(container, "readinessProbe"),
-        patience=_patience(container),
+        patience=_startup_timeout(container),
         lives_by=_probed_server(container.get("livenessProbe")),
         is_autoscaled=_autoscaled(pod, resources),
         starts_one_by_one=is_ordered,
@@ -71,40 +71,42 @@ def _evictable(pod: Pod, resources: Resources) -> Value[int]:
         if selector.has_expressions:
             reason = "a selector by expressions decides about its budget"
             return unknown(reason, spec.get("selector").place)
-    others = (root(each.owner).place for each in budgets)
+    others = (root(budget.owner).place for budget in budgets)
     return absent(pod.workload.root.place, *others)
 
 
 def _renewed(pod: Pod, resources: Resources) -> Value[str]:
-    """A secret of the pod that cert-manager renews regularly and that is never reloaded."""
-    volumes = (each.get("secret", "secretName") for each in pod.workload.pod.get("volumes").items())
+    """Return a mounted Secret that cert-manager renews and that is never reloaded."""
+    volumes = (
+        volume.get("secret", "secretName") for volume in pod.workload.pod.get("volumes").items()
+    )
     secrets = {name.word: name.place for name in volumes if name.word}
     top = pod.workload.root
     owners = (top.get("metadata"), top.get("spec", "template", "metadata"))
     notes = (key for owner in owners for key, _ in owner.get("annotations").entries())
     if not _RELOADS.search(" ".join(notes)):
-        for each in resources.objects if secrets else ():
-            name = root(each).get("spec", "secretName")
-            if each.kind == "Certificate" and name.word in secrets:
+        for resource in resources.objects if secrets else ():
+            name = root(resource).get("spec", "secretName")
+            if resource.kind == "Certificate" and name.word in secrets:
                 return known(name.word, secrets[name.word], name.place)
     return absent(top.place)
 
 
 def _port(container: Field, name: str) -> Value[int]:
-    """The port of Kafka's that a probe needs, absent where it needs none."""
+    """Return the port that the probe called `name` connects to, if any."""
     probe = container.get(name)
-    match = _ASKS_PORT.search(" ".join(word.text for _, word in command_words(probe.get("exec"))))
+    match = _PROBED_PORT.search(" ".join(word.text for _, word in command_words(probe.get("exec"))))
     if match:
         return known(int(match[1]), probe.place)
     port = probe.get("tcpSocket", "port")
-    for each in container.get("ports").items():
-        if port.word and each.get("name").word == port.word:
-            return each.get("containerPort").integer().at((probe.place, port.place))
+    for declared in container.get("ports").items():
+        if port.word and declared.get("name").word == port.word:
+            return declared.get("containerPort").integer().at((probe.place, port.place))
     return port.integer()
 
 
-def _patience(container: Field) -> Value[int]:
-    """How long Kafka may take to open its port; absent where the pod lives on without it."""
+def _startup_timeout(container: Field) -> Value[int]:
+    """Return the seconds that the probes allow for opening the port, if they check it."""
     for name in ("startupProbe", "livenessProbe"):
         probe = container.get(name)
         if not probe.is_absent:
@@ -115,33 +117,35 @@ def _patience(container: Field) -> Value[int]:
 
 def _autoscaled(pod: Pod, resources: Resources) -> Value[bool]:
     workload = pod.workload.resource
-    for each in resources.objects:
-        target = root(each).get("spec", "scaleTargetRef") if each.kind in _AUTOSCALERS else None
+    for resource in resources.objects:
+        target = (
+            root(resource).get("spec", "scaleTargetRef") if resource.kind in _AUTOSCALERS else None
+        )
         if target and target.get("name").word == workload.name:
             return known(True, target.place)
     return absent(pod.workload.root.place)
 
 
 def _probed_server(probe: Field) -> Value[str]:
-    """The server that a probe asks although it runs elsewhere; absent where it asks none."""
+    """Return the remote host that a probe connects to, if any."""
     words = " ".join(word.text for _, word in command_words(probe.get("exec")))
-    match = _ASKS_SERVER.search(words)
+    match = _PROBED_SERVER.search(words)
     return known(match[1], probe.place) if match else absent(probe.place)
 
 
 def _late_names(
     pod: Pod, resources: Resources, names: tuple[str, ...]
 ) -> Iterator[tuple[str, Value[str]]]:
-    """The names through Services that have no address of a pod before it is ready.
+    """Yield the DNS names that resolve only once the pod is ready, with their Services.
 
-    Kubernetes writes the full name of a StatefulSet's pod into its /etc/hosts.
+    Kubernetes writes the full name of a StatefulSet pod to that pod's /etc/hosts.
     """
     for service in pod_network.services(pod, resources):
         early = root(service).get("spec", "publishNotReadyAddresses").boolean()
         if early.is_absent or early.data is False:
-            own = (service.name, f"{pod.hostname.or_else('')}.{service.name}")
+            hosts = (service.name, f"{pod.hostname.or_else('')}.{service.name}")
             for name in names:
-                if name in own or name.startswith(tuple(f"{each}." for each in own)):
+                if name in hosts or name.startswith(tuple(f"{host}." for host in hosts)):
                     yield name, known(service.name, root(service).place)
 
 

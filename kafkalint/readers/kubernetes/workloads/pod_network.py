@@ -1,4 +1,4 @@
-"""How pods are reached: their names, the Services that select them, and the ports of machines."""
+"""DNS names, Services and published ports of pods."""
 
 from __future__ import annotations
 
@@ -20,39 +20,39 @@ _NAMESPACE = regex(r"\.([a-z0-9][a-z0-9-]{0,62})\.svc\b")
 
 
 def services(pod: Pod, resources: Resources) -> list[KubernetesObject]:
-    """The Services that pass connections on to the pod."""
+    """Return the Services that select the pod."""
     return resources.services(pod.labels, pod.namespace)
 
 
 def is_headless(service: KubernetesObject) -> bool:
-    """It has no address of its own: its name stands for the pods' addresses."""
+    """Return whether the Service has no cluster IP."""
     return bool(root(service).get("spec", "clusterIP").word == "None")
 
 
 def names(pod: Pod, resources: Resources, configured: Iterable[Value[str]]) -> tuple[str, ...]:
-    """Every name that other pods may reach it by.
+    """Return every DNS name under which other pods may reach the pod.
 
-    Without a namespace in the manifest it is one that the texts in `configured` name.
+    If the manifest has no namespace, it is inferred from the addresses in `configured`.
     """
     governing, host = pod.governing_service, pod.hostname.or_else("")
     # The Service may be in files that are not here, and mostly has the name of the workload.
-    hosts = [each.name for each in services(pod, resources)] or [pod.workload.resource.name]
+    hosts = [service.name for service in services(pod, resources)] or [pod.workload.resource.name]
     subdomain = pod.workload.pod.get("subdomain").word or governing
     hosts += [governing, f"{host}.{subdomain}" if host and subdomain else ""]
     spaces = [pod.namespace]
     if not pod.namespace:
         texts = (value.data for value in configured if value.is_known and ".svc" in value.data)
         spaces = [space for text in texts for space in _NAMESPACE.findall(text)]
-    hosts = [each for each in hosts if each]
-    full = (f"{each}.{space}{end}" for each in hosts for space in spaces for end in _DOMAINS)
+    hosts = [name for name in hosts if name]
+    full = (f"{name}.{space}{end}" for name in hosts for space in spaces for end in _DOMAINS)
     return tuple(dict.fromkeys(name for name in (host, *hosts, *full) if name))
 
 
 def virtual_names(pod: Pod, resources: Resources, names: Iterable[str]) -> frozenset[str]:
-    """Those of its names that lead to the address of a Service and not to the pod's own."""
-    addressed = {each.name for each in services(pod, resources) if not is_headless(each)}
-    own = pod.hostname.or_else("")  # in /etc/hosts
-    return frozenset(name for name in names if name.partition(".")[0] in addressed and name != own)
+    """Return the `names` that resolve to a Service IP rather than the pod IP."""
+    addressed = {service.name for service in services(pod, resources) if not is_headless(service)}
+    host = pod.hostname.or_else("")  # in /etc/hosts
+    return frozenset(name for name in names if name.partition(".")[0] in addressed and name != host)
 
 
 _LOOPBACK = ("localhost", "127.0.0.1")
@@ -61,14 +61,15 @@ _LOOPBACK = ("localhost", "127.0.0.1")
 def service_ports(
     pod: Pod, resources: Resources, variables: Mapping[str, Value[str]]
 ) -> dict[str, Value[tuple[int, ...]]]:
-    """The ports of the Services that the variables name; none of one that selects no pod.
+    """Return the ports of the Services that the variables refer to, by host.
 
-    Where the name stands for the pods themselves, all of their ports are open. Absent for a name
-    without a domain that no Service has, beside Services that select this pod; the reason is the
-    namespace where another one has it.
+    A Service that selects no pod has no ports. Other headless Services are omitted because
+    they do not restrict ports. The value is absent for an unqualified host without a Service
+    if this pod has Services, or if the Service is in another namespace, which is then the
+    value's reason.
     """
     written = {name: str(value.or_else("") or "") for name, value in variables.items()}
-    hosts = {each.host for text in written.values() for each in mentioned(text)}
+    hosts = {address.host for text in written.values() for address in mentioned(text)}
     hosts |= {text for name, text in written.items() if name.endswith("HOST_NAME") and text}
     by_host: dict[str, Value[tuple[int, ...]]] = {}
     is_served = bool(services(pod, resources)) and pod.workload.pod.get("hostAliases").is_absent
@@ -84,10 +85,10 @@ def service_ports(
                 by_host[host] = absent(pod.workload.resource.root.origin)
         if service is None or spec is None or selector is None or not selector.is_filled:
             continue
-        started = (workloads.read(each) for each in resources.objects if each.kind in WORKLOADS)
-        pods = (each for workload in started for each in workloads.pods(workload))
+        started = (workloads.read(item) for item in resources.objects if item.kind in WORKLOADS)
+        pods = (replica for workload in started for replica in workloads.pods(workload))
         ports = [item.get("port").integer() for item in spec.get("ports").items()]
-        if not any(selects(texts(selector), each.labels) for each in pods):
+        if not any(selects(texts(selector), replica.labels) for replica in pods):
             by_host[host] = known((), selector.place)
         elif not is_headless(service) and ports and all(port.is_known for port in ports):
             by_host[host] = known(tuple(port.data for port in ports), *all_origins(ports))
@@ -95,20 +96,22 @@ def service_ports(
 
 
 def nobody_beside(pod: Pod) -> dict[str, Value[tuple[int, ...]]]:
-    """No port of others for localhost, in a pod of one container."""
+    """Map the loopback hosts to an empty port list if the pod has only one container."""
     itself = pod.workload.pod
     is_alone = len(itself.get("containers").items()) == 1 and itself.get("hostNetwork").is_absent
     return {host: known((), itself.place) for host in _LOOPBACK if is_alone}
 
 
 def published_ports(pod: Pod, container: Field, resources: Resources) -> Iterator[Port]:
-    """The ports of the container that are reached from outside the cluster."""
-    own = container.get("ports").items()
+    """Yield the container's ports that are reachable from outside Kubernetes."""
+    declared = container.get("ports").items()
     numbers = {
-        name: each.get("containerPort").integer() for each in own if (name := each.get("name").word)
+        name: port.get("containerPort").integer()
+        for port in declared
+        if (name := port.get("name").word)
     }
     shares_machine = pod.workload.pod.get("hostNetwork").boolean().or_else(False)
-    for item in own:
+    for item in declared:
         outside = item.get("containerPort" if shares_machine else "hostPort").integer()
         if not outside.is_absent:
             reach = known(item.get("hostIP").word, item.place)
@@ -141,10 +144,10 @@ def _port(item: Field, target: Value[int], published: Value[int], address: Value
 
 
 def service_with_port(variable: str, pod: Pod, resources: Resources) -> KubernetesObject | None:
-    """The Service for which Kubernetes sets `variable` (KAFKA_PORT) in the pod, None without one.
+    """Return the Service for which Kubernetes injects `variable` (KAFKA_PORT), if any.
 
-    Kubernetes API reference, PodSpec.enableServiceLinks: each Service of the pod's namespace that
-    has an address.
+    Every Service with a cluster IP in the pod's namespace gets such variables (Kubernetes API
+    reference, PodSpec.enableServiceLinks).
     """
     if pod.workload.pod.get("enableServiceLinks").boolean().or_else(True) is False:
         return None

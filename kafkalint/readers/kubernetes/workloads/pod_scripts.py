@@ -1,7 +1,7 @@
-"""What a pod's shell commands make of its name: each replica gets its own id and address.
+"""Evaluation of shell commands that derive a node ID or address from the pod name.
 
-Only assignments and the usual ways to take the ordinal from a host name are followed; whatever
-else a script does stays in the text as it is written, and what depends on it is unknown.
+Only assignments and common ways to extract the ordinal are evaluated. Other text is left
+unchanged, and values that depend on it are unknown.
 """
 
 from __future__ import annotations
@@ -37,9 +37,9 @@ _SUM = regex(r"\$\(\(\s*\$?(?P<one>\w+)\s*(?P<sign>[+-])\s*\$?(?P<other>\w+)\s*\
 
 
 class Shell:
-    """The variables of a container's shell while its commands run.
+    """The variables of a container's shell during startup.
 
-    `exported` are those that the program finally gets, `unset` those that it does not get.
+    `exported` holds those passed to the final program, and `unset` those removed.
     """
 
     def __init__(self, variables: dict[str, str], hostname: str) -> None:
@@ -48,12 +48,12 @@ class Shell:
         if hostname:
             self._known.setdefault("HOSTNAME", hostname)
         self._from_outside = frozenset(variables)
-        self._room = MAX_SCRIPT  # for text that variables stand for
+        self._room = MAX_SCRIPT  # remaining characters for variable expansion
         self.exported: dict[str, str] = {}
         self.unset: set[str] = set()
 
     def run(self, script: str) -> str:
-        """The script with what can be worked out in its place."""
+        """Return the script with known expansions substituted, and record its assignments."""
         if len(script) > MAX_SCRIPT or ("$" not in script and "unset" not in script):
             return script
         pieces, end = [], 0
@@ -99,14 +99,14 @@ class Shell:
         if part:
             parts = text.split("-")
             return parts[int(part[1]) - 1] if 0 < int(part[1]) <= len(parts) else ""
-        return _last(text) if _LAST_PART.search(match["program"]) else match[0]
+        return _ordinal(text) if _LAST_PART.search(match["program"]) else match[0]
 
     def _sum(self, match: re.Match[str]) -> str:
-        one = whole_number(self._known.get(match["one"], match["one"]))
-        other = whole_number(self._known.get(match["other"], match["other"]))
-        if one is None or other is None:
+        left = whole_number(self._known.get(match["one"], match["one"]))
+        right = whole_number(self._known.get(match["other"], match["other"]))
+        if left is None or right is None:
             return match[0]
-        return str(one + other if match["sign"] == "+" else one - other)
+        return str(left + right if match["sign"] == "+" else left - right)
 
     def _variable(self, match: re.Match[str]) -> str:
         text = self._known.get(match["plain"] or match["name"])
@@ -115,9 +115,8 @@ class Shell:
         self._room -= len(text)
         if not match["cut"]:
             return text
-        return text.rpartition("-")[0] if match["cut"] == "%-*" else _last(text)
+        return text.rpartition("-")[0] if match["cut"] == "%-*" else _ordinal(text)
 
 
-def _last(name: str) -> str:
-    """The ordinal at the end of a pod's name."""
+def _ordinal(name: str) -> str:
     return name.rpartition("-")[2]

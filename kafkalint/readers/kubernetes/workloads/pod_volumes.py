@@ -1,7 +1,7 @@
-"""What is mounted into a container of a pod, and the files of ConfigMaps and Secrets in it.
+"""Volume mounts of a container, and the ConfigMap and Secret files in them.
 
-The charts of bitnami/kafka from version 24 (templates/_init_containers.tpl) copy Kafka's file from
-a ConfigMap and fill in node ids, addresses and passwords; all else is as the ConfigMap has it.
+From version 24, bitnami/kafka (templates/_init_containers.tpl) copies server.properties
+from a ConfigMap and fills in only node IDs, addresses and passwords.
 """
 
 from __future__ import annotations
@@ -25,28 +25,32 @@ from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
 
-_FILES_ALONE = ("config", "secret")
+_READ_ONLY_KINDS = ("config", "secret")
 """Kinds of mounts that Kubernetes makes read-only."""
 _FILES = {"configMap": "ConfigMap", "secret": "Secret"}
 
 
 class PodFiles:
-    """The files of a pod's volumes by "volume/path": `container_files.MountedFiles` of a pod."""
+    """The `MountedFiles` of a pod, with keys of the form volume/path."""
 
     def __init__(self) -> None:
         self.entries: dict[str, DataEntry] = {}
 
     def has(self, source: str) -> bool:
+        """Return whether the file is available."""
         return source in self.entries
 
     def lacks(self, source: str) -> bool:
+        """Return whether the file is known not to exist."""
         return False  # a Secret may get its entries from elsewhere
 
     def text(self, source: str) -> Text | None:
+        """Return the text of the file, or None if it is unavailable."""
         entry = self.entries.get(source)
         return entry.text if entry else None
 
     def properties(self, source: str) -> list[Property] | None:
+        """Parse the file as Java properties, or return None if it is unavailable or invalid."""
         text = self.text(source)
         if text is None:
             return None
@@ -54,15 +58,16 @@ class PodFiles:
             entries = properties.read(text)
         except InputError:
             return None
-        if self.entries[source].value.sensitive:  # a password or a key would be named as a setting
+        if self.entries[source].value.sensitive:  # a bare secret would be reported as a key
             return [entry for entry in entries if entry.value.strip("=")]
         return entries
 
 
 class Volumes(NamedTuple):
-    """Mounts and files of a container; `missing` names the files that are not here, by target.
+    """The mounts and files of a container.
 
-    `shared` are the targets of volumes that an init container can write to.
+    `missing` maps mount paths to the reason that their files are unavailable. `shared` lists
+    the mount paths that an init container can write to.
     """
 
     mounts: tuple[Mount, ...]
@@ -72,15 +77,15 @@ class Volumes(NamedTuple):
 
 
 def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
-    """What is mounted into `container`."""
+    """Return the mounts of `container` and the files in them."""
     spec = pod.workload.pod
     volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
     claims = pod.workload.root.get("spec", "volumeClaimTemplates").items()
     claimed = {item.get("metadata", "name").word: item for item in claims}
     prepared = {  # the volumes that other containers have too
         mount.get("name").word
-        for each in _others(container, pod)
-        for mount in each.get("volumeMounts").items()
+        for other in _other_containers(container, pod)
+        for mount in other.get("volumeMounts").items()
     }
     files, missing = PodFiles(), dict[str, str]()
     mounts, shared = [], []
@@ -104,7 +109,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             if reason and target.is_known:
                 missing[target.data] = reason
             kind, source, server = _kind(volume, name, pod)
-            is_fixed = is_fixed or kind in _FILES_ALONE
+            is_fixed = is_fixed or kind in _READ_ONLY_KINDS
             is_empty = kind in ("pod", "tmpfs")
             copies = _copies(name, inside, container, pod, resources) if is_empty else {}
             if copies:
@@ -119,23 +124,22 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
     return Volumes(tuple(mounts), files, missing, tuple(shared))
 
 
-def _others(container: Field, pod: Pod) -> list[Field]:
-    """The init containers, and those that run beside this one."""
+def _other_containers(container: Field, pod: Pod) -> list[Field]:
     spec = pod.workload.pod
-    beside = (each for each in spec.get("containers").items() if each.node is not container.node)
+    beside = (other for other in spec.get("containers").items() if other.node is not container.node)
     return [*spec.get("initContainers").items(), *beside]
 
 
 def _copies(
     volume: str, path: str, owner: Field, pod: Pod, resources: Resources
 ) -> dict[str, DataEntry]:
-    """What others copy to an empty volume from ConfigMaps: all, or the file at `path`.
+    """Return the ConfigMap files that other containers copy to an empty volume.
 
-    Settings that a script fills in are placeholders.
+    A non-empty `path` selects one file. Settings that a script fills in become placeholders.
     """
     spec, copies = pod.workload.pod, dict[str, DataEntry]()
     volumes = {item.get("name").word: item for item in spec.get("volumes").items()}
-    for container in _others(owner, pod):
+    for container in _other_containers(owner, pod):
         mounts = container.get("volumeMounts").items()
         folders = {x.get("name").word: x.get("mountPath").word.rstrip("/") for x in mounts}
         if volume not in folders:
@@ -159,8 +163,8 @@ def _copies(
         for target in copied_files.targets(script, texts):
             text = copied_files.copied(script, target, texts.get)
             if text is not None and target.startswith(f"{folders[volume]}/"):
-                own = target.removeprefix(folders[volume])
-                copies[volume + own] = DataEntry(text, Value(text.content))
+                relative = target.removeprefix(folders[volume])
+                copies[volume + relative] = DataEntry(text, Value(text.content))
         for present, other in copied_files.links(script):
             if copy := copies.get(present.replace(folders[volume], volume, 1)):
                 copies[other.replace(folders[volume], volume, 1)] = copy
@@ -168,17 +172,17 @@ def _copies(
 
 
 def _literals(container: Field, pod: Pod) -> dict[str, str]:
-    """The container's variables that are written out or hold the pod's name."""
+    """Return the container's variables that are literal or hold the pod name."""
     texts = {}
-    for each in container.get("env").items():
-        is_name = each.get("valueFrom", "fieldRef", "fieldPath").word == "metadata.name"
-        if text := pod.name if is_name else each.get("value").word:
-            texts[each.get("name").word] = text
+    for variable in container.get("env").items():
+        is_name = variable.get("valueFrom", "fieldRef", "fieldPath").word == "metadata.name"
+        if text := pod.name if is_name else variable.get("value").word:
+            texts[variable.get("name").word] = text
     return texts
 
 
 def _kind(volume: Field, name: str, pod: Pod) -> tuple[str, Value[str], Value[str]]:
-    """Kind, source and file server of a volume's mounts; "pod" is a kind that ends with the pod."""
+    """Return a volume's mount kind, source and file server. The kind "pod" is ephemeral."""
     nothing, place = known("", volume.place), volume.place
     scratch, host = volume.get("emptyDir"), volume.get("hostPath", "path")
     if volume.is_open or any(kind.is_open for _, kind in volume.entries()):
@@ -203,14 +207,14 @@ def _kind(volume: Field, name: str, pod: Pod) -> tuple[str, Value[str], Value[st
 
 
 def is_written_by_command(name: str, pod: Pod) -> bool:
-    """Whether a command of the pod, or of what prepares it, mentions the file `name`."""
+    """Return whether the command of any container or init container mentions `name`."""
     spec = pod.workload.pod
     containers = [*spec.get("initContainers").items(), *spec.get("containers").items()]
-    return any(name in word.text for each in containers for _, word in command_words(each))
+    return any(name in word.text for item in containers for _, word in command_words(item))
 
 
 def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: Resources) -> str:
-    """Adds the files of a volume; says which object is not here, "" where all are."""
+    """Add a volume's files, and return the reason if its ConfigMap or Secret is missing."""
     reason = ""
     sources = volume.get("projected", "sources").items()
     for part in sources or [volume]:
@@ -233,16 +237,16 @@ def _add_files(files: PodFiles, name: str, volume: Field, pod: Pod, resources: R
 
 _SET = regex(r"conf_set\s+(?:\"\$\w+\"\s+)?\"([a-z][\w.]*)\"")
 _NO_SETTING = regex(r"(?m)^logs\.dir=.*$")
-"""For Kafka's own log; the charts write it beside the settings."""
+"""The application log directory, which the charts write among the settings."""
 _REPLACED = regex(r"replace_(?:in_file\s+\"\$\w+\"|placeholder)\s+\"([a-z][\w.-]{5,})")
 
-_MOST_WORDS = 100
-"""Placeholders of one file: each takes a look through all of it."""
+_MAX_PLACEHOLDERS = 100
+"""Maximum placeholders per file, since each requires a full scan."""
 
 
 def _completed(entry: DataEntry, script: str) -> DataEntry:
     content = _NO_SETTING.sub("", entry.text.content)
-    for word in list(dict.fromkeys(_REPLACED.findall(script)))[:_MOST_WORDS]:
+    for word in list(dict.fromkeys(_REPLACED.findall(script)))[:_MAX_PLACEHOLDERS]:
         content = re.sub(rf"(?<![\w-]){re.escape(word)}\w*", f"${{{word.strip('-')}}}", content)
     added = dict.fromkeys(_SET.findall(script))
     lines = "".join(f"\n{key}=${{{key}}}" for key in added)

@@ -1,4 +1,4 @@
-"""The resources of one deployment, and how they find each other: by name, label and namespace."""
+"""Lookup of a deployment's resources by name, label and namespace."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class DataEntry(NamedTuple):
 
 
 class Selector(NamedTuple):
-    """The pods that a Service or a PodDisruptionBudget is for: by labels, or by more than these."""
+    """The pod selector of a Service or PodDisruptionBudget."""
 
     owner: KubernetesObject
     labels: dict[str, str]
@@ -36,15 +36,15 @@ class Selector(NamedTuple):
 
 
 _APPLIED = (".yaml", ".yml", ".json")
-"""What `kubectl apply` takes of a folder: no template beside these replaces what they say."""
+"""Extensions that `kubectl apply` loads. These files take precedence over templates."""
 MAX_SERVICES = 50
-"""Services of one pod that are looked at."""
+"""Maximum Services audited per pod."""
 
 
 class Resources:
-    """Resources that are applied together, and what overlays change in them.
+    """An index of resources that are applied together.
 
-    What is left out of them has a notice in `notices`.
+    Skipped resources are reported in `notices`.
     """
 
     def __init__(
@@ -57,29 +57,29 @@ class Resources:
         self.notices = notices
         self.customized = customized
         self._by_name: dict[tuple[str, str], list[KubernetesObject]] = {}
-        for each in sorted(objects, key=lambda each: each.root.path.endswith(_APPLIED)):
-            self._by_name.setdefault((each.kind, each.name), []).append(each)
-        # Every pod asks for all of them.
+        for resource in sorted(objects, key=lambda item: item.root.path.endswith(_APPLIED)):
+            self._by_name.setdefault((resource.kind, resource.name), []).append(resource)
+        # Cached because every pod repeats these lookups.
         self._selectors = cache(self._read_selectors)
         self._services = cache(self._find_services)
         self.data = cache(self._read_data)
 
     def named(self, kind: str, name: str, namespace: str) -> KubernetesObject | None:
-        """The resource of this kind and name in a pod's namespace, None where it is not here.
+        """Return the resource with this kind and name in a namespace, or None.
 
-        Of several, the last one: `kubectl apply` lets each replace those before it.
+        As with `kubectl apply`, the last definition wins.
         """
         named = self._by_name.get((kind, name), ())
-        own = [each for each in named if each.namespace == namespace]
-        return next(reversed(own or [e for e in named if _may_be_in(namespace, e)]), None)
+        exact = [resource for resource in named if resource.namespace == namespace]
+        return next(reversed(exact or [e for e in named if _may_be_in(namespace, e)]), None)
 
     def selectors(self, kind: str, namespace: str) -> Iterator[Selector]:
-        """What the resources of a kind select in the namespace."""
-        return (each for each in self._selectors(kind) if _may_be_in(namespace, each.owner))
+        """Yield the selectors of the resources of `kind` in a namespace."""
+        return (item for item in self._selectors(kind) if _may_be_in(namespace, item.owner))
 
     def _read_selectors(self, kind: str) -> list[Selector]:
         selectors = []
-        for owner in (each for each in self.objects if each.kind == kind):
+        for owner in (resource for resource in self.objects if resource.kind == kind):
             selector = root(owner).get("spec", "selector")
             labels = selector if kind == "Service" else selector.get("matchLabels")
             has_expressions = not selector.get("matchExpressions").is_absent
@@ -87,14 +87,14 @@ class Resources:
         return selectors
 
     def services(self, labels: Mapping[str, str], namespace: str) -> list[KubernetesObject]:
-        """The Services that select pods with these labels."""
+        """Return the Services that select pods with these labels."""
         return self._services(tuple(labels.items()), namespace)
 
     def _find_services(
         self, labels: tuple[tuple[str, str], ...], namespace: str
     ) -> list[KubernetesObject]:
         wanted, possible = dict(labels), self.selectors("Service", namespace)
-        selecting = (each.owner for each in possible if selects(each.labels, wanted))
+        selecting = (item.owner for item in possible if selects(item.labels, wanted))
         services = list(islice(selecting, MAX_SERVICES))
         more = next(selecting, None)
         if more is not None:
@@ -104,9 +104,9 @@ class Resources:
         return services
 
     def server_of_class(self, storage_class: Value[str]) -> Value[str]:
-        """The kind of file server that has the volumes of a storage class; absent where none has.
+        """Return the type of network file system behind a storage class, if any.
 
-        Its name tells it, or its provisioner, or the volumes that are made for it.
+        It is inferred from the class's name, provisioner or PersistentVolumes.
         """
         name = storage_class.or_else("")
         if not name or name not in self._file_servers:
@@ -115,20 +115,20 @@ class Resources:
         return places[0].at(all_origins([storage_class, *places]))
 
     def disk_type(self, storage_class: Value[str]) -> Value[str]:
-        """The type of disk that a storage class makes; the class itself where that is not known."""
+        """Return the `type` parameter of a storage class, or else its name."""
         made_by = self.named("StorageClass", storage_class.or_else("") or "", "")
         kind = root(made_by).get("parameters", "type").text() if made_by else absent()
         return kind.at((*storage_class.origins, *kind.origins)) if kind.data else storage_class
 
     @cached_property
     def _file_servers(self) -> dict[str, list[Value[str]]]:
-        """What says that the volumes of a class are on a file server, by the class."""
+        """The evidence of a network file system, by storage class."""
         by_class: dict[str, list[Value[str]]] = {}
-        for each in self.objects:
-            if each.kind == "StorageClass":
-                name, sources = each.name, [root(each).get("provisioner").text()]
-            elif each.kind == "PersistentVolume":
-                spec = root(each).get("spec")
+        for resource in self.objects:
+            if resource.kind == "StorageClass":
+                name, sources = resource.name, [root(resource).get("provisioner").text()]
+            elif resource.kind == "PersistentVolume":
+                spec = root(resource).get("spec")
                 name = spec.get("storageClassName").word
                 sources = [spec.get("csi", "driver").text()]
                 sources += [known(key, field.place) for key, field in spec.entries()]
@@ -140,7 +140,7 @@ class Resources:
         return by_class
 
     def _read_data(self, kind: str, name: str, namespace: str) -> dict[str, DataEntry] | None:
-        """The entries of a ConfigMap or Secret, None where it is not here."""
+        """Return the entries of a ConfigMap or Secret, or None if it is not defined."""
         owner = self.named(kind, name, namespace)
         if owner is None:
             return None
@@ -151,7 +151,7 @@ class Resources:
 
 
 def _may_be_in(namespace: str, resource: KubernetesObject) -> bool:
-    """A resource without a namespace may be in each, and any may be in an unknown one."""
+    """Return whether a resource may be in a namespace. An empty namespace matches any."""
     return not namespace or resource.namespace in ("", namespace)
 
 
@@ -178,12 +178,12 @@ def _decoded(scalar: Scalar) -> Text:
 
 
 def selects(selector: Mapping[str, str], labels: Mapping[str, str]) -> bool:
-    """Whether the equality selector of a Service matches pods with these labels."""
+    """Return whether an equality selector matches pods with these labels."""
     return bool(selector) and all(labels.get(key) == text for key, text in selector.items())
 
 
 def texts(field: Field) -> dict[str, str]:
-    """A mapping of texts, such as labels, as they are written."""
+    """Return the raw text of a mapping's scalar entries, such as labels."""
     return {
         key: entry.node.text for key, entry in field.entries() if isinstance(entry.node, Scalar)
     }

@@ -17,11 +17,11 @@ WORKLOADS = (
 )
 MADE_UP = "Kubernetes makes up the name of the pod"
 MAX_PODS = 50
-"""Pods of one workload that are described one by one."""
+"""Maximum pods per workload that are modelled individually."""
 
 
 class Workload(NamedTuple):
-    """What starts pods. `pod` is the spec of these, `labels` are theirs."""
+    """A resource that creates pods, with the pod spec in `pod` and the pod `labels`."""
 
     resource: KubernetesObject
     root: Field
@@ -31,17 +31,19 @@ class Workload(NamedTuple):
 
     @property
     def is_stateful(self) -> bool:
+        """Whether the workload is a StatefulSet."""
         return self.resource.kind == "StatefulSet"
 
     @property
     def is_job(self) -> bool:
+        """Whether the workload is a Job or CronJob."""
         return self.resource.kind in ("Job", "CronJob")
 
 
 class Pod(NamedTuple):
     """One pod of a workload.
 
-    `name` is what it is called in findings; `hostname` is unknown where the cluster makes it up.
+    `name` appears in findings. `hostname` is unknown if Kubernetes generates it.
     """
 
     workload: Workload
@@ -52,6 +54,7 @@ class Pod(NamedTuple):
 
     @property
     def namespace(self) -> str:
+        """The namespace of the workload, or "" if it is omitted."""
         return self.workload.resource.namespace
 
     @property
@@ -61,18 +64,18 @@ class Pod(NamedTuple):
 
     @property
     def labels(self) -> dict[str, str]:
-        """Those of its workload, and what a StatefulSet adds to tell its pods apart."""
+        """The pod template's labels, plus the per-pod labels of a StatefulSet."""
         if not self.workload.is_stateful:
             return self.workload.labels
-        own = {
+        per_pod = {
             "apps.kubernetes.io/pod-index": str(self.ordinal),
             "statefulset.kubernetes.io/pod-name": self.name,
         }
-        return {**self.workload.labels, **own}
+        return {**self.workload.labels, **per_pod}
 
 
 def read(resource: KubernetesObject) -> Workload:
-    """The workload that a resource of one of the kinds in `WORKLOADS` describes."""
+    """Parse a resource whose kind is in `WORKLOADS`."""
     top = root(resource)
     if resource.kind == "Pod":
         return Workload(resource, top, top.get("spec"), resource.labels, known(1, top.place))
@@ -83,7 +86,7 @@ def read(resource: KubernetesObject) -> Workload:
 
 
 def command_words(container: Field) -> list[tuple[str, Scalar]]:
-    """The words of a container's command and arguments, each with the key that they are under."""
+    """Return each word of a container's `command` and `args`, paired with that key."""
     words = [(key, x.node) for key in ("command", "args") for x in container.get(key).items()]
     return [(key, word) for key, word in words if isinstance(word, Scalar)]
 
@@ -102,15 +105,15 @@ def _replicas(resource: KubernetesObject, spec: Field, top: Field) -> Value[int]
 
 
 def pods(workload: Workload) -> Iterator[Pod]:
-    """Each pod of the workload; a single one for all where their number is not known."""
+    """Yield each pod, or one representative if their number is unknown or too large."""
     name, place = workload.resource.name, workload.root.place
-    if not name:  # its chart is given one elsewhere
-        name = next((each.get("name").word for each in workload.pod.get("containers").items()), "")
+    if not name:  # the name comes from chart values outside these files
+        name = next((item.get("name").word for item in workload.pod.get("containers").items()), "")
     count = workload.replicas.or_else(1)
     first = workload.root.get("spec", "ordinals", "start").integer().or_else(0)
     if count > MAX_PODS:
         count = 1
-    one = workload.replicas if count == 1 else known(1, *workload.replicas.origins)
+    represented = workload.replicas if count == 1 else known(1, *workload.replicas.origins)
     host = workload.pod.get("hostname").text()
     if host.is_absent:
         host = known(name, place) if workload.resource.kind == "Pod" else unknown(MADE_UP, place)
@@ -119,4 +122,4 @@ def pods(workload: Workload) -> Iterator[Pod]:
         if workload.is_stateful:
             title = f"{name}-{ordinal}"
             host = known(title, place) if workload.resource.name else unknown(MADE_UP, place)
-        yield Pod(workload, title, ordinal, host, one)
+        yield Pod(workload, title, ordinal, host, represented)

@@ -1,4 +1,4 @@
-"""A broker's or controller's own property file: server.properties and its kin."""
+"""Reader for broker and controller property files such as server.properties."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ claims = may_be_broker
 
 
 def refusal(content: bytes) -> tuple[str, str]:
-    """What to say of a broker's file that is no text; Kafka may read it in spite of that."""
+    """Return the notice kind and message for a non-text file that Kafka may still load."""
     from kafkalint.readers.properties.brokers.files import looks_like_broker
     from kafkalint.syntax.text import Text
 

@@ -1,4 +1,4 @@
-"""What one property file says of its node's place: id, roles, quorum, machine."""
+"""The node ID, roles, quorum and host that a broker's property file defines."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from kafkalint.readers.properties.file_grouping import Member, numbered_as, shap
 from kafkalint.syntax.placeholders import placeholder, split_list
 
 _ANYWHERE = frozenset({"", "0.0.0.0", "::", "[::]"})
-_OWN = regex(
+_PER_NODE_KEY = regex(
     r"(?:broker|node)\.id$|broker\.rack$|(?:advertised\.)?(?:listeners|host\.name|port)$"
     r"|log\.dirs?$|zookeeper\.connect$|controller\.quorum\."
 )
-"""What nodes of one cluster may differ in."""
+"""Settings that may differ between the nodes of a cluster."""
 _ENDPOINT = regex(r"\s*([^:/,]+)://(\[[^\]]*\]|[^:,]*)(?::|$)")
 _VOTER = regex(r"\s*(\d{1,10})@(\[[^\]]+\]|[^:@]+):\d+\s*")
 
@@ -30,9 +30,9 @@ class BrokerFile(Member):
 
     @cached_property
     def id(self) -> str:
-        """The literal node or broker id, "" where there is none.
+        """The literal node or broker ID, or an empty string.
 
-        The default of a template's variable is none: every node has another.
+        A template variable's default does not count, because each node overrides it.
         """
         value = self.file.settings.get("node.id") or self.file.settings.get("broker.id")
         if value is None or value.provenance is not Provenance.EXPLICIT:
@@ -48,10 +48,12 @@ class BrokerFile(Member):
 
     @cached_property
     def peers(self) -> tuple[str, ...]:
+        """The sorted entries of controller.quorum.voters, if literal."""
         return self._literal_list("controller.quorum.voters")
 
     @cached_property
     def bootstrap(self) -> tuple[str, ...]:
+        """The sorted entries of controller.quorum.bootstrap.servers, if literal."""
         return self._literal_list("controller.quorum.bootstrap.servers")
 
     @cached_property
@@ -65,19 +67,20 @@ class BrokerFile(Member):
 
     @property
     def place(self) -> tuple[str, str]:
+        """The listener addresses and the log directories."""
         listens = ("advertised.listeners", "listeners", "port", "host.name")
-        own = " ".join(filter(None, map(self.file.text, listens)))
-        return own, self.file.text("log.dirs") or self.file.text("log.dir")
+        addresses = " ".join(filter(None, map(self.file.text, listens)))
+        return addresses, self.file.text("log.dirs") or self.file.text("log.dir")
 
     def _literal_list(self, key: str) -> tuple[str, ...]:
         text = self.file.text(key)
         return () if not text or placeholder(text) else _entries(text)
 
     def links(self) -> Iterator[Hashable]:
-        """What another file of the same cluster has in common with this one.
+        """Yield keys that files of the same cluster share.
 
-        A list of several voters is the same nowhere else. One address may be the same by chance
-        (localhost, an example): it counts among files that lie beside each other.
+        A list of several voters is unique. A single address such as localhost may match by chance,
+        so it links only adjacent files.
         """
         cluster_id = self.file.text("cluster.id")
         if cluster_id:
@@ -91,7 +94,7 @@ class BrokerFile(Member):
         if not self.id:
             return
         numbers = numbered_as(self.path, self.id)
-        if numbers and any(map(_is_telling, (self.peers, self.zookeeper))):
+        if numbers and any(map(_is_distinctive, (self.peers, self.zookeeper))):
             yield ("alike", numbers, self._shared)
         for kind, addresses in (
             ("voters", self.peers),
@@ -101,19 +104,21 @@ class BrokerFile(Member):
             if addresses:
                 yield (kind, addresses, "folder", self.folder)
                 yield (kind, addresses, "numbered", shape(self.path))
-                if _is_telling(addresses):
+                if _is_distinctive(addresses):
                     yield (kind, addresses, "beside", self.folder.rpartition("/")[0], self.name)
                     if numbers:
                         yield (kind, "of brokers", numbers, *map(_without_number, addresses))
 
     @property
     def _shared(self) -> frozenset[tuple[str, str]]:
-        """What all nodes of a cluster have in common; the quorum may be a mistake."""
+        """The cluster-wide settings, except the quorum, which may be misconfigured."""
         settings = self.file.settings
-        return frozenset((key, self.file.text(key)) for key in settings if not _OWN.match(key))
+        return frozenset(
+            (key, self.file.text(key)) for key in settings if not _PER_NODE_KEY.match(key)
+        )
 
     def node(self, name: str, beside: HostFiles) -> Node:
-        """The node that this file configures."""
+        """Build the node that this file configures."""
         release = self._release(beside.release(self.folder))
         return Node(
             name=name,
@@ -136,14 +141,14 @@ class BrokerFile(Member):
 
     @property
     def _is_completed_elsewhere(self) -> bool:
-        """Whether Kafka refuses to start with this alone: any key may be added then, as the id."""
+        """Whether the required node ID is missing, so any setting may be added at deployment."""
         settings = self.file.settings
         return "process.roles" in settings and not settings.keys() & {"node.id", "broker.id"}
 
     def _release(self, started: Value[str]) -> Value[str]:
-        """That of the role, or of the folder that Kafka was unpacked to or is `started` from.
+        """Return the Kafka release from the Ansible role, the installation path or `started`.
 
-        A role with a template for ZooKeeper and Kafka 4 has another one in use.
+        A role that installs Kafka 4 cannot be using its ZooKeeper-mode template.
         """
         if self.file.release.is_absent:
             unpacked = release_of(known(self.path, self.file.anchor))
@@ -155,7 +160,7 @@ class BrokerFile(Member):
         return absent() if is_for_zookeeper and is_new else self.file.release
 
     def _replicas(self) -> Value[int]:
-        """One, unless the file is filled in for one node after another."""
+        """Return unknown for a template rendered per node, otherwise absent (one node)."""
         key = "node.id" if "node.id" in self.file.settings else "broker.id"
         value = self.file.settings.get(key)
         if self.id or not (self.file.is_rendered or (value and not _is_literal(value))):
@@ -163,7 +168,7 @@ class BrokerFile(Member):
         return unknown("this template is rendered for each node", self.file.anchor)
 
     def _host(self) -> Value[str]:
-        """The machine: as the voters name it, or as it advertises itself to the brokers."""
+        """Return the node's host from its voter entry or its listeners."""
         for host, value in self._addresses():
             unresolved = placeholder(host)
             if unresolved is not None:
@@ -177,9 +182,9 @@ class BrokerFile(Member):
         matches = (_VOTER.fullmatch(entry) for entry in self.peers)
         hosts = {str(int(match[1])): match[2] for match in matches if match}
         everywhere_local = len(hosts) > 1 and all(map(is_loopback, hosts.values()))
-        own = hosts.get(self.id)
-        if voters is not None and own and (everywhere_local or not is_loopback(own)):
-            yield ("localhost" if everywhere_local else own), voters
+        voter_host = hosts.get(self.id)
+        if voters is not None and voter_host and (everywhere_local or not is_loopback(voter_host)):
+            yield ("localhost" if everywhere_local else voter_host), voters
         for key in ("advertised.listeners", "listeners"):
             if host := self._agreed_host(self.file.text(key)):
                 yield host, self.file.settings[key]
@@ -188,7 +193,7 @@ class BrokerFile(Member):
                 yield host, self.file.settings[key]
 
     def _agreed_host(self, text: str) -> str:
-        """The host of the inter-broker listener, or of all listeners where they agree."""
+        """Return the host of the inter-broker listener, or the one that all listeners share."""
         points = {
             match[1].strip().upper(): match[2].strip()
             for entry in split_list(text)
@@ -202,12 +207,12 @@ class BrokerFile(Member):
 
 
 def _without_number(address: str) -> str:
-    """An address without the number of the server: `zk-4.example.net:2181` as that of zk-1."""
+    """Normalise the numbers in the first DNS label, so that zk-4 matches zk-1."""
     host, dot, domain = address.partition(".")
     return shape(host) + dot + domain
 
 
-def _is_telling(addresses: Sequence[str]) -> bool:
+def _is_distinctive(addresses: Sequence[str]) -> bool:
     hosts = [address for address in addresses if ":" in address]
     return len(hosts) > 1 and not all(is_loopback(address.rpartition(":")[0]) for address in hosts)
 

@@ -1,4 +1,4 @@
-"""Property files to clusters: which of them are nodes of one."""
+"""Clusters built from broker and controller property files."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ from kafkalint.readers.properties.clients import program_files
 from kafkalint.readers.properties.settings import read_settings
 
 MAX_NODES = 500
-"""Nodes of one cluster; the rules take milliseconds for each."""
+"""Maximum nodes per cluster, since the rules take milliseconds per node."""
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """Every broker and controller that `files` configure, those of one cluster together."""
+    """Parse broker and controller files and group them into clusters."""
     reading = Reading()
     members: list[BrokerFile] = []
     for file in files:
@@ -49,7 +49,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def broker_files(
     file: SourceFile, workspace: Workspace, notices: list[Notice]
 ) -> Iterator[BrokerFile]:
-    """The file as a broker's; none, perhaps with a notice, where its settings are no broker's."""
+    """Yield the parsed file if it configures a broker, with a notice if a likely one is skipped."""
     text = file.text
     try:
         settings = read_settings(text, workspace)
@@ -76,9 +76,9 @@ def cluster(
     host: HostFiles,
     programs: Iterable[RelatedService] = (),
 ) -> Cluster:
-    """The cluster of `members`, and `others` (its ZooKeeper servers)."""
+    """Build a cluster from the broker files `members` and the ZooKeeper nodes `others`."""
     name, names = file_grouping.names(members)
-    nodes = [each.node(own, host) for each, own in zip(members, names, strict=True)]
+    nodes = [member.node(node_name, host) for member, node_name in zip(members, names, strict=True)]
     folders = [member.folder for member in members]
     beside, topics = (*host.services(folders), *programs), host.topics(folders)
     files = (*sorted(x.path for x in members), *(path for other in others for path in other.files))
@@ -90,12 +90,12 @@ def cluster(
         declared_topics=topics,
         related_services=beside,
         unknown_nodes_reason=_unknown_nodes_reason(members),
-        files=(*files, *(each.anchor.path for each in (*beside, *topics))),
+        files=(*files, *(subject.anchor.path for subject in (*beside, *topics))),
     )
 
 
 def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> str:
-    """These files never say that there are no more nodes; what follows is for the facts."""
+    """Return why the cluster may have more nodes, which property files never rule out."""
     if len(members) > 1:
         return f"these {len(members)} files may not be all nodes of the cluster"
     if members[0].file.is_rendered:

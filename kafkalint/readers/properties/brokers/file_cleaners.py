@@ -1,4 +1,4 @@
-"""Jobs of a machine that delete old files: what cron, logrotate and tmpfiles.d do where."""
+"""Detection of cron, logrotate and tmpfiles.d jobs that delete old files."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
-"""Which property files are a broker's or a controller's own: decided by their keys.
+"""Recognition of broker and controller property files by their keys.
 
-The name says little: most files called server.properties in public are a game server's,
-and a broker's file may be called anything. Producers, consumers, Connect, MirrorMaker,
-Streams, Schema Registry and ksqlDB share many keys with brokers and are none.
+File names are unreliable: most public server.properties files belong to a game server, and
+a broker's file can have any name. Clients, Connect, MirrorMaker, Streams, Schema Registry
+and ksqlDB share many keys with brokers.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 IDENTITY = frozenset(
     "broker.id process.roles controller.quorum.voters controller.quorum.bootstrap.servers".split()
 )
-"""Keys that say which node of which cluster this is."""
+"""Keys that identify a node and its cluster."""
 
 OWN = IDENTITY | frozenset(
     """
@@ -92,11 +92,11 @@ _NAMED_FOR_OTHERS = regex(
 )
 _UNREAD_KEY = regex(r"(?:^|(?<=[\r\n]))[ \t\f]*([A-Za-z][\w.-]*+)[ \t\f=:]")
 _DEFINES = regex(rb"(?m)^\{\{-? ?define ")
-_OF_A_BROKER = "server.properties"
+_BROKER_FILE_NAME = "server.properties"
 
 
 class Verdict(NamedTuple):
-    """Whether a file is a broker's; `reason` is why one with a broker's settings is not."""
+    """Whether a file configures a broker; `reason` explains a rejection despite broker keys."""
 
     is_broker: bool
     reason: str = ""
@@ -106,18 +106,18 @@ _NO_BROKER = Verdict(False)
 
 
 def may_be_broker(path: str, content: bytes) -> bool:
-    """Whether the name and the bytes leave room for a broker's own property file."""
+    """Return whether the path and raw content may be those of a broker's property file."""
     if is_named_otherwise(path):
         return False
-    if (b"{{" in content and _OF_A_BROKER in path) or mentions(path, content, _MARKS):
+    if (b"{{" in content and _BROKER_FILE_NAME in path) or mentions(path, content, _MARKS):
         return may_be_properties(path, content) or _starts_a_broker(content)
     return False
 
 
 def _starts_a_broker(content: bytes) -> bool:
-    """Whether it is no helper of a chart, and mostly settings with which a broker starts.
+    """Return whether the content is mostly settings that can start a broker.
 
-    Java accepts any line beside these.
+    Java tolerates any other lines. Helm helper templates are excluded.
     """
     if _DEFINES.search(content):
         return False
@@ -128,10 +128,10 @@ def _starts_a_broker(content: bytes) -> bool:
 
 
 def judge(file: PropertyFile) -> Verdict:
-    """Whether the settings are those of a Kafka broker or controller.
+    """Decide whether the settings are those of a Kafka broker or controller.
 
-    Kafka starts with settings that it does not know. So what another program would read decides
-    only where a broker could not start with the rest, or where the file is named for that program.
+    Kafka ignores unknown settings. Another program's keys therefore exclude a file only if a
+    broker could not start with it, or if it is named after that program.
     """
     keys = file.settings.keys()
     if keys <= _STORED:
@@ -140,7 +140,7 @@ def judge(file: PropertyFile) -> Verdict:
     client = next((key for key in keys if key in _CLIENT), "")
     name = file.path.rsplit("/", 1)[-1]
     if foreign or client:
-        is_named = _OF_A_BROKER in name and not file.text("listeners").startswith("http")
+        is_named = _BROKER_FILE_NAME in name and not file.text("listeners").startswith("http")
         can_start = _can_start(keys) or (is_named and "zookeeper.connect" in keys)
         is_for_another = foreign and _NAMED_FOR_OTHERS.search(name) and "process.roles" not in keys
         if can_start and not is_for_another:
@@ -153,16 +153,16 @@ def judge(file: PropertyFile) -> Verdict:
         return _NO_BROKER
     if _has_brokers_keys(keys):
         return Verdict(True)
-    own, shared = OWN & keys, SHARED & keys
-    if not own and not (shared and _NAMED_FOR_KAFKA.search(name)):
+    exclusive, shared = OWN & keys, SHARED & keys
+    if not exclusive and not (shared and _NAMED_FOR_KAFKA.search(name)):
         return _NO_BROKER
-    # A word or two is not much to go by: then nothing else may stand in the file.
+    # With so little evidence, every key must be a Kafka setting.
     if file.text("listeners").startswith("http"):
         return _NO_BROKER
     unknown = next((key for key in keys if not exists_in_any_version(key)), "")
     if not unknown:
         return Verdict(True)
-    if _OF_A_BROKER in name and (own or "zookeeper.connect" in keys):
+    if _BROKER_FILE_NAME in name and (exclusive or "zookeeper.connect" in keys):
         return Verdict(False, f"too few Kafka settings; {unknown} is not one")
     return _NO_BROKER
 
@@ -172,7 +172,7 @@ def _is_foreign(key: str) -> bool:
 
 
 def _can_start(keys: Collection[str]) -> bool:
-    """Whether Kafka starts with these settings, and they say where or what it is."""
+    """Return whether the keys suffice to identify and start a broker."""
     if "process.roles" in keys:
         return True
     if "zookeeper.connect" in keys and not _PLACE.isdisjoint(keys):
@@ -181,19 +181,19 @@ def _can_start(keys: Collection[str]) -> bool:
 
 
 def looks_like_broker(text: Text) -> bool:
-    """The same of a file that could not be read, by the keys of its lines."""
+    """Return whether the lines of an unparsable file start with broker keys."""
     plain = unescaped(text.content.encode(errors="replace")).decode(errors="replace")
     return _has_brokers_keys(_UNREAD_KEY.findall(plain))
 
 
 def _has_brokers_keys(keys: Iterable[str]) -> bool:
-    """Whether there are two that only brokers have, or one and another that they share."""
-    own = OWN.intersection(keys)
-    return len(own) >= 2 or (bool(own) and not SHARED.isdisjoint(keys))
+    """Return whether there are two broker-only keys, or one plus a shared key."""
+    exclusive = OWN.intersection(keys)
+    return len(exclusive) >= 2 or (bool(exclusive) and not SHARED.isdisjoint(keys))
 
 
 def is_whole_template(file: PropertyFile, text: Text) -> bool:
-    """Whether a template puts in everything, and by its name and text it is Kafka's."""
+    """Return whether the file is a Kafka template that generates all of its settings."""
     if file.settings or not (file.is_rendered and file.partial):
         return False
-    return "kafka" in f"{file.path}\n{text.content}".lower() and _OF_A_BROKER in file.path
+    return "kafka" in f"{file.path}\n{text.content}".lower() and _BROKER_FILE_NAME in file.path

@@ -1,7 +1,7 @@
-"""Files beside a broker's own: of its machine (systemd, sysctl, fstab), Log4j, Ansible, clients.
+"""The systemd, sysctl, fstab, Log4j, Ansible and client files near a broker's file.
 
-Each becomes a related service whose settings are the lines that matter, so that rules judge them
-and fixes write them as they do for any program.
+Each becomes a related service with the relevant lines as settings, so that rules and fixes
+treat it like any other service.
 """
 
 from __future__ import annotations
@@ -39,15 +39,15 @@ _NEAR = (
     *("../sysctl.d", "../systemd", "../limits.d", "logrotate.d", "../logrotate.d"),
     *("cron.d", "../cron.d", "cron.daily", "../cron.daily", "tmpfiles.d", "../tmpfiles.d"),
 )
-_OF_MACHINE = (
+_SYSTEM_DIRS = (
     *("etc", "etc/sysctl.d", "etc/systemd/system", "etc/security", "etc/security/limits.d"),
     *("etc/logrotate.d", "etc/cron.d", "etc/cron.daily", "etc/tmpfiles.d"),
 )
-"""Where a copy of a machine's file system has them, whatever folder is Kafka's."""
-_OF_ROLES = ("../files", "../templates", "../tasks")
-_OF_PLAYS = ("../handlers", "../../..", "../../../playbooks")
-"""Where else a role of Ansible has such files: a broker's own is a template."""
-_OF_CERTIFICATES = (".", "certs", "ssl", "../files", "../certs", "../ssl")
+"""Directories to search in a copy of a host's file system."""
+_ROLE_DIRS = ("../files", "../templates", "../tasks")
+_PLAYBOOK_DIRS = ("../handlers", "../../..", "../../../playbooks")
+"""More directories to search if the broker's file belongs to an Ansible role."""
+_CERTIFICATE_DIRS = (".", "certs", "ssl", "../files", "../certs", "../ssl")
 _UNIT = regex(r"\.service(?:\.j2)?$")
 _STARTS_KAFKA = regex(r"kafka-server-start|kafka\.Kafka\b")
 _STARTS_CLIENT = regex(r"(?m)^ExecStart=\S*kafka[-_]exporter\b")
@@ -57,16 +57,16 @@ _HOST = regex(
     r"|(?:mirror[-_.]?maker|mm2)[^/]*\.properties(?:\.j2)?$|logrotate"
 )
 _CLEANER = regex(r"(?i)cron|tmpfiles|logrotate|clean[^/]*$|\.sh$|tasks/[^/]+\.ya?ml$")
-"""What may delete old files."""
+"""Paths of files that may define cleanup jobs."""
 _ENVIRONMENT = regex(r"(?:^|/)(?:(?:default|sysconfig)/kafka[^/]*|kafka[-_.]env(?:\.sh)?)$")
-"""What systemd or a shell reads before it starts Kafka."""
+"""Environment files that systemd or a shell loads before starting Kafka."""
 _CLIENT = regex(r"(?:^|[/_.-])(?:producer|streams?)[^/]*\.properties(?:\.j2)?$")
 _LOGGING = regex(r"(?:^|/)(?:kafka[-_.])?(?:log4j2?\.properties|log4j2\.ya?ml)(?:\.j2)?$")
 _PLAYBOOK = regex(r"(?:^|/)(?:handlers/[^/]+|[\w.-]*(?:site|play|kafka|broker)[\w.-]*)\.ya?ml$")
 _DESCRIBING = (_HOST, _CLIENT, _ENVIRONMENT, _LOGGING, _PLAYBOOK)
 _BROKERS = regex(r"(?i)kafka|broker")
 _RESTARTED = regex(r"\bstate\s{0,9}[:=]\s{0,9}[\"']?restarted")
-"""What Ansible does to the hosts of a play, all at once unless it says `serial`."""
+"""An Ansible restart, which affects all hosts at once unless the play sets `serial`."""
 _LOG4J2 = regex(r"log4j2\.ya?ml")
 _PATTERN = regex(r"appender\.([\w-]+)\.filePattern")
 _KEYS = regex(
@@ -91,12 +91,12 @@ _MEMORY = regex(
 _MOUNT = regex(r"(?m)^[^#\s]\S*[ \t]+(?P<folder>/\S*)[ \t]+(?P<type>\w[\w.]*)[ \t]")
 """A line of fstab."""
 _UNITS = {unit: 1024**power for power, unit in enumerate(("", "K", "M", "G", "T"))}
-_OF_KERNEL = regex(r"vm\.\w+|fs\.file-max")
+_KERNEL_KEY = regex(r"vm\.\w+|fs\.file-max")
 _MAPS = "vm.max_map_count"
 
 
 class _HostFile(NamedTuple):
-    """What one such file says: all but `settings` and `setup` is that of a systemd unit."""
+    """A parsed host file. Fields other than `settings` and `setup` describe a systemd unit."""
 
     settings: Mapping[str, Value[str]]
     jvm_options: tuple[Value[str], ...] = ()
@@ -108,14 +108,14 @@ class _HostFile(NamedTuple):
 
 
 class HostFiles:
-    """What lies beside the brokers' files, each read once."""
+    """Cached access to the files near broker property files."""
 
     def __init__(self, workspace: Workspace) -> None:
         self._workspace = workspace
         self._read: dict[str, _HostFile] = {}
 
     def services(self, folders: Iterable[str]) -> tuple[RelatedService, ...]:
-        """Those for the nodes that are configured in `folders`."""
+        """Return a related service for each relevant file near `folders`."""
         paths = {path: folder for folder in folders for path in self._paths(folder)}
         files = (
             (path, self._file(path).settings, self._setup(path, folder))
@@ -141,7 +141,7 @@ class HostFiles:
         return setup
 
     def topics(self, folders: Iterable[str]) -> tuple[Topic, ...]:
-        """The topics that scripts beside the brokers' files create or change."""
+        """Return the topics that scripts near `folders` create or alter."""
         places = {normpath(join(folder, near)) for folder in folders for near in (".", "..")}
         paths = [path for place in sorted(places) for path in self._workspace.list(place)]
         scripts = (readable(self._workspace, path) for path in paths if path.endswith(".sh"))
@@ -150,7 +150,7 @@ class HostFiles:
         )
 
     def jvm_options(self, folder: str) -> tuple[Value[str], ...]:
-        """The Java options that a systemd unit gives to the nodes configured in `folder`."""
+        """Return the JVM options that systemd passes to the nodes configured in `folder`."""
         files = [self._file(path) for path in self._paths(folder)]
         options = tuple(option for file in files for option in file.jvm_options)
         started = next((file.settings.get("ExecStart") for file in files if file.is_unit), None)
@@ -160,61 +160,61 @@ class HostFiles:
         return (*options, Value("-Xmx1G", started.origins, Provenance.KAFKA, reason))
 
     def _mention(self, folder: str, words: re.Pattern[str]) -> bool:
-        """Whether a file near `folder` has such words, in its name or its text."""
+        """Return whether the path or content of a file near `folder` matches `words`."""
         texts = (readable(self._workspace, path) for path in self._paths(folder))
         return any(words.search(f"{text.path} {text.content}") for text in texts if text)
 
     def client_logins(self, folder: str) -> tuple[Value[str], ...]:
-        """Those of the clients that are configured in `folder`."""
+        """Return the JAAS logins of the clients configured in `folder`."""
         return login_files.read(
             self._workspace.list(folder), lambda path: readable(self._workspace, path)
         )
 
     def memory_limit(self, folder: str) -> Value[int]:
-        """The memory that a systemd unit leaves to the nodes configured in `folder`."""
+        """Return the systemd memory limit in bytes for the nodes configured in `folder`."""
         limits = (self._file(path).memory_limit for path in self._paths(folder))
         return next((limit for limit in limits if limit.is_known), absent())
 
     def restart(self, folder: str) -> Value[str]:
-        """When systemd restarts the nodes configured in `folder`: "on-failure"."""
+        """Return the systemd restart policy for the nodes configured in `folder`."""
         policies = (self._file(path).restart for path in self._paths(folder))
         return next((policy for policy in policies if not policy.is_absent), absent())
 
     def release(self, folder: str) -> Value[str]:
-        """The release that systemd starts for the nodes configured in `folder`."""
+        """Return the Kafka release that systemd starts for the nodes configured in `folder`."""
         releases = (self._file(path).release for path in self._paths(folder))
         return next((release for release in releases if not release.is_absent), absent())
 
     def units(self) -> set[str]:
-        """The systemd units of Kafka that were read."""
+        """Return the paths of the Kafka systemd units parsed so far."""
         return {path for path, file in self._read.items() if file.is_unit}
 
     def certificates(
         self, settings: Mapping[str, Value[str]], folder: str
     ) -> dict[str, Value[float]]:
-        """When the certificates in `folder` expire that a node's settings name."""
+        """Return the expiry times of the certificates near `folder` that the settings use."""
 
         def read(path: str) -> Text | None:
             near = basename(path) if path.startswith("/") else path
-            places = (normpath(join(folder, place, near)) for place in _OF_CERTIFICATES)
+            places = (normpath(join(folder, place, near)) for place in _CERTIFICATE_DIRS)
             return next(filter(None, (readable(self._workspace, x) for x in places)), None)
 
         return certificates.expiries(settings, read)
 
     def _paths(self, folder: str) -> Iterator[str]:
         yield from filter(_LOGGING.search, self._workspace.list(folder))
-        for place in (normpath(join(folder, near)) for near in ("..", *_OF_ROLES)):
+        for place in (normpath(join(folder, near)) for near in ("..", *_ROLE_DIRS)):
             for path in filter(_LOGGING.search, self._workspace.list(place)):
                 text = readable(self._workspace, path)
                 if place != folder and text is not None and "kafka" in text.content:
                     yield path
         is_role = folder.endswith(("templates", "files"))
-        of_role = (*_OF_ROLES, *_OF_PLAYS) if is_role else ()
+        of_role = (*_ROLE_DIRS, *_PLAYBOOK_DIRS) if is_role else ()
         places = [join(folder, place) for place in (*_NEAR, *of_role)]
         above = folder
         while above != dirname(above):
             above = dirname(above)
-            places += [join(above, place) for place in _OF_MACHINE]
+            places += [join(above, place) for place in _SYSTEM_DIRS]
         for place in dict.fromkeys(map(normpath, places)):
             for path in self._workspace.list(place):
                 if any(kind.search(path) for kind in (*_DESCRIBING, _CLEANER)):
@@ -257,7 +257,7 @@ class HostFiles:
             appenders = dict(_appenders_of_properties(settings))
             return _HostFile({}, setup=HostSetup(rolling_files=appenders))
         if _CLIENT.search(text.path):
-            return _HostFile(_of_client(settings))
+            return _HostFile(_client_settings(settings))
         if where := settings.get("Where"):
             return _HostFile({}, setup=HostSetup({where.data or "": settings.get("Type", where)}))
         options = [
@@ -280,7 +280,7 @@ class HostFiles:
 
 
 def _is_option(line: Property) -> bool:
-    """Whether a shell's line sets options of Kafka's Java, with `export` or without."""
+    """Return whether a shell line sets or exports Kafka's JVM options."""
     return _JVM_OPTIONS.match(line.value if line.key == "export" else f"{line.key}=") is not None
 
 
@@ -298,19 +298,19 @@ def _mounts(fstab: Text) -> Iterator[tuple[str, Value[str]]]:
         yield line["folder"], Value(line["type"], (place,))
 
 
-def _of_client(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
-    """What matters of a program's settings; nothing of Kafka's samples, which use this machine."""
+def _client_settings(settings: Mapping[str, Value[str]]) -> dict[str, Value[str]]:
+    """Return a client's relevant settings, or none if it uses localhost like Kafka's samples."""
     servers = next((v for key, v in settings.items() if key.endswith("bootstrap.servers")), None)
     first = (servers.or_else("") or "").partition(",")[0] if servers else ""
     if not first or is_loopback(first.rpartition("/")[2].rpartition(":")[0]):
         return {}
-    own = {key: value for key, value in settings.items() if _CLIENT_KEYS.fullmatch(key)}
-    return own | {f"producer.{key}": settings[key] for key in _LIMITS & settings.keys()}
+    relevant = {key: value for key, value in settings.items() if _CLIENT_KEYS.fullmatch(key)}
+    return relevant | {f"producer.{key}": settings[key] for key in _LIMITS & settings.keys()}
 
 
 def _ansible_file(text: Text) -> _HostFile:
     nodes, lines = list(yaml.nodes(text)), Lines(text)
-    settings = dict(_of_tasks(nodes))
+    settings = dict(_task_settings(nodes))
     if (at := text.content.find(_MAPS)) >= 0 and _MAPS not in settings:
         settings[_MAPS] = unknown("a task sets it", lines.origin(at, at))
     restarts = (
@@ -332,11 +332,11 @@ def _ansible_file(text: Text) -> _HostFile:
     return _HostFile(settings, setup=setup)
 
 
-def _of_tasks(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
-    """The arguments of Ansible's modules `sysctl` and `pam_limits`."""
+def _task_settings(nodes: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
+    """Yield the settings of Ansible `sysctl` and `pam_limits` tasks."""
     for node in nodes:
         name, value = node.word("name") or node.word("key"), _written(node, "value")
-        if value and _OF_KERNEL.fullmatch(name):
+        if value and _KERNEL_KEY.fullmatch(name):
             yield name, literal(value)
         if value and "nofile" in (name, node.word("limit_item")):
             yield "LimitNOFILE", literal(value)
@@ -352,7 +352,7 @@ def _parallel_hosts(nodes: Iterable[Node]) -> Iterator[Value[str]]:
 
 
 def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
-    """The names of the files that Log4j 2 keeps, by appender; not of those that it also deletes."""
+    """Yield the name and file pattern of Log4j 2 YAML appenders without a Delete action."""
     for root in roots:
         written = root.get("Configuration", "Appenders", "RollingFile")
         for appender in written if isinstance(written, Sequence) else filter(None, (written,)):
@@ -364,7 +364,7 @@ def _appenders(roots: Iterable[Node]) -> Iterator[tuple[str, Value[str]]]:
 def _appenders_of_properties(
     settings: Mapping[str, Value[str]],
 ) -> Iterator[tuple[str, Value[str]]]:
-    """The same of a property file."""
+    """Yield the name and file pattern of log4j2.properties appenders without a Delete action."""
     deletes = [key for key, value in settings.items() if value.data == "Delete"]
     deleting = {key.removeprefix("appender.").partition(".")[0] for key in deletes}
     for key, pattern in settings.items():
@@ -373,7 +373,7 @@ def _appenders_of_properties(
 
 
 def _written(node: Node, key: str) -> Value[str] | None:
-    """The text at a key, which stands at the place of both."""
+    """Return the text at `key`, located at the whole entry."""
     entry = node.entry(key)
     text = entry.value if entry else None
     return Value(text.text, (entry.origin,)) if entry and isinstance(text, Scalar) else None

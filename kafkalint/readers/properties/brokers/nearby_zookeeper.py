@@ -1,7 +1,7 @@
-"""The ZooKeeper of brokers that look for it on their own machine.
+"""Lookup of the ZooKeeper server that brokers reach on localhost.
 
-Where brokers name their ensemble's hosts, what several sources say is joined later; but
-`localhost` means something only among files that lie beside each other.
+Ensembles with host names are matched during assembly. `localhost` is meaningful only among
+adjacent files.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 
 class NearbyZooKeeper:
-    """The ZooKeeper files that lie beside `members`, each folder looked through once."""
+    """Cached access to the ZooKeeper files next to broker files."""
 
     def __init__(self, members: Sequence[BrokerFile], workspace: Workspace) -> None:
         self.brokers = {member.path for member in members}
@@ -27,9 +27,9 @@ class NearbyZooKeeper:
         self.servers: dict[str, tuple[Server, ...]] = {}
 
     def local_zookeeper(self, members: Sequence[BrokerFile]) -> tuple[Node, ...]:
-        """The server that all `members` reach on localhost, by its port, in one of their folders.
+        """Return the adjacent ZooKeeper server on the localhost port that all `members` use.
 
-        None where several files could be it, or where it belongs to an ensemble.
+        The result is empty if several files match or the server belongs to an ensemble.
         """
         ports = {_local_port(member) for member in members}
         port = ports.pop() if len(ports) == 1 else ""

@@ -9,11 +9,11 @@ from kafkalint.knowledge import images
 _UNPACKED = regex(
     r"(?:\A|/)(?:kafka_\d\.\d+-(?P<kafka>\d+\.\d+[\d.]*)|confluent-(?P<confluent>\d+\.\d+[\d.]*))/"
 )
-"""A folder that is called like the archive of a release."""
+"""A directory named after a release archive, such as /opt/kafka_2.13-3.9.1."""
 
 
 def release_of(path: Value[str]) -> Value[str]:
-    """The release in the folders of a path or a command; absent if none is called after one."""
+    """Return the Kafka release that a directory in a path or command is named after."""
     unpacked = _UNPACKED.search(path.or_else("") or "")
     if unpacked is None:
         return absent()

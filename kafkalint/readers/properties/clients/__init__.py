@@ -1,6 +1,7 @@
-"""Configuration of user interfaces, exporters and other clients that stands by itself.
+"""Reader for standalone configuration of UIs, exporters and other clients.
 
-Only what is wrong with such a file makes a cluster of it: most of its program is not Kafka's.
+Such a file yields a cluster only if there is something to audit, since most of it is
+unrelated to Kafka.
 """
 
 from __future__ import annotations
@@ -16,10 +17,10 @@ _PROGRAMS = {
     "spring": rb"(?:spring\.kafka\.|spring:[ \t\r]*\n(?:(?:[ \t#].*)?\n){0,200}?[ \t]+kafka:)",
     "client": rb"[ \t]*(?:(?:[\w-]+\.)?bootstrap\.servers|security\.protocol)[ \t]*[=:]",
 }
-"""The image of a program, by how a line of its configuration always begins."""
+"""For each program's image, a line prefix that identifies its configuration."""
 _SHAPES = {image: regex(rb"(?m)\n" + shape) for image, shape in _PROGRAMS.items()}
 """A pattern that begins with a character is found ten times as fast as one that begins with ^."""
-_OF_JAVA = ("client", "spring")
+_JAVA_PROGRAMS = ("client", "spring")
 """Programs that are configured by property files."""
 _WORDS = (b"ootstrap", b"security.protocol")
 _ENDINGS = (".yaml", ".yml", ".properties", ".conf", ".env", ".toml", ".ini", ".cfg")
@@ -27,28 +28,26 @@ _REMOTE = regex(
     rb"(?:bootstrap|broker|kafka)[\w.-]{0,40}[\"']?[ \t]{0,9}[=:]\s{0,40}"
     rb"[^\s#][^\n#]{0,99}\.[\w-]{1,63}:\d{4}"
 )
-"""An address that may be another machine's, behind a name for Kafka's, in lower case."""
+"""A lower-case Kafka-related key followed by a possibly remote address."""
 
 
 def image_of(path: str, content: bytes) -> str:
-    """The image whose program reads this file; "" where that is none of these."""
+    """Return the image of the program that the file configures, or "" if unrecognised."""
     if not any(word in content for word in _WORDS):
         return ""
-    is_of_java = path.endswith(".properties")
-    programs = _OF_JAVA if is_of_java else (image for image in _SHAPES if image != "client")
+    is_properties = path.endswith(".properties")
+    programs = (
+        _JAVA_PROGRAMS if is_properties else (image for image in _SHAPES if image != "client")
+    )
     lines = b"\n" + content
     return next((image for image in programs if _SHAPES[image].search(lines)), "")
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Whether one of the programs reads this file, or any looks for Kafka elsewhere by it."""
+    """Return whether the file configures a known client or has a remote bootstrap address."""
     if not path.endswith(_ENDINGS):
         return False
     return bool(image_of(path, content)) or _REMOTE.search(content.lower()) is not None
 
 
-read = reader(f"{__name__}.program_files")
-"""To a cluster that is described elsewhere for each program that does not reach it.
-
-And to the addresses on other machines at which any program looks for Kafka.
-"""
+read = reader("kafkalint.readers.properties.clients.program_files")

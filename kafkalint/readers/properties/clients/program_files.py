@@ -36,15 +36,15 @@ Settings = Sequence[dict[str, Value[str]]]
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """A cluster for each program that does not reach it."""
+    """Return a cluster for each client that is auditable alone, and all bootstrap addresses."""
     return Reading(
-        clusters=[each for file in files for each in _clusters(file, workspace)],
+        clusters=[cluster for file in files for cluster in _clusters(file, workspace)],
         sought=[address for file in files for address in _remote_addresses(file.text)],
     )
 
 
 def _remote_addresses(text: Text) -> Iterator[Value[str]]:
-    """The addresses at which a program looks for Kafka on another machine."""
+    """Yield the remote bootstrap addresses in a configuration file."""
     for match in SERVERS.finditer(text.content):
         line = text.content[text.content.rfind("\n", 0, match.start()) + 1 : match.start()]
         servers = match["servers"].rpartition("://")[2]
@@ -63,11 +63,11 @@ def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
         program = RelatedService(
             name,
             anchor,
-            settings=_of_streams(written),
+            settings=_streams_settings(written),
             refusals=tuple(error for part in written for error in client_startup.errors(part)),
             unparsed_jaas=tuple(_unparsed_jaas(written)),
         )
-    if is_auditable_alone(program) or _counts_copies(program):
+    if is_auditable_alone(program) or _sets_replication_factor(program):
         yield Cluster(
             program.name,
             program.anchor,
@@ -78,8 +78,7 @@ def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
         )
 
 
-def _of_streams(written: Settings) -> dict[str, Value[str]]:
-    """The settings of a program with Kafka Streams; none of any other."""
+def _streams_settings(written: Settings) -> dict[str, Value[str]]:
     parts = (part for part in written if "application.id" in part)
     return {key: part[key] for part in parts for key in _STREAMS & part.keys()}
 
@@ -92,8 +91,8 @@ def _unparsed_jaas(written: Settings) -> Iterator[Value[str]]:
             yield Value(key, value.origins)
 
 
-def _counts_copies(program: RelatedService) -> bool:
-    """Whether it says on how many of several brokers it keeps its own topics."""
+def _sets_replication_factor(program: RelatedService) -> bool:
+    """Return whether a service with several bootstrap servers sets a replication factor."""
     servers = program.settings.get("bootstrap.servers", absent()).or_else("") or ""
     return "," in servers and any(
         key.endswith("replication.factor") and not value.is_default
@@ -102,7 +101,7 @@ def _counts_copies(program: RelatedService) -> bool:
 
 
 def services(folders: Iterable[str], workspace: Workspace) -> Iterator[RelatedService]:
-    """The programs that are configured beside the brokers of `folders`."""
+    """Yield the services configured near the broker directories `folders`."""
     places = dict.fromkeys(normpath(join(folder, near)) for folder in folders for near in _NEAR)
     for path in (path for place in places for path in workspace.list(place)):
         if related := service(path, workspace):
@@ -110,7 +109,7 @@ def services(folders: Iterable[str], workspace: Workspace) -> Iterator[RelatedSe
 
 
 def service(path: str, workspace: Workspace) -> RelatedService | None:
-    """The program whose file has such a name; None for any other file."""
+    """Parse a service's property file, or return None if its name is not recognised."""
     for role, name in _PROGRAMS.items():
         if name.match(basename(path)):
             return _service(path, role, workspace)

@@ -1,4 +1,4 @@
-"""A ZooKeeper server's own file: zoo.cfg, zookeeper.properties."""
+"""Reader for zoo.cfg and zookeeper.properties."""
 
 from __future__ import annotations
 

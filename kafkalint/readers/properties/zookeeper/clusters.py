@@ -1,4 +1,4 @@
-"""Claimed files to ensembles."""
+"""Ensembles built from ZooKeeper configuration files."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
-    """Every ensemble that `files` configure, as a cluster without brokers."""
+    """Build a cluster without brokers for each ensemble that the files configure."""
     reading = Reading()
     servers = []
     for file in files:
@@ -36,7 +36,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 
 def _ensemble(servers: Sequence[Server]) -> Cluster:
     name, names = file_grouping.names(servers)
-    nodes = tuple(server.node(own) for server, own in zip(servers, names, strict=True))
+    nodes = tuple(server.node(label) for server, label in zip(servers, names, strict=True))
     return Cluster(
         name=name,
         anchor=nodes[0].anchor,

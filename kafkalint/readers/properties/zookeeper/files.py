@@ -1,4 +1,4 @@
-"""Which property files are a ZooKeeper server's: decided by their keys."""
+"""Recognition of ZooKeeper configuration files by their keys."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from kafkalint.readers.properties.file_grouping import (
 )
 
 CORE = frozenset("dataDir clientPort secureClientPort dynamicConfigFile".split())
-"""One of them is in every server's file."""
+"""Every server configuration has at least one of these keys."""
 
 OWN = CORE | frozenset(
     """
@@ -33,17 +33,17 @@ _NAMED_FOR_ZOOKEEPER = regex(r"zoo|zk", re.IGNORECASE)
 
 
 def may_be_zookeeper(path: str, content: bytes) -> bool:
-    """Whether the name and the bytes leave room for a ZooKeeper server's file."""
+    """Return whether the path and raw content may be those of a ZooKeeper configuration."""
     if is_named_otherwise(path) or not mentions(path, content, _MARKS):
         return False
     return may_be_properties(path, content)
 
 
 def is_zookeeper(path: str, keys: Collection[str]) -> bool:
-    """Whether `keys` are those of a ZooKeeper server."""
-    own = OWN.intersection(keys)
+    """Return whether `keys` are those of a ZooKeeper server."""
+    exclusive = OWN.intersection(keys)
     if "broker.id" in keys or "process.roles" in keys or "bootstrap.servers" in keys:
         return False
-    if len(own) >= 2 and not CORE.isdisjoint(own):
+    if len(exclusive) >= 2 and not CORE.isdisjoint(exclusive):
         return True
-    return bool(own) and _NAMED_FOR_ZOOKEEPER.search(path.rsplit("/", 1)[-1]) is not None
+    return bool(exclusive) and _NAMED_FOR_ZOOKEEPER.search(path.rsplit("/", 1)[-1]) is not None

@@ -18,7 +18,7 @@ from kafkalint.syntax.text import Text
 
 _SERVER = regex(r"server\.\d+")
 _MEMBERSHIP = ("server.", "group", "weight", "version")
-_OF_IMAGES = ("admin.",)
+_IMAGE_PREFIXES = ("admin.",)
 _EVERYWHERE = ("0.0.0.0", "::")
 _HOST = regex(r"\s*(\[[^\]]*\]|[^:;\s]*)")
 
@@ -32,11 +32,12 @@ class Server(Member):
 
     @cached_property
     def id(self) -> str:
-        """The content of myid, where it stands beside; "" elsewhere."""
+        """The content of the adjacent myid file, or "" if there is none."""
         return self.file.text("myid")
 
     @property
     def kind(self) -> str:
+        """The file name, which separates alternative configurations."""
         return self.name
 
     @cached_property
@@ -47,16 +48,17 @@ class Server(Member):
 
     @property
     def place(self) -> tuple[str, str]:
+        """The client port and the data directory."""
         return self.file.text("clientPort"), self.file.text("dataDir")
 
     def links(self) -> Iterator[Hashable]:
-        """A list of several servers is the same nowhere else, unless they are all on localhost."""
+        """Yield keys that files of one ensemble share. A non-local server list is unique."""
         members = tuple(self.peers.items())
         if len(members) < 2 or not all(text for _, text in members):
             return
         if self.id and not all(is_loopback(_host_of(text)) for _, text in members):
             yield members
-        if any(_host_of(text) in _EVERYWHERE for _, text in members):  # what it calls itself
+        if any(_host_of(text) in _EVERYWHERE for _, text in members):  # the server's own entry
             yield from (
                 (member, "numbered", shape(self.path))
                 for member in members
@@ -66,7 +68,7 @@ class Server(Member):
         yield (members, "numbered", shape(self.path))
 
     def node(self, name: str) -> Node:
-        """The node that this file configures."""
+        """Build the node that this file configures."""
         return Node(
             name=name,
             anchor=self.file.anchor,
@@ -93,26 +95,26 @@ class Server(Member):
 
 
 def _host_of(server: str) -> str:
-    """The host in `host:2888:3888:participant;2181`."""
+    """Return the host of an entry such as `host:2888:3888:participant;2181`."""
     match = _HOST.match(server)
     return match[1].strip("[]").lower() if match else ""
 
 
 def read_server(text: Text, workspace: Workspace) -> Server:
-    """The server that `text` configures, with its myid and dynamic file where they are beside.
+    """Parse a ZooKeeper configuration with its adjacent myid and dynamic configuration.
 
-    Raises SyntaxProblem where ZooKeeper refuses the file.
+    Raises SyntaxProblem if ZooKeeper would reject the file.
     """
     file = read_settings(text, workspace)
     folder = file.path.rpartition("/")[0]
     _read_id(file, folder, workspace)
     if not file.partial and f"{folder}/Dockerfile".lstrip("/") in workspace.list(folder):
         file.partial = "the image with this file may set it"
-        file.prefixes += _OF_IMAGES
+        file.prefixes += _IMAGE_PREFIXES
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
-    beside = readable(workspace, f"{folder}/{_last(dynamic)}".lstrip("/"))
+    beside = readable(workspace, f"{folder}/{_file_name(dynamic)}".lstrip("/"))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
         file.partial = file.partial or f"its dynamicConfigFile {dynamic} is not in these files"
         file.prefixes += _MEMBERSHIP
@@ -130,7 +132,7 @@ def read_server(text: Text, workspace: Workspace) -> Server:
 
 def _read_id(file: PropertyFile, folder: str, workspace: Workspace) -> None:
     """Add the setting "myid" that ZooKeeper reads from a file in dataDir."""
-    data = _last(file.text("dataDir"))
+    data = _file_name(file.text("dataDir"))
     for name in dict.fromkeys(("myid", f"{data}/myid", "data/myid")):
         text = readable(workspace, f"{folder}/{name}".lstrip("/"))
         digits = text.content.strip() if text else ""
@@ -140,7 +142,7 @@ def _read_id(file: PropertyFile, folder: str, workspace: Workspace) -> None:
             return
 
 
-def _last(path: str) -> str:
-    """The last part of a path on the server; "" for what is no name here."""
+def _file_name(path: str) -> str:
+    """Return the last component of a path, or "" if it is not a literal file name."""
     name = path.replace("\\", "/").rstrip("/").rsplit("/", 1)[-1]
     return "" if name in (".", "..") or placeholder(name) or "\0" in name else name
