@@ -135,14 +135,14 @@ def audit_against(
 
     Raises UsageError for paths that do not exist or that do not describe just this cluster.
     """
-    from kafkalint.readers.assembly import described
+    from kafkalint.readers.assembly import live_matching
 
     with no_collection():
         rules = rules or load_rules(options)
         clusters, file_notices, files = read_clusters(paths, options)
         all_notices = [*notices, *file_notices]
         with crashes.contained(all_notices, "comparing the cluster with the files"):
-            running = replace(running, described=described.described(clusters, running))
+            running = replace(running, described=live_matching.described(clusters, running))
             all_notices.append(_comparison(running))
         configured = options.configuration.applied_to([running])
         return _report(rules, configured, all_notices, options, files)
@@ -151,7 +151,7 @@ def audit_against(
 def _comparison(running: Cluster) -> Notice:
     """Which files a running cluster was compared with, and how much differs."""
     from kafkalint.model.facts.drift import differences
-    from kafkalint.readers.assembly.described import is_recognised
+    from kafkalint.readers.assembly.live_matching import is_recognised
 
     files = running.described.files if running.described is not None else ()
     names = ", ".join(visible(file) for file in files[:_MOST_NAMED])

@@ -107,14 +107,14 @@ def read_clusters(
     )
     alerts, targets = readings.monitoring()
     if alerts or targets:
-        from kafkalint.readers.assembly import watched
+        from kafkalint.readers.assembly import monitoring as watched
 
         with_alerts = watched.watched(assembled, alerts, configuration.alerts)
         assembled = watched.scraped(with_alerts, targets, configuration.alerts)
     if addresses := readings.sought():
-        from kafkalint.readers.assembly import sought
+        from kafkalint.readers.assembly import client_addresses
 
-        assembled = sought.connect(assembled, addresses)
+        assembled = client_addresses.connect(assembled, addresses)
     judged = readings.judged(configuration.applied_to(assembled))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
     with crashes.contained(notices, "choosing the environments of mounted files"):

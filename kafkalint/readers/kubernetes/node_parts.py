@@ -14,7 +14,7 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.images.property_lines import conceal
 from kafkalint.model import Directory, Image, Listener, Node, ZonePlacement
 from kafkalint.model.kubernetes.fields import Field
-from kafkalint.readers.kubernetes.pod_machines import allowed_zones
+from kafkalint.readers.kubernetes.node_selection import allowed_zones
 from kafkalint.syntax import properties
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.tree_node import Scalar

@@ -10,7 +10,7 @@ from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, Written
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.kubernetes.patched_fields import nested
+from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -21,12 +21,8 @@ _ANYWHERE = Span(1, 1, 1, 1)
 def clusters(stack: Stack) -> Iterator[Cluster]:
     """Yield the clusters of the known charts among a stack's releases."""
     for release in stack.of_type("helm_release"):
-        from kafkalint.readers.kubernetes.helm import (
-            bundled_charts,
-            chart_clusters,
-            chart_values,
-            installations,
-        )
+        from kafkalint.readers.kubernetes.helm import bundled_charts, chart_values, installations
+        from kafkalint.readers.kubernetes.helm import clusters as chart_clusters
         from kafkalint.readers.kubernetes.helm.chart_values import merged
 
         repository, name, version = (

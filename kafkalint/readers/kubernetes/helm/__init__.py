@@ -34,6 +34,6 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     claimed = [file for file in files if claims(file.path, file.text.plain.encode())]
     if not claimed:
         return Reading()
-    from kafkalint.readers.kubernetes.helm.chart_clusters import read_charts
+    from kafkalint.readers.kubernetes.helm.clusters import read_charts
 
     return read_charts(claimed, workspace)

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Node
-from kafkalint.readers.kubernetes.helm import role_pods
+from kafkalint.readers.kubernetes.helm import bitnami_pods
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, by_name, supplied
 
@@ -86,7 +86,7 @@ def _node(values: ChartValues, role: str, is_kraft: Value[bool]) -> Node:
     )
     names_listeners = replaced or any(map(values.written, _AS_SETTINGS))
     fields = (values.field(path) for path in _OVERRIDES)
-    return role_pods.node(
+    return bitnami_pods.node(
         values,
         f"{role}.",
         listeners,

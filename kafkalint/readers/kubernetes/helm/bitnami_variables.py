@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Node
-from kafkalint.readers.kubernetes.helm import role_pods
+from kafkalint.readers.kubernetes.helm import bitnami_pods
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.node_parts import ListenerSpec, listed
 
@@ -44,7 +44,7 @@ def nodes(values: ChartValues) -> Iterator[Node]:
         or values.field("listeners").items()
         or values.written("listenerSecurityProtocolMap")
     )
-    yield role_pods.node(
+    yield bitnami_pods.node(
         values,
         "",
         list(_listeners(values, is_kraft)),

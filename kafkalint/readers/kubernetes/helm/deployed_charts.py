@@ -18,7 +18,7 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Workspace, readable
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm.chart_values import merged
-from kafkalint.readers.kubernetes.patched_fields import nested
+from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.regex import regex
-from kafkalint.readers.kubernetes.helm import ignore
+from kafkalint.readers.kubernetes.helm import helmignore
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import WrittenText, of_node, to_yaml
 from kafkalint.syntax.go_templates.evaluation import Evaluator
@@ -130,7 +130,7 @@ def render(
     """
     files = below(folder)
     paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
-    ignored = ignore.ignored(folder, files, load)
+    ignored = helmignore.ignored(folder, files, load)
 
     def packed(at: str) -> list[str]:
         return [path for path in below(at) if path not in ignored]

@@ -13,7 +13,7 @@ from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import KEPT_BY, DescribedKafka, Pool, volumes
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, supplied
-from kafkalint.readers.kubernetes.pod_machines import spot_label
+from kafkalint.readers.kubernetes.node_selection import spot_label
 from kafkalint.readers.kubernetes.strimzi import listeners
 from kafkalint.readers.kubernetes.strimzi import settings as strimzi_settings
 from kafkalint.readers.kubernetes.strimzi.settings import SUPPLIED

@@ -20,9 +20,10 @@ from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import kustomize, objects
-from kafkalint.readers.kubernetes.workloads import pod_containers, workloads
+from kafkalint.readers.kubernetes.workloads import pod_containers
+from kafkalint.readers.kubernetes.workloads import pods as workloads
+from kafkalint.readers.kubernetes.workloads.pods import Workload
 from kafkalint.readers.kubernetes.workloads.resources import Resources
-from kafkalint.readers.kubernetes.workloads.workloads import Workload
 from kafkalint.readers.properties import file_grouping
 from kafkalint.readers.properties.brokers import clusters as property_file_clusters
 from kafkalint.readers.properties.brokers.broker_file import BrokerFile

@@ -17,7 +17,7 @@ from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.containers.members import SERVERS, ContainerMember
 from kafkalint.readers.kubernetes import node_parts
-from kafkalint.readers.kubernetes.pod_machines import machine_labels, spot_label
+from kafkalint.readers.kubernetes.node_selection import machine_labels, spot_label
 from kafkalint.readers.kubernetes.workloads import (
     pod_environment,
     pod_lifecycle,
@@ -27,8 +27,8 @@ from kafkalint.readers.kubernetes.workloads import (
 from kafkalint.readers.kubernetes.workloads.pod_environment import Environment, expand, written_text
 from kafkalint.readers.kubernetes.workloads.pod_scripts import Shell
 from kafkalint.readers.kubernetes.workloads.pod_volumes import Volumes
+from kafkalint.readers.kubernetes.workloads.pods import Pod, command_words
 from kafkalint.readers.kubernetes.workloads.resources import Resources
-from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
 from kafkalint.syntax.tree_node import Sequence
 
 _KAFKA_VARIABLE = regex(

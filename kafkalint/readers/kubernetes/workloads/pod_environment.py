@@ -13,8 +13,8 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.kubernetes.workloads.pods import MADE_UP, Pod
 from kafkalint.readers.kubernetes.workloads.resources import Resources
-from kafkalint.readers.kubernetes.workloads.workloads import MADE_UP, Pod
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Scalar
 

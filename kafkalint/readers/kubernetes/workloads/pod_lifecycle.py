@@ -11,8 +11,8 @@ from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.workloads import pod_network
 from kafkalint.readers.kubernetes.workloads.pod_environment import Environment
+from kafkalint.readers.kubernetes.workloads.pods import Pod, command_words
 from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts
-from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
 
 _AUTOSCALERS = ("HorizontalPodAutoscaler", "ScaledObject")
 _PROBED_SERVER = regex(

@@ -10,9 +10,9 @@ from kafkalint.model import Port
 from kafkalint.model.addresses import mentioned
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.kubernetes.workloads import workloads
+from kafkalint.readers.kubernetes.workloads import pods as workloads
+from kafkalint.readers.kubernetes.workloads.pods import WORKLOADS, Pod
 from kafkalint.readers.kubernetes.workloads.resources import Resources, selects, texts
-from kafkalint.readers.kubernetes.workloads.workloads import WORKLOADS, Pod
 
 _DOMAINS = ("", ".svc", ".svc.cluster.local")
 _EXTERNAL = frozenset({"NodePort", "LoadBalancer"})

@@ -17,8 +17,8 @@ from kafkalint.model import Mount
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.readers.containers import copied_files
 from kafkalint.readers.kubernetes.workloads import pod_scripts
+from kafkalint.readers.kubernetes.workloads.pods import Pod, command_words
 from kafkalint.readers.kubernetes.workloads.resources import DataEntry, Resources
-from kafkalint.readers.kubernetes.workloads.workloads import Pod, command_words
 from kafkalint.syntax import properties
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.properties import Property

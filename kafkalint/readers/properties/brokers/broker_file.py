@@ -10,8 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.readers.properties.brokers.host_files import HostFiles
-from kafkalint.readers.properties.brokers.unpacked_release import release_of
+from kafkalint.readers.properties.brokers.host_files import HostFiles, release_of
 from kafkalint.readers.properties.file_grouping import Member, numbered_as, shape
 from kafkalint.syntax.placeholders import placeholder, split_list
 

@@ -5,16 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from kafkalint.core.errors import InputError
+from kafkalint.core.hosts import is_loopback
 from kafkalint.core.notices import Notice
 from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties import file_grouping
-from kafkalint.readers.properties.brokers import files as server_properties_files
+from kafkalint.readers.properties.brokers import detection as server_properties_files
 from kafkalint.readers.properties.brokers.broker_file import BrokerFile
 from kafkalint.readers.properties.brokers.host_files import HostFiles
-from kafkalint.readers.properties.brokers.nearby_zookeeper import NearbyZooKeeper
-from kafkalint.readers.properties.clients import program_files
+from kafkalint.readers.properties.clients import services
+from kafkalint.readers.properties.file_grouping import is_named_properties
 from kafkalint.readers.properties.settings import read_settings
+from kafkalint.readers.properties.zookeeper.detection import is_zookeeper
+from kafkalint.readers.properties.zookeeper.server import Server, read_server
 
 MAX_NODES = 500
 """Maximum nodes per cluster, since the rules take milliseconds per node."""
@@ -36,7 +39,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
             reading.notices.append(Notice("unreadable", group[MAX_NODES].path, 0, message))
             del group[MAX_NODES:]
         ensemble = surroundings.local_zookeeper(group)
-        programs = [*program_files.services((member.folder for member in group), workspace)]
+        programs = [*services.services((member.folder for member in group), workspace)]
         reading.clusters.append(cluster(group, ensemble, host, programs))
         reading.consumed.update(path for node in ensemble for path in node.files)
         reading.consumed.update(program.anchor.path for program in programs)
@@ -101,3 +104,54 @@ def _unknown_nodes_reason(members: Sequence[BrokerFile]) -> str:
     if members[0].file.is_rendered:
         return "the template is rendered for an unknown number of nodes"
     return "one server.properties describes only one node of the cluster"
+
+
+class NearbyZooKeeper:
+    """Cached access to the ZooKeeper files next to broker files."""
+
+    def __init__(self, members: Sequence[BrokerFile], workspace: Workspace) -> None:
+        self.brokers = {member.path for member in members}
+        self.workspace = workspace
+        self.servers: dict[str, tuple[Server, ...]] = {}
+
+    def local_zookeeper(self, members: Sequence[BrokerFile]) -> tuple[Node, ...]:
+        """Return the adjacent ZooKeeper server on the localhost port that all `members` use.
+
+        The result is empty if several files match or the server belongs to an ensemble.
+        """
+        ports = {_local_port(member) for member in members}
+        port = ports.pop() if len(ports) == 1 else ""
+        if not port:
+            return ()
+        servers = [
+            server
+            for folder in dict.fromkeys(member.folder for member in members)
+            for server in self._in(folder)
+            if not server.peers and server.file.text("clientPort") == port
+        ]
+        return (servers[0].node(servers[0].name),) if len(servers) == 1 else ()
+
+    def _in(self, folder: str) -> tuple[Server, ...]:
+        if folder not in self.servers:
+            self.servers[folder] = tuple(self._read(folder))
+        return self.servers[folder]
+
+    def _read(self, folder: str) -> Iterator[Server]:
+        for path in self.workspace.list(folder):
+            if path in self.brokers or not is_named_properties(path):
+                continue
+            try:
+                text = self.workspace.read(path)
+                server = None if text is None else read_server(text, self.workspace)
+            except InputError:
+                continue
+            if server is not None and is_zookeeper(path, server.file.settings):
+                yield server
+
+
+def _local_port(member: BrokerFile) -> str:
+    *addresses, _chroot = member.zookeeper or ("",)
+    if len(addresses) != 1:
+        return ""
+    host, _, port = addresses[0].rpartition(":")
+    return port if is_loopback(host) else ""

@@ -6,6 +6,7 @@ treat it like any other service.
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -17,13 +18,11 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, unknown
-from kafkalint.knowledge import certificates, login_files
+from kafkalint.knowledge import certificates, images, login_files
 from kafkalint.model import RelatedService, Topic
-from kafkalint.model.host_setup import HostSetup
+from kafkalint.model.host_setup import CleanupJob, HostSetup
 from kafkalint.readers.containers import topic_jobs
 from kafkalint.readers.interface import Workspace, readable
-from kafkalint.readers.properties.brokers.file_cleaners import cleanup_jobs
-from kafkalint.readers.properties.brokers.unpacked_release import release_of
 from kafkalint.readers.properties.file import explicit
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.syntax import properties, yaml
@@ -93,6 +92,22 @@ _MOUNT = regex(r"(?m)^[^#\s]\S*[ \t]+(?P<folder>/\S*)[ \t]+(?P<type>\w[\w.]*)[ \
 _UNITS = {unit: 1024**power for power, unit in enumerate(("", "K", "M", "G", "T"))}
 _KERNEL_KEY = regex(r"vm\.\w+|fs\.file-max")
 _MAPS = "vm.max_map_count"
+
+
+_FIND = regex(r"\bfind\s+[\"']?(?P<folder>/[\w./-]+)(?P<how>[^\n]*)")
+_BY_AGE = regex(r"-(?:[mca]time|[mca]min|size|newer)\b")
+_DELETING = regex(r"-delete\b|\brm\b")
+_NAME = regex(r"-i?name\s+[\"']?([^\s\"']+)")
+_REMOVED = regex(r"\brm\s+(?:-\w+\s+)*[\"']?(?P<folder>/[\w./-]+)")
+_ROTATED = regex(r"(?m)^[ \t]*[\"']?(?P<folder>/[\w./-]+)/\*/(?P<name>[\w.*-]+)[\"']?[^\n=]*$")
+_TEMPORARY = regex(r"(?m)^[dDeqQv][!+=~^$-]*\s+(?P<folder>/[\w./-]+)(?:\s+\S+){3}\s+~?\d")
+"""A line of tmpfiles.d with an age."""
+
+
+_UNPACKED = regex(
+    r"(?:\A|/)(?:kafka_\d\.\d+-(?P<kafka>\d+\.\d+[\d.]*)|confluent-(?P<confluent>\d+\.\d+[\d.]*))/"
+)
+"""A directory named after a release archive, such as /opt/kafka_2.13-3.9.1."""
 
 
 class _HostFile(NamedTuple):
@@ -377,3 +392,33 @@ def _written(node: Node, key: str) -> Value[str] | None:
     entry = node.entry(key)
     text = entry.value if entry else None
     return Value(text.text, (entry.origin,)) if entry and isinstance(text, Scalar) else None
+
+
+def cleanup_jobs(text: Text) -> Iterator[CleanupJob]:
+    """Yield the jobs in a script or configuration file that delete old files."""
+    cleanups = []
+    for line in _FIND.finditer(text.content):
+        if _BY_AGE.search(line["how"]) and _DELETING.search(line["how"]):
+            named = _NAME.search(line["how"])
+            cleanups.append((line, named[1] if named else "*"))
+    if "logrotate" in text.path:
+        cleanups += [(line, line["name"]) for line in _ROTATED.finditer(text.content)]
+    if "tmpfiles" in text.path:
+        cleanups += [(line, "*") for line in _TEMPORARY.finditer(text.content)]
+    if "cron" in text.path:
+        cleanups += [(line, "*") for line in _REMOVED.finditer(text.content)]
+    for line, name in cleanups:
+        place = Lines(text).origin(*line.span("folder"))
+        yield CleanupJob(posixpath.normpath(line["folder"]), name, place)
+
+
+def release_of(path: Value[str]) -> Value[str]:
+    """Return the Kafka release that a directory in a path or command is named after."""
+    unpacked = _UNPACKED.search(path.or_else("") or "")
+    if unpacked is None:
+        return absent()
+    image = images.recognise("confluentinc/cp-kafka")
+    release = unpacked["kafka"] or (
+        images.kafka_release(image, unpacked["confluent"]) if image else None
+    )
+    return Value(release, path.origins) if release else absent()

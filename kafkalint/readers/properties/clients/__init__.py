@@ -50,4 +50,4 @@ def claims(path: str, content: bytes) -> bool:
     return bool(image_of(path, content)) or _REMOTE.search(content.lower()) is not None
 
 
-read = reader("kafkalint.readers.properties.clients.program_files")
+read = reader("kafkalint.readers.properties.clients.services")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.readers.interface import reader
-from kafkalint.readers.properties.zookeeper.files import may_be_zookeeper
+from kafkalint.readers.properties.zookeeper.detection import may_be_zookeeper
 
 NAME = "zoo.cfg"
 claims = may_be_zookeeper

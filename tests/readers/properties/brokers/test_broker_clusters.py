@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from kafkalint.readers.properties.brokers import clusters as nearby_zookeeper
 from kafkalint.readers.properties.brokers import clusters as reading
-from kafkalint.readers.properties.brokers import nearby_zookeeper
 
 
 def combined(number, voters, extra=""):

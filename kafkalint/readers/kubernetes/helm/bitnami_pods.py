@@ -14,7 +14,7 @@ from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec, ListenerSpec, supplied
-from kafkalint.readers.kubernetes.pod_machines import spot_label
+from kafkalint.readers.kubernetes.node_selection import spot_label
 
 _DATA = "/bitnami/kafka/data"
 _PRESETS = {"soft": "preferred", "hard": "required", "": "none"}
