@@ -34,7 +34,7 @@ def apply(draft: ImageConfiguration) -> None:
     """Simulate zookeeper_generate_conf on the draft configuration."""
     if not draft.takes(draft.mounted_file):
         _generate(draft)
-    draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.server_id(
+    draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.own(
         "1", f"{draft.family.title} writes 1 to myid if ZOO_SERVER_ID is not set"
     )
     draft.refuse_lost_id("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
