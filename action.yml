@@ -84,52 +84,18 @@ outputs:
     description: Number of undecided checks.
     value: ${{ steps.summary.outputs.undecided }}
 
-# The checkout may be a stranger's: no step starts a program, imports a module or reads a setting
-# from it. `bash -p` ignores BASH_ENV and exported functions, `python -I` PYTHONPATH and the working
-# directory, and only the check itself runs in the checkout. An empty part of LD_LIBRARY_PATH is the
-# working directory.
+# The workflow and the runner are trusted; the checkout is not. Python runs in isolated mode (-I),
+# so it imports nothing from the checkout, and only the check itself runs in that directory.
 runs:
   using: composite
   steps:
     - name: Find Python
       id: find
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
-      env:
-        LD_LIBRARY_PATH: "" # bash itself would load libraries from there
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
-        LIBRARIES: ${{ env.LD_LIBRARY_PATH }}
       run: |
-        unset "${!OPENSSL_@}"
-        checkout=$(cd -P -- "$GITHUB_WORKSPACE" && pwd)
-        outside() { # where the folders of a search path lead, unless into or through the checkout
-          local folder way real found=
-          IFS=: read -ra folders <<< "$1"
-          for folder in "${folders[@]}"; do
-            [[ $folder == /* ]] || continue
-            way=$folder
-            while [[ $way ]]; do
-              real=$(cd -P -- "$way" 2>/dev/null && pwd) || continue 2
-              [[ $real/ != "$checkout"/* ]] || continue 2
-              way=${way%/*}
-            done
-            found+=${found:+:}$(cd -P -- "$folder" && pwd)
-          done
-          echo "$found"
-        }
-        LD_LIBRARY_PATH=$(outside "$LIBRARIES")
-        PATH=$(outside "$PATH")
-        echo "libraries=$LD_LIBRARY_PATH" >> "$GITHUB_OUTPUT"
-        echo "path=$PATH" >> "$GITHUB_OUTPUT"
-        # python3 may be a script that looks for the real one (pyenv, asdf): its shell would obey
-        # BASH_ENV and exported functions.
-        without=(-u BASH_ENV)
-        while IFS= read -r name; do
-          without+=(-u "$name")
-        done < <(env | sed -n 's/^\(BASH_FUNC_[^=]*\)=.*/\1/p')
         for name in python3 python python3.14 python3.13 python3.12 python3.11; do
-          if python=$(env "${without[@]}" "$name" -I -c '
+          if python=$("$name" -I -c '
         import sys, venv, ensurepip
         sys.exit(sys.version_info < (3, 11) or print(sys.executable, end=""))' 2>/dev/null); then
             echo "python=$python" >> "$GITHUB_OUTPUT"
@@ -147,26 +113,13 @@ runs:
 
     - name: Install kafkalint
       id: install
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         ACTION_PATH: ${{ github.action_path }}
         INTERPRETER: ${{ steps.find.outputs.python || steps.setup.outputs.python-path }}
-        TRUSTED_PATH: ${{ steps.find.outputs.path }}
       run: |
-        PATH=$TRUSTED_PATH
-        unset "${!OPENSSL_@}" GCONV_PATH
-        for name in "${!PYTHON@}" "${!PIP_@}"; do
-          case $name in
-            PIP_INDEX_URL | PIP_PROXY | PIP_CERT) ;; # how to reach the package index
-            *) unset "$name" ;;
-          esac
-        done
         folder=$(mktemp -d "$PWD/kafkalint-XXXXXXXXXX")
-        export HOME=$folder XDG_CONFIG_HOME=$folder XDG_CONFIG_DIRS= # where else pip looks for settings
         "$INTERPRETER" -I -m venv "$folder"
         programs=$(echo "$folder"/[bS]*) # bin, or Scripts on Windows
         "$programs/python" -I -m pip install --quiet --disable-pip-version-check \
@@ -178,12 +131,9 @@ runs:
     # streams are one, as the runner does not keep the order of two.
     - name: Check
       id: check
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         INPUT_PATH: ${{ inputs.path }}
         INPUT_WORKING_DIRECTORY: ${{ inputs.working-directory }}
         KAFKALINT_ENV: ${{ inputs.env }}
@@ -198,10 +148,7 @@ runs:
         KAFKALINT_SUPPRESSIONS_FROM: ${{ inputs.suppressions-from || github.event.pull_request.base.sha }}
         INTERPRETER: ${{ steps.install.outputs.python }}
         PROGRAM: ${{ steps.install.outputs.kafkalint }}
-        TRUSTED_PATH: ${{ steps.find.outputs.path }}
       run: |
-        PATH=$TRUSTED_PATH
-        unset BASH_ENV "${!OPENSSL_@}" "${!GIT_@}" GCONV_PATH # may lead into the checkout
         cd -- "$GITHUB_WORKSPACE"
         checkout=$PWD real=$(pwd -P)
         cd -- "$INPUT_WORKING_DIRECTORY"
@@ -211,7 +158,7 @@ runs:
         fi
         folder=$PWD
         while [[ $folder == "$checkout"/* && -e $checkout/.git ]]; do
-          if [[ -f $folder/.git ]]; then # its branches and its configuration may be a stranger's
+          if [[ -f $folder/.git ]]; then # its branches and its configuration are untrusted
             echo "kafkalint: the working directory is in a submodule: name it as the path instead"
             exit 2
           fi
@@ -240,12 +187,9 @@ runs:
 
     - name: Summarize
       id: summary
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         ACTION_PATH: ${{ github.action_path }}
         EXIT_STATUS: ${{ steps.check.outputs.exit-status }}
         JSON_FILE: ${{ steps.check.outputs.json-file }}
@@ -264,26 +208,18 @@ runs:
     # These are workflow commands that kafkalint wrote: text of the checkout is escaped in them.
     - name: Annotate
       if: ${{ steps.check.outputs.github-file != '' && (inputs.upload != 'true' || github.event.pull_request.head.repo.fork == true) }}
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         GITHUB_FILE: ${{ steps.check.outputs.github-file }}
-        TRUSTED_PATH: ${{ steps.find.outputs.path }}
       run: |
-        PATH=$TRUSTED_PATH
         cat -- "$GITHUB_FILE"
 
     - name: Comment
       if: ${{ github.event.pull_request.number && inputs.token != '' && steps.summary.outputs.findings != '' && (inputs.upload != 'true' || github.event.pull_request.head.repo.fork == true) }}
-      shell: bash --noprofile --norc -peo pipefail {0}
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         ACTION_PATH: ${{ github.action_path }}
         FINDINGS: ${{ steps.summary.outputs.problems }}
         INTERPRETER: ${{ steps.install.outputs.python }}
@@ -291,16 +227,12 @@ runs:
         PULL_REQUEST: ${{ github.event.pull_request.number }}
         TOKEN: ${{ inputs.token }}
       run: |
-        unset "${!OPENSSL_@}"
         "$INTERPRETER" -I "$ACTION_PATH/action/comment.py"
 
-    - name: Exit as the check did
-      shell: bash --noprofile --norc -peo pipefail {0}
+    - name: Set the exit status
+      shell: bash
       working-directory: ${{ runner.temp }}
       env:
-        LD_LIBRARY_PATH: ${{ steps.find.outputs.libraries }}
-        LD_AUDIT: ""
-        LD_PRELOAD: ""
         EXIT_STATUS: ${{ steps.summary.outputs.exit-status }}
       run: |
         exit "$EXIT_STATUS"

@@ -1,7 +1,7 @@
-"""Writes the summary as a comment on the pull request, and updates it in later runs.
+"""Post the summary as a pull request comment, or update the comment of an earlier run.
 
-Reads TOKEN, PULL_REQUEST (its number), FINDINGS (how many) and MARKDOWN_FILE from the environment.
-Where the token may not comment, as in pull requests from forks, it says so and nothing fails.
+Reads TOKEN, PULL_REQUEST (its number), FINDINGS (a count) and MARKDOWN_FILE from the environment.
+A token without permission, as in pull requests from forks, does not fail the job.
 """
 
 from __future__ import annotations
@@ -15,29 +15,30 @@ from typing import Any
 
 MARK = "<!-- kafkalint -->"
 TRUSTED = ("OWNER", "MEMBER", "COLLABORATOR")
-"""Who a personal token can belong to. A stranger's comment is never taken for ours."""
+"""The possible owners of a personal token. Comments of other users are never updated."""
 SECONDS = 30
 
 
 def main() -> None:
+    """Create or update the comment."""
     text = Path(os.environ["MARKDOWN_FILE"]).read_text(encoding="utf-8")
     issue = f"issues/{int(os.environ['PULL_REQUEST'])}/comments"
     try:
-        earlier = own(issue)
+        earlier = find_comment(issue)
         if earlier:
-            ask("PATCH", f"issues/comments/{int(earlier)}", {"body": f"{MARK}\n{text}"})
+            call_api("PATCH", f"issues/comments/{int(earlier)}", {"body": f"{MARK}\n{text}"})
         elif os.environ["FINDINGS"] != "0":
-            ask("POST", issue, {"body": f"{MARK}\n{text}"})
+            call_api("POST", issue, {"body": f"{MARK}\n{text}"})
     except urllib.error.HTTPError as problem:
         print(f"No comment (HTTP status {problem.code}): it needs `pull-requests: write`.")
     except OSError:
         print("No comment: GitHub's API cannot be reached.")
 
 
-def own(issue: str) -> str:
-    """The number of the comment of an earlier run, "" where there is none."""
+def find_comment(issue: str) -> str:
+    """Return the ID of the comment of an earlier run, or ""."""
     page = 1
-    while comments := ask("GET", f"{issue}?per_page=100&page={page}"):
+    while comments := call_api("GET", f"{issue}?per_page=100&page={page}"):
         for comment in comments:
             is_ours = comment["user"]["type"] == "Bot" or comment["author_association"] in TRUSTED
             if is_ours and comment["body"].startswith(MARK):
@@ -46,8 +47,8 @@ def own(issue: str) -> str:
     return ""
 
 
-def ask(method: str, path: str, data: Any = None) -> Any:
-    """What GitHub's API answers for this repository."""
+def call_api(method: str, path: str, data: Any = None) -> Any:
+    """Send a request to GitHub's API for this repository and return the decoded response."""
     url = f"{os.environ['GITHUB_API_URL']}/repos/{os.environ['GITHUB_REPOSITORY']}/{path}"
     headers = {
         "Accept": "application/vnd.github+json",

@@ -19,6 +19,7 @@ BUG = 70
 
 
 def main() -> None:
+    """Append the job summary and the step outputs to the runner's files."""
     status = os.environ["EXIT_STATUS"]
     try:
         counts = outputs(json.loads(read(os.environ["JSON_FILE"])))
@@ -32,22 +33,24 @@ def main() -> None:
 
 
 def read(path: str) -> str:
+    """Read a UTF-8 file."""
     return Path(path).read_text(encoding="utf-8")
 
 
 def append(path: str, text: str) -> None:
+    """Append text to a UTF-8 file."""
     with Path(path).open("a", encoding="utf-8", errors="backslashreplace") as file:
         file.write(text)
 
 
 def outputs(report: Any) -> str:
-    """How many findings count, as a runner reads it."""
+    """Return the counts of active findings as `name=value` lines."""
     active = [f for f in report["findings"] if f["suppressed"] is None and f["new"]]
     counts = Counter(finding["severity"] for finding in active)
-    told = {"findings": len(active), **{name: counts[name] for name in SEVERITIES}}
-    told["problems"] = len(active) - counts["low"]
-    told["undecided"] = len(report["undecided"])
-    return "".join(f"{name}={count}\n" for name, count in told.items())
+    values = {"findings": len(active), **{name: counts[name] for name in SEVERITIES}}
+    values["problems"] = len(active) - counts["low"]
+    values["undecided"] = len(report["undecided"])
+    return "".join(f"{name}={count}\n" for name, count in values.items())
 
 
 if __name__ == "__main__":

@@ -65,13 +65,6 @@ _IMAGE, _PLATFORM, _KAFKA = Provenance.IMAGE, Provenance.PLATFORM, Provenance.KA
 _DERIVED = Provenance.DERIVED
 
 
-class UnknownDefault(str):
-    """The reason for a value that no file sets, where the platform's default is not known.
-
-    Reasons quote files, so their words cannot identify it.
-    """
-
-
 class Undecided(Exception):
     """A fact needs a value that is not known, which makes the fact unknown for the same reason."""
 

@@ -12,7 +12,7 @@ from kafkalint.core.errors import UsageError
 from kafkalint.core.notices import Notice
 from kafkalint.core.problems import Problem
 from kafkalint.core.sentences import joined_reasons
-from kafkalint.core.values import Origin, UnknownDefault, Value, absent
+from kafkalint.core.values import Origin, Value, absent
 from kafkalint.engine import causes, environments, subject_names
 from kafkalint.engine.expression.errors import ExpressionError
 from kafkalint.engine.expression.evidence import Evidence
@@ -295,8 +295,6 @@ class _ClusterEvaluator:
                 _subjects(cases),
                 str(cases[0].reason),
                 _locations(cases),
-                all(isinstance(case.reason, UnknownDefault) for case in cases),
-                tuple(case.subject.environment for case in cases),
             )
             for cases in self._shown(self._undecided)
         ]

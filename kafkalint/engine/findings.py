@@ -200,8 +200,6 @@ class Undecided(NamedTuple):
     subject: str
     reason: str
     locations: tuple[Origin, ...]
-    is_default: bool = False  # what is unknown is a platform's default, and nothing written
-    subjects: tuple[dict[str, Any], ...] = ()  # as in a Finding
 
 
 class Passed(NamedTuple):

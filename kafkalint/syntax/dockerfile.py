@@ -71,7 +71,6 @@ class Dockerfile:
     environment: list[Property] = field(default_factory=list)
     volumes: list[str] = field(default_factory=list)
     copies: list[Copy] = field(default_factory=list)
-    commands: list[Property] = field(default_factory=list)  # of RUN
     entrypoint: Property | None = None
     command: Property | None = None
     folder: str = "/"
@@ -151,9 +150,6 @@ class _Reader:
             stage.folder = stage.inside(self.expand(rest.text, stage.variables))
         elif name in ("COPY", "ADD"):
             self._copy(stage, rest)
-        elif name == "RUN":
-            written = rest.text.replace(_FILLER, "")
-            stage.commands.append(self._property(name, written, start, rest))
         elif name == "CMD":
             stage.command = self._property(name, rest.text.replace(_FILLER, ""), start, rest)
         elif name == "ENTRYPOINT":
@@ -228,7 +224,6 @@ class _Reader:
                 environment=known.environment[:],
                 volumes=known.volumes[:],
                 copies=known.copies[:],
-                commands=known.commands[:],
                 variables=ChainMap({**known.variables.maps[0]}, {}),
             )
         if len(words) > 2 and words[1].text.upper() == "AS":

@@ -1,1 +1,1 @@
-"""Access to files: which are read, which are left out, and what Git knows of them."""
+"""File access: discovery, exclusion, the read boundary and Git."""

@@ -1,8 +1,8 @@
-"""What a check may read: the folders around the paths that the user named, and nothing of Git's.
+"""The limits on which files an audit may read.
 
-Audited files name other files, and a checkout can hold links; a stranger may have written both.
-Every path is therefore held against where it leads after all links. What is outside is neither
-opened nor listed, and whether it exists changes nothing in the report.
+Audited files can refer to other files and can be symbolic links, and both may be untrusted.
+Every path is therefore checked after resolving links. A path outside the boundary is neither
+opened nor listed, and whether it exists does not affect the report.
 """
 
 from __future__ import annotations
@@ -37,24 +37,27 @@ _INCOMPLETE = (_TOO_LONG, _NEWLY_LINKED, _OTHER_SOURCES)
 _REASONS = (_OUTSIDE, _LINK, _GIT, _UNTRACKED, _CHANGED, *_INCOMPLETE)
 
 _CONFIGURATION = regex(r"\.(?:tf|tofu|tfvars|hcl|ya?ml|tpl|tftpl|j2|properties|sh)\Z")
-"""What steps of a job fill in, such as the tag of an image; they write secrets to other files."""
+"""Files that CI steps may edit, for example to set an image tag. Secrets go to other files."""
 _FETCHED = regex(r"/\.terraform/modules/(?:modules\.json|.+\.(?:tf|tofu))\Z")
 """The code that `terraform init` fetches. It copies any folder that a pull request names."""
 
 _GIT_FOLDERS = frozenset({".git", "git~1"})
-"""In lower case: some file systems know no other, and Windows has short names."""
+"""In lower case, for case-insensitive file systems. `git~1` is the short name on Windows."""
 
 
 class Boundary:
-    """The area that one check may read.
+    """The set of files that one audit may read.
 
-    It holds, for each of the `paths` that the user named, the repository around it; where there
-    is none, the named folder, and for a file the working directory or else the file's own folder.
-    Of `files` it holds just these. A link that Git tracks is the repository's and not the
-    user's, even on the way to a named path: it leads nowhere outside.
-    `contents` are read instead of what the files of these paths hold on disk.
-    With a `base` revision, a stranger wrote what came after it: the repository can refer to no file
-    that Git does not track as it is now, such as credentials that an earlier step of the job left.
+    A symbolic link that Git tracks never extends it, even as part of a command-line path.
+
+    Args:
+        paths: The paths on the command line. Each permits its repository. Outside a repository, a
+            directory permits itself, and a file the working directory or else its own directory.
+        files: Additional single files to permit.
+        contents: Contents to return instead of those on disk, by path.
+        base: The last trusted revision. If set, files cannot refer to untracked or overwritten
+            files, such as credentials left by an earlier CI step.
+        tracked: A cache of Git's answers to reuse.
     """
 
     def __init__(
@@ -74,7 +77,7 @@ class Boundary:
         self._files = {disk.real_path(path) for path in files if not self._committed_link(path)}
 
     def objection(self, path: str) -> str:
-        """Why `path` may not be read, "" where it may."""
+        """Return why `path` may not be read, or "" if it may."""
         real = self._real_path(path)
         if real.startswith(disk.UNRESOLVED):
             return _TOO_LONG
@@ -87,13 +90,13 @@ class Boundary:
         return _LINK if is_link else _OUTSIDE
 
     def refusal(self, path: str) -> str:
-        """The same, for what would be read now: `notices` then has one for it."""
+        """Return why `path` may not be read, or "", and record a refusal for `notices`."""
         if reason := self.objection(path):
             self._refused[path] = reason
         return reason
 
     def content(self, path: str) -> bytes:
-        """The content of the file `path`. Raises what `disk.content` does."""
+        """Read a file within the boundary. Raises the same errors as `disk.content`."""
         if reason := self.refusal(path):
             raise UnreadableError(reason, path=path)
         if self._contents and (content := self._contents.get(os.path.normpath(path))) is not None:
@@ -106,22 +109,22 @@ class Boundary:
         return disk.content(path)
 
     def content_for_others(self, path: str) -> bytes:
-        """The same for a file that another one names."""
+        """Read a file that another file refers to, refusing files private to the CI job."""
         content = self.content(path)
         self.refuse_private(path)
         return content
 
     def refuse_private(self, path: str, reason: str = _UNTRACKED) -> None:
-        """Raises UnreadableError for a file that no other one may name."""
+        """Raise UnreadableError if the file is private to the CI job."""
         if group := self.trust_group(path):
             is_repository = group not in (_UNTRACKED, path)
             is_withdrawn = is_repository and self.tracked.has_other_sources(group, self.base)
             self._refuse(path, _OTHER_SOURCES if is_withdrawn else reason)
 
     def refuse_changed(self, path: str) -> None:
-        """Raises UnreadableError for a file that a stranger may have written."""
+        """Raise UnreadableError if the file may have changed since the trusted revision."""
         real = os.path.relpath(self._real_path(path))
-        names = {os.path.relpath(each) for each in (path, real, *disk.links_on_the_way(path))}
+        names = {os.path.relpath(name) for name in (path, real, *disk.links_on_the_way(path))}
         changes = self.tracked.changes(self.base)
         is_changed = changes is None or not names.isdisjoint(changes)
         if is_changed and self.tracked.holds(self._real_path(path)):
@@ -137,26 +140,26 @@ class Boundary:
         return self.tracked.may_have_new_links(self.base)
 
     def trust_group(self, path: str) -> str:
-        """What the files have in common that may be read together with `path`; "" for most.
+        """Return the key of the files that may be read together with `path`; usually "".
 
-        Resources refer to each other by name: a tracked pod must not find a Secret of the job.
-        A tracked file that a step has written over is alone: its group is `path`.
+        Resources refer to each other by name, and a tracked pod must not find a Secret of the CI
+        job. A tracked file that a CI step has overwritten is alone in the group `path`.
         """
         if not self.base or self._is_fetched(path):
             return ""
         real = self._real_path(path)
         if self.is_hidden(path) or (real in self._files and not self.tracked.holds_content(real)):
             return _UNTRACKED
-        own = repository = disk.repository(os.path.dirname(real))
+        innermost = repository = disk.repository(os.path.dirname(real))
         while repository and os.path.join(repository, "") not in self._areas:
             if not self.tracked.holds_submodule(repository, self.base):
                 return repository
             repository = disk.repository(os.path.dirname(repository))
-        is_overwritten = own and not self.tracked.holds_content(real)
+        is_overwritten = innermost and not self.tracked.holds_content(real)
         return path if is_overwritten and not self._is_filled_in(real) else ""
 
     def is_hidden(self, path: str) -> bool:
-        """Whether no other file may learn that there is a file `path`."""
+        """Return whether the existence of an untracked file must be hidden from other files."""
         if not self.base or self._is_fetched(path):
             return False
         real = self._real_path(path)
@@ -170,18 +173,18 @@ class Boundary:
         return self._has_new_link or self.tracked.is_linked(real)
 
     def _is_filled_in(self, real: str) -> bool:
-        """Whether it is the base's own configuration, and no name for what a step writes.
+        """Return whether an overwritten file is configuration that the base also contains.
 
-        A pull request can commit that name: as an empty file, or as a link to any other.
+        A pull request could otherwise commit an empty file or a link where a step writes secrets.
         """
         if not _CONFIGURATION.search(real) or self._may_be_linked(real):
             return False
         return git.committed(self.base, real) is not None
 
     def entries(self, folder: str) -> list[disk.Entry]:
-        """What is in the folder. A link that leads outside is a file, whatever is there.
+        """List a directory. A link that leaves the boundary is always listed as a file.
 
-        Raises OSError or ValueError where the folder cannot be listed.
+        Raises OSError or ValueError if the directory cannot be listed.
         """
         if reason := self.objection(folder):
             if reason in _INCOMPLETE:  # which would hide what is below it
@@ -195,10 +198,7 @@ class Boundary:
         ]
 
     def files_in(self, folder: str, *, or_folders: bool = False) -> list[str]:
-        """The files directly in `folder` ("" or "." is the working directory), sorted.
-
-        `or_folders` asks for the folders in it instead.
-        """
+        """Return the sorted paths of a directory's files, or with `or_folders` its directories."""
         prefix = "" if folder in ("", ".") else folder.rstrip("/") + "/"
         try:
             inside = self.entries(folder)
@@ -211,7 +211,7 @@ class Boundary:
         ]
 
     def notices(self, others: Iterable[Notice]) -> set[Notice]:
-        """`others` with one notice for each refused path, whatever its readers said of it."""
+        """Return `others` with exactly one notice for each refused path."""
         refused = {
             Notice("unreadable" if reason in _INCOMPLETE else "skipped", visible(path), 0, reason)
             for path, reason in self._refused.items()
@@ -219,7 +219,7 @@ class Boundary:
         return refused.union(notice for notice in others if notice.message not in _REASONS)
 
     def _real_path(self, path: str) -> str:
-        """`path` without links. A walk asks for folders first, which leaves one step for each."""
+        """Resolve the links in `path`, caching the result for its directory."""
         path = path.rstrip(os.sep) or path
         if path not in self._real_paths:
             folder, name = os.path.split(path)
@@ -241,7 +241,7 @@ class Boundary:
         return here if is_below and folder != real else folder
 
     def _committed_link(self, path: str) -> str:
-        """The first link on the way to `path` that Git tracks, or may track; "" for none."""
+        """Return the first link in `path` that Git tracks or may track, or ""."""
         links = disk.links_on_the_way(path)
         return next((link for link in links if self.tracked.holds(link) is not False), "")
 

@@ -1,7 +1,6 @@
-"""Which files can matter: looks at what the user named, below it and beside it.
+"""Discovery of the files that readers recognize, at and around the command-line paths.
 
-Only names and contents are looked at here; what a file means is for the sources to say.
-Every file is read once, whole, and no object is made for it unless a source claims it.
+Every file is read once, and is kept only if a reader claims it by its name and content.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ from kafkalint.workspace.walk import Purpose, Walk, no_purpose
 from kafkalint.workspace.workspace import as_utf8, report_path
 
 Claims = Callable[[str, bytes], tuple[str, ...]]
-"""The names of the sources that a file with this path and content may be one of."""
+"""Returns the names of the readers that recognize a file, given its path and content."""
 
 _KAFKA_BY_NAME = regex(
     r"kafka|zookeeper|zoo\.cfg|server\.properties|(?:^|[/._-])(?:broker|controller)s?(?![a-z])",
@@ -36,31 +35,35 @@ _READ_BY_NAME = regex(
     r"|[^/]+\.(?:tf|tofu))\Z",
     re.IGNORECASE,
 )
-"""What a tool deploys without being told its name."""
+"""File names that deployment tools load by default."""
 _KAFKA = regex(rb"kafka")
-_OF_A_BROKER = regex(
+_BROKER_SETTINGS = regex(
     rb"[\r\n][ \t]{0,9}(?:process\.roles|broker\.id|zookeeper\.connect|controller\.quorum\.)"
     rb"|apiversion\W{1,4}kafka\.strimzi\.io"
 )
 """Settings without which no broker starts."""
 
-_POINTER = b"version https://git-lfs.github.com/spec/"
-_POINTED = "is a pointer of Git LFS, and its content is not here: fetch it with `git lfs pull`"
+_LFS_POINTER = b"version https://git-lfs.github.com/spec/"
+_LFS_MESSAGE = "is a pointer of Git LFS, and its content is not here: fetch it with `git lfs pull`"
 _MANIFESTS = (".yaml", ".yml", ".properties", ".tf")
 
 _RENAME = "reports cannot show its name as it is: rename it"
 _IGNORED = "ignored by Git; pass the file itself as PATH to check it"
-_OF_TERRAFORM = regex(r"\.(?:tf|tofu)(?:\.json)?\Z")
-_MOST_IGNORED = 10
+_TERRAFORM_FILE = regex(r"\.(?:tf|tofu)(?:\.json)?\Z")
+_MAX_IGNORED = 10
 _MOST_BYTES = 200_000_000
-"""Copies and links cost a repository nothing, so what is read of them has a limit."""
+"""The limit on the total size of claimed files: a small repository can hold many copies."""
 _TOO_MUCH = "too many large files to read them all: name fewer, or leave some out with --exclude"
 
 
 class ClaimedFile(NamedTuple):
-    """A file that sources claim. `named` where the user asked for it or for a folder around it.
+    """A file that at least one reader recognizes.
 
-    `content` is to search in: UTF-8 where a byte order mark begins what is `written`.
+    Attributes:
+        written: The bytes on disk.
+        content: The bytes to search, converted to UTF-8 if there is a byte order mark.
+        sources: The names of the readers.
+        named: Whether the file or one of its parent directories is on the command line.
     """
 
     path: str
@@ -71,11 +74,12 @@ class ClaimedFile(NamedTuple):
 
 
 class Discovery(NamedTuple):
-    """The claimed files, by path, and what was left out that may have mattered.
+    """The claimed files, sorted by path, and notices about skipped ones.
 
-    `named_files` are the single files that the user named, those that no source claims too: they
-    may still be part of something that a claimed file describes. `packed_charts` are archives of
-    Helm charts for Kafka, which nothing reads.
+    Attributes:
+        named_files: The single files on the command line, including unclaimed ones, to which a
+            claimed file may refer.
+        packed_charts: Archives of Helm charts for Kafka, which are not read.
     """
 
     files: list[ClaimedFile]
@@ -95,27 +99,33 @@ def discover(
     context: Iterable[str] = (),
     purpose: Purpose = no_purpose,
 ) -> Discovery:
-    """Every claimed file among `paths` and below them, and `beside` the files among them.
+    """Find the files at or below `paths` that a reader recognizes.
 
-    `context` are other files and folders that say something of them. A link is the same file as
-    its target unless they differ in `purpose`.
+    Args:
+        paths: The files and directories to search.
+        claims: Returns the readers of a file.
+        exclude: Patterns to skip, even in `paths`.
+        contents: Contents to use instead of the files at these paths, which need not exist.
+        gitignore: Whether to skip files that Git ignores.
+        boundary: The files that may be read; by default those around `paths`.
+        beside: Whether to add the siblings of single files as context.
+        context: More files and directories to add as context.
+        purpose: Returns a path's environment. A link duplicates its target unless these differ.
 
-    `contents` are contents that stand for files of those names, whether these exist or not.
-    What `exclude` matches is left out, whether it is named or not, and so is what `boundary`
-    (the area around `paths`) does not hold, and what Git ignores unless `gitignore` is false.
-    Raises UsageError where one of `paths` does not exist.
+    Raises:
+        UsageError: One of `paths` does not exist.
     """
     paths = list(paths)
     contents = {report_path(path): data for path, data in (contents or {}).items()}
     boundary = boundary or Boundary([*paths, *contents])
     search = _Search(claims, exclude or Excluded(), contents, gitignore, boundary, purpose)
-    search.look_at_contents()
+    search.add_contents()
     for path in paths:
-        search.look(path)
-    search.drop_second_names()
+        search.add_path(path)
+    search.drop_duplicate_links()
     if beside:
-        search.look_beside()
-    search.look_around(context)
+        search.add_siblings()
+    search.add_context(context)
     if not search.claimed:
         search.report_ignored()
     files = sorted(search.claimed.values())
@@ -124,23 +134,23 @@ def discover(
 
 
 def looks_like_kafka(path: str) -> bool:
-    """Whether the name, or that of the folder around it, says that this is about Kafka."""
+    """Return whether the name of a file or of its directory suggests Kafka."""
     return _KAFKA_BY_NAME.search("/".join(path.rsplit("/", 2)[-2:])) is not None
 
 
 def is_read_by_name(path: str) -> bool:
-    """Whether a tool deploys what is in the file `path` because of its name."""
+    """Return whether a deployment tool loads a file of this name by default."""
     return _READ_BY_NAME.search(path) is not None
 
 
 def _is_broker(path: str) -> bool:
-    """Whether a file that is too large to be read may describe a broker."""
-    is_written_for_one = path.endswith(".properties") or disk.holds(path, _OF_A_BROKER)
+    """Return whether a file that is too large to be read may describe a broker."""
+    is_written_for_one = path.endswith(".properties") or disk.holds(path, _BROKER_SETTINGS)
     return is_written_for_one or (is_read_by_name(path) and disk.holds(path, _KAFKA))
 
 
 class _Search:
-    """What was found so far, and in which folders single files were named."""
+    """The state of one file discovery."""
 
     def __init__(
         self,
@@ -165,8 +175,8 @@ class _Search:
         self.packed_charts: list[str] = []
         self.size = 0
 
-    def look_at_contents(self) -> None:
-        """Look at the contents that were given instead of files."""
+    def add_contents(self) -> None:
+        """Add the files whose contents are in memory."""
         for path, content in self.contents.items():
             if len(content) > (limit := disk.largest(content)):
                 self._notify("unreadable", path, disk.too_large(len(content), limit))
@@ -174,8 +184,8 @@ class _Search:
             self.take(path, content)
             self.named_files.setdefault(path)
 
-    def look(self, path: str) -> None:
-        """Look at what the user named `path`."""
+    def add_path(self, path: str) -> None:
+        """Add a file or directory from the command line."""
         shown = report_path(path)
         if reason := self.boundary.objection(path):
             self._notify("unreadable", shown, f"named, but {reason}")
@@ -193,15 +203,15 @@ class _Search:
         if self.excluded.ignores(f"{shown}/" if is_folder else shown):
             self._notify("skipped", shown, "named, but excluded")
         elif is_folder:
-            self._look_below(shown)
+            self._add_directory(shown)
         else:
             self._read(shown, is_named=True)
             self.named_files.setdefault(visible(shown))
 
     def take(self, path: str, written: bytes, named: bool = True) -> bool:
-        """Keep the file where a source claims it.
+        """Keep a file if a reader claims it, and return whether it was kept.
 
-        One whose name is shown otherwise than it is could stand for another file.
+        A name with invisible characters is rejected, because it could pass for another file's.
         """
         content = as_utf8(written)
         sources = self.claims(path, content)
@@ -212,11 +222,11 @@ class _Search:
             self.claimed[path] = ClaimedFile(path, written, content, sources, named)
         return bool(sources)
 
-    def look_beside(self) -> None:
-        """Take in, as context, what is claimed beside the files that were asked for.
+    def add_siblings(self) -> None:
+        """Add the claimed siblings of single files as context.
 
-        A file that a source claims has that source's files for context, and one that none
-        does (an env file) may be part of anything.
+        A claimed file gets the siblings of the same readers. An unclaimed one, such as an env
+        file, gets all of them.
         """
         wanted: dict[str, set[str] | None] = {}
         for path in self.named_files:
@@ -230,9 +240,9 @@ class _Search:
         for folder, sources in wanted.items():
             for path in self.boundary.files_in(folder):
                 if path not in self.claimed and not exclusion.skips_file(path):
-                    self._take_beside(path, sources)
+                    self._add_sibling(path, sources)
 
-    def _take_beside(self, path: str, sources: set[str] | None) -> None:
+    def _add_sibling(self, path: str, sources: set[str] | None) -> None:
         if self.excluded.ignores(path) or path in self.named_files:
             return
         try:
@@ -244,8 +254,8 @@ class _Search:
         if sources is None or sources.intersection(self.claims(path, content)):
             self.take(path, written, named=False)
 
-    def look_around(self, paths: Iterable[str]) -> None:
-        """Take in, as context, what is claimed at `paths`."""
+    def add_context(self, paths: Iterable[str]) -> None:
+        """Add the claimed files at `paths` as context."""
         known = set(self.claimed)
         for path in paths:
             if self.boundary.refusal(path):
@@ -253,13 +263,13 @@ class _Search:
             if not disk.exists(path):
                 self._notify("skipped", path, "does not exist")
             elif disk.is_folder(path):
-                self._look_below(path)
+                self._add_directory(path)
             else:
                 self._read(path)
         for path in self.claimed.keys() - known:
             self.claimed[path] = self.claimed[path]._replace(named=False)
 
-    def drop_second_names(self) -> None:
+    def drop_duplicate_links(self) -> None:
         """Forget links to files that were found under their own names."""
         if not self.links:
             return
@@ -273,20 +283,20 @@ class _Search:
             own.add(identity)
 
     def _identity(self, path: str) -> tuple[str, str, str]:
-        """What the names of one deployment share.
+        """Return a key that is equal for a file and the links that deploy it identically.
 
-        Terraform, and Compose with an env file, take their values from the folder of a link.
+        Terraform, and Compose with an env file, take their values from the directory of a link.
         """
         real, folder = disk.real_path(path), disk.real_path(os.path.dirname(path) or ".")
-        has_values = _OF_TERRAFORM.search(path) or disk.exists(os.path.join(folder, ".env"))
+        has_values = _TERRAFORM_FILE.search(path) or disk.exists(os.path.join(folder, ".env"))
         return real, self.purpose(path), folder if has_values else os.path.dirname(real)
 
     def report_ignored(self) -> None:
-        """Say which files could have been judged, where there are no others."""
-        for path in sorted(self.ignored)[:_MOST_IGNORED]:
+        """Add notices for claimed files that Git ignores."""
+        for path in sorted(self.ignored)[:_MAX_IGNORED]:
             self._notify("skipped", path, _IGNORED)
 
-    def _look_below(self, folder: str) -> None:
+    def _add_directory(self, folder: str) -> None:
         walk = Walk(folder, self.excluded, self.boundary, self.gitignore, self.purpose)
         for path, through_link in walk:
             if path in self.claimed or self.excluded.ignores(path):
@@ -310,7 +320,7 @@ class _Search:
             self._notify(kind, path, f"folder cannot be read: {say(error)}")
 
     def _read(self, path: str, is_named: bool = False) -> bool:
-        """Read the file and keep it where a source claims it; say so where it cannot be read."""
+        """Read a file and return whether it was claimed; add a notice if it is unreadable."""
         if path in self.contents:
             return False
         try:
@@ -318,10 +328,12 @@ class _Search:
                 self.notices.append(Notice("unreadable", "", 0, _TOO_MUCH))
                 return False
             content = self.boundary.content(path)
-            if content.startswith(_POINTER) and (
+            if content.startswith(_LFS_POINTER) and (
                 looks_like_kafka(path) or path.endswith(_MANIFESTS)
             ):
-                self._notify("unreadable" if looks_like_kafka(path) else "skipped", path, _POINTED)
+                self._notify(
+                    "unreadable" if looks_like_kafka(path) else "skipped", path, _LFS_MESSAGE
+                )
             is_taken = self.take(path, content)
             self.size += min(len(content), MAX_BYTES) if is_taken else 0  # a plan may be larger
             return is_taken

@@ -1,4 +1,4 @@
-"""All access to the user's files and folders goes through here."""
+"""Low-level access to the user's files and directories."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.syntax.text import MAX_BYTES
 
 MAX_RECORD = 256_000_000
-"""Bytes of what machines record in JSON: a large plan has hundreds of megabytes."""
+"""The size limit in bytes for Terraform plans and Pulumi state, which can be very large."""
 
 _LONGEST_MATCH = 100
-"""Bytes of a match that the blocks of a long text may cut in two."""
+"""The overlap in bytes between the blocks of a searched file."""
 
 UNRESOLVED = os.path.join(os.devnull, "unresolved")
-"""The real path of what cannot be followed to its end. No file is there, or can be."""
+"""The result for a path whose links cannot be resolved. No file can exist there."""
 _LONGEST_NAME = 255
 
 _RECORDS = (b'"terraform_version"', b'"deployment"')
 
 
 class Entry(NamedTuple):
-    """What a folder holds under a name; a link is what it leads to, and `is_link` too."""
+    """A directory entry. For a link, `is_folder` and `is_file` describe the target."""
 
     name: str
     is_folder: bool
@@ -36,10 +36,10 @@ class Entry(NamedTuple):
 
 
 def content(path: str) -> bytes:
-    """The content of the regular file `path`.
+    """Read a regular file.
 
-    Raises FileNotFoundError or NotADirectoryError where there is none, UnreadableError
-    where it cannot be read, LimitExceeded where it is larger than `largest` allows.
+    Raises FileNotFoundError or NotADirectoryError if it is missing, UnreadableError if it cannot
+    be read, and LimitExceeded if it is too large.
     """
     try:
         descriptor = os.open(path, os.O_RDONLY | getattr(os, "O_NONBLOCK", 0))
@@ -75,7 +75,7 @@ def _read_regular(descriptor: int, path: str) -> bytes:
 
 
 def holds(path: str, pattern: re.Pattern[bytes]) -> bool:
-    """Whether the text at `path`, however long, matches in lower case; no if unreadable."""
+    """Return whether a lowercased text file of any size matches; False if it is unreadable."""
     tail = b"\n"
     try:
         with open(path, "rb") as file:
@@ -92,7 +92,7 @@ def holds(path: str, pattern: re.Pattern[bytes]) -> bool:
 
 
 def entries(folder: str) -> list[Entry]:
-    """What is in the folder, by name. Raises OSError or ValueError where it cannot be told."""
+    """List a directory, sorted by name. Raises OSError or ValueError."""
     with os.scandir(folder or ".") as listing:
         return sorted(
             [Entry(e.name, _holds(e.is_dir), _holds(e.is_file), e.is_symlink()) for e in listing]
@@ -100,12 +100,12 @@ def entries(folder: str) -> list[Entry]:
 
 
 def is_folder(path: str) -> bool:
-    """Whether there is a folder at `path`. Raises OSError or ValueError where nothing is."""
+    """Return whether `path` is a directory. Raises OSError or ValueError if it is missing."""
     return stat.S_ISDIR(os.stat(path).st_mode)
 
 
 def is_link(path: str) -> bool:
-    """Whether there is a link at `path`, even one to nothing, or may be: it is too long to tell."""
+    """Return whether `path` is a symbolic link, even a broken one, or is too long to tell."""
     try:
         return stat.S_ISLNK(os.lstat(path).st_mode)
     except (OSError, ValueError) as error:
@@ -113,7 +113,7 @@ def is_link(path: str) -> bool:
 
 
 def _is_too_long(error: Exception) -> bool:
-    """Whether the system refused a path that may exist, and that a shorter one may lead to."""
+    """Return whether the system rejected a path for its total length, although it may exist."""
     if not isinstance(error, OSError) or error.errno != errno.ENAMETOOLONG:
         return False
     names = os.fsencode(error.filename).split(os.sep.encode())
@@ -121,12 +121,12 @@ def _is_too_long(error: Exception) -> bool:
 
 
 def exists(path: str) -> bool:
-    """Whether there is anything at `path`, even a link to nothing."""
+    """Return whether `path` exists, counting broken links."""
     return os.path.lexists(path)
 
 
 def links_on_the_way(path: str) -> list[str]:
-    """The links among `path` and its folders, the outermost first, as absolute paths."""
+    """Return the absolute paths of the links among `path` and its parents, outermost first."""
     way, links = os.path.join(os.getcwd(), path), []
     while os.path.dirname(way) != way:
         links += [way] if is_link(way) else []
@@ -135,10 +135,10 @@ def links_on_the_way(path: str) -> list[str]:
 
 
 def real_path(path: str) -> str:
-    """`path` without links; as it is where no file can have that name.
+    """Resolve the links in `path`; an invalid path is returned unchanged.
 
-    UNRESOLVED where a part of the way is longer than the system's limit for paths: Python takes a
-    link there for a file, but the system follows it.
+    Returns UNRESOLVED if an intermediate path exceeds the system's length limit: Python treats a
+    link there as a file, but the system follows it.
     """
     whole = os.path.join(os.getcwd(), path)
     try:
@@ -152,7 +152,7 @@ def real_path(path: str) -> str:
 
 
 def _has_too_many_links(path: str) -> bool:
-    """Whether the system gives up on following it, which Python does much later."""
+    """Return whether the system reports ELOOP; Python would follow many more links."""
     try:
         os.stat(path)
     except OSError as error:
@@ -161,10 +161,10 @@ def _has_too_many_links(path: str) -> bool:
 
 
 def write(path: str, text: str, mode: int = 0o666) -> None:
-    """Write `text` to the file `path`, which gets no wider permissions than `mode`.
+    """Write `text` to a file with permissions no wider than `mode`.
 
-    A checkout can hold links that a stranger chose, so none is followed that lies in any
-    repository, or below the working directory (unless that is "/"). Raises OSError.
+    Links in a repository or below the working directory (unless that is "/") are untrusted and
+    are not followed. Raises OSError.
     """
     here = os.path.join(os.getcwd(), "")
     for link in links_on_the_way(path):
@@ -180,10 +180,10 @@ def write(path: str, text: str, mode: int = 0o666) -> None:
 
 
 def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
-    """Replace the content of a file that is there, all at once, and keep its owner and permissions.
+    """Replace the content of an existing file atomically, keeping its owner and permissions.
 
-    It has to lie in one of the files or folders `around`, and no link may be on the way from
-    there: a stranger may have put it into the checkout. Raises OSError.
+    The file must be at or below one of the paths `around`, with no link in between, because
+    links in a checkout are untrusted. Raises OSError.
     """
     import shutil  # which takes as long to load as a small check
 
@@ -216,13 +216,13 @@ def rewrite(path: str, content: bytes, around: Iterable[str]) -> None:
 
 
 def differs_by_process(link: str) -> bool:
-    """Whether a link may lead elsewhere for each process, as /proc/self/cwd does."""
+    """Return whether a link may lead elsewhere for each process, as /proc/self/cwd does."""
     names = os.readlink(link).split(os.sep)
     return "cwd" in names or "fd" in names or real_path(link).startswith("/proc/")
 
 
 def repository(folder: str) -> str:
-    """The absolute path of the repository's folder that `folder` is in; "" where there is none."""
+    """Return the absolute root of the Git repository that contains `folder`, or ""."""
     folder = os.path.abspath(folder)
     while not exists(os.path.join(folder, ".git")):
         folder, name = os.path.split(folder)
@@ -232,24 +232,24 @@ def repository(folder: str) -> str:
 
 
 def largest(head: bytes) -> int:
-    """How many bytes a file may have that begins with `head`."""
+    """Return the size limit in bytes for a file that starts with `head`."""
     start = head[:512]
     is_record = start.lstrip()[:1] == b"{" and any(mark in start for mark in _RECORDS)
     return MAX_RECORD if is_record else MAX_BYTES
 
 
 def too_large(size: int, limit: int = MAX_BYTES) -> str:
-    """What to say of `size` bytes, more than `limit`."""
+    """Return the error message for a file of `size` bytes that exceeds `limit`."""
     return f"{size / 1e6:,.1f} MB; files up to {limit // 1_000_000} MB are read"
 
 
 def say(error: OSError) -> str:
-    """What the system says of `error`: "permission denied"."""
+    """Return the system's message for an error in lower case, such as "permission denied"."""
     return (error.strerror or str(error)).lower()
 
 
 def is_binary(head: bytes) -> bool:
-    """Whether it begins like no text does; UTF-16 must have been turned into UTF-8 before."""
+    """Return whether content starts like a binary file. Convert UTF-16 to UTF-8 first."""
     return b"\0" in head[:4096]
 
 

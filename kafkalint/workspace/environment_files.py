@@ -1,4 +1,4 @@
-"""Which files are for which environment, by the words of their paths."""
+"""Detection of a file's environment from the words in its path."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from kafkalint.core.regex import regex
 
 NAMES = ("prod", "production")
-"""What files and folders for production itself are called."""
+"""The words for production proper, which excludes staging."""
 PRODUCTION = frozenset({*NAMES, "staging"})
 DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
@@ -28,13 +28,13 @@ _FOLDERS = (
     "values",
 )
 _OWNERS = (".tf", "/Chart.yaml")
-"""What is beside such a file in a folder is for that folder alone."""
+"""Files that make a directory a module or chart of its own."""
 
 
 def telling_word(path: str) -> str:
-    """The last word of `path` that names an environment, "" where there is none.
+    """Return the last word of `path` that names an environment, or "".
 
-    Folders above the working directory tell where a checkout is, not what it is for.
+    Directories above the working directory are ignored: they only locate the checkout.
     """
     if path.startswith(("/", "..")):
         path = path.rpartition("/")[2]
@@ -45,7 +45,7 @@ def telling_word(path: str) -> str:
 def alternatives(
     folder: str, listed: Callable[[str], Sequence[str]], owners: tuple[str, ...] = _OWNERS
 ) -> Iterator[str]:
-    """The files in a folder, and in those below it that have a file or a folder for each one."""
+    """Yield the files in `folder` and in its usual subdirectories for per-environment values."""
     for group in _FOLDERS:
         for own in ("", *NAMES):
             within = posixpath.join(folder, group, own).rstrip("/")
@@ -55,7 +55,7 @@ def alternatives(
 
 
 def chart_values(folder: str, listed: Callable[[str], Sequence[str]]) -> list[str]:
-    """The files of values that a Helm chart is installed with for production."""
+    """Return the production values files of the Helm chart in `folder`."""
     paths = (
         path
         for path in alternatives(folder, listed, owners=())
@@ -70,22 +70,22 @@ def _stem(path: str) -> str:
 
 
 def for_production(paths: Iterable[str], folder: str) -> list[str]:
-    """Those of a folder's files that are for production itself."""
+    """Return the paths that are named for production, relative to `folder`."""
     return [path for path, word in _words(paths, folder).items() if word in NAMES]
 
 
 def may_be_for_production(paths: Iterable[str]) -> bool:
-    """Whether one of the files is for production itself, or names no environment."""
+    """Return whether any file is named for production or for no environment."""
     names = (posixpath.basename(path) for path in paths)
     return any(telling_word(name).lower() in ("", *NAMES) for name in names)
 
 
 def for_any(paths: Iterable[str], folder: str) -> list[str]:
-    """Those of a folder's files that name no environment."""
+    """Return the paths that name no environment, relative to `folder`."""
     return [path for path, word in _words(paths, folder).items() if not word]
 
 
 def _words(paths: Iterable[str], folder: str) -> dict[str, str]:
-    """The telling word of each path, from `folder` on where it is below that."""
+    """Map each path to the environment word in its part below `folder`."""
     start = posixpath.join(folder, "")
     return {path: telling_word(path.removeprefix(start)).lower() for path in paths}

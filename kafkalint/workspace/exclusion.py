@@ -1,8 +1,7 @@
-"""What a walk leaves out: folders and files that hold no deployment.
+"""The files and directories that discovery skips.
 
-A path that the user names is never left out. Folders go by their names alone where the name
-has no other use; `build`, `target`, `vendor` only where the tool that fills them is
-seen beside them, because people keep deployments in folders of those names too.
+The built-in exclusions do not apply to command-line paths. `build`, `target` and `vendor` are
+skipped only next to a build file, because people also keep deployments under these names.
 """
 
 from __future__ import annotations
@@ -36,17 +35,16 @@ _FILLED_BY = {
     "target": ("pom.xml", "build.sbt", "Cargo.toml"),
     "vendor": ("go.mod", "composer.json", "Gemfile"),
 }
-"""A folder's name, and the files beside it of which any shows that a tool fills it."""
+"""Generated directories, with the sibling files that identify their build tool."""
 
 BUILT = frozenset({"build", "target"})
-"""Build output of a project: it is not committed, so a folder that Git tracks does not count."""
+"""Directories of build output, which are skipped only if Git does not track them."""
 
 _MARKERS = {
     "CACHEDIR.TAG": re.compile(rb"\ASignature: 8a477f597d28d172789f06886806bc55"),
     "pyvenv.cfg": re.compile(rb"(?m)^\s*home\s*="),
 }
-"""Files that say of the folder they are in what it is, and what they begin with or hold: a cache
-(bford.info/cachedir), a virtualenv (PEP 405)."""
+"""The marker files of a cache (bford.info/cachedir) and of a virtualenv (PEP 405)."""
 
 _PROGRAMS = """
     java kt kts scala groovy clj go py pyi pyx ipynb js jsx mjs cjs ts tsx vue svelte c h cc cpp
@@ -76,17 +74,18 @@ _WILDCARDS = (
     (regex(f"{_BELOW}(.+?)(?={_BELOW})"), r"(?>(?:/.+?)??\1(?=/))"),
     (regex(rf"{_ABOVE}(.+?)(?={_BELOW}|\(\?>\(\?:/)"), r"(?>(?:.+?/)??\1(?=/))"),
 )
-"""What pathspec makes of `*` and `**` where another one follows, and the same without a way back:
-the first place that fits leaves the most for what follows. A stranger may have written them."""
+"""Rewrites of pathspec's regexes for repeated `*` and `**` into atomic groups, so that untrusted
+patterns cannot backtrack. They are equivalent: the earliest match leaves the most for the rest.
+"""
 
 
 def skips_folder(name: str, beside: Container[str]) -> bool:
-    """Whether the folder `name` holds no deployment; `beside` are the names next to it."""
+    """Return whether to skip the directory `name`, given the names of its siblings."""
     return name in _FOLDERS or any(tool in beside for tool in _FILLED_BY.get(name, ()))
 
 
 def is_cache(prefix: str, names: Container[str]) -> bool:
-    """Whether the folder `prefix` ("a/b/"), which holds `names`, is a cache or a virtualenv."""
+    """Return whether the directory `prefix` ("a/b/") with `names` is a cache or a virtualenv."""
     return any(
         name in names and pattern.search(_own_content(prefix + name))
         for name, pattern in _MARKERS.items()
@@ -94,25 +93,25 @@ def is_cache(prefix: str, names: Container[str]) -> bool:
 
 
 def skips_file(name: str) -> bool:
-    """Whether a file of this name is no configuration: a program, a picture, an archive…"""
+    """Return whether a file's extension rules out configuration, as for code and images."""
     return name.rpartition(".")[2].lower() in _SUFFIXES and "." in name
 
 
 def is_packed_chart(path: str) -> bool:
-    """Whether it is an archive of a Helm chart for Kafka that another chart installs."""
+    """Return whether `path` is the archive of a Kafka subchart."""
     return _PACKED_CHART.search(path) is not None
 
 
 class Excluded:
-    """What the user leaves out: patterns as in a .gitignore file, each with its folder."""
+    """The user's exclusions, in .gitignore syntax."""
 
     def __init__(self, patterns: Iterable[str] = (), others: Sequence[PathPatterns] = ()) -> None:
-        """`patterns` start from the working directory. Raises UsageError for a broken one."""
+        """Compile `patterns` relative to the working directory. Raises UsageError if invalid."""
         lines = [line for line in patterns if line.strip()]
         self._patterns = [*others, *([PathPatterns(lines)] if lines else [])]
 
     def ignores(self, path: str) -> bool:
-        """Whether `path` or a folder around it is left out; that of a folder ends with "/"."""
+        """Return whether `path` or a parent is excluded. A directory's path ends with "/"."""
         return any(patterns.match(path) for patterns in self._patterns)
 
 
@@ -137,7 +136,7 @@ class PathPatterns:
         return ", ".join(self._lines)
 
     def match(self, path: str) -> bool:
-        """Whether they match `path`, as it is in the report, or a folder around it."""
+        """Return whether the patterns match a report path or one of its parents."""
         if self._folder:
             end = "/" if path.endswith("/") else ""
             path = os.path.relpath(path, self._folder).replace(os.sep, "/") + end
@@ -145,7 +144,7 @@ class PathPatterns:
 
 
 def _own_content(path: str) -> bytes:
-    """The content of the file `path`; empty where there is none, or a link, as Git has it."""
+    """Read a file; return no bytes if it is unreadable or a link."""
     try:
         return b"" if disk.is_link(path) else disk.content(path)
     except (OSError, InputError):
@@ -160,7 +159,7 @@ def _is_pattern(line: str) -> bool:
 
 
 def _spec(lines: Iterable[str]) -> GitIgnoreSpec:
-    """The patterns of `lines`, which take little time on any path. Raises ValueError, re.error."""
+    """Compile patterns without catastrophic backtracking. Raises ValueError or re.error."""
     from pathspec import GitIgnoreSpec
 
     patterns = []

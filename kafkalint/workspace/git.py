@@ -1,7 +1,7 @@
-"""What Git knows of a repository: which files it tracks or ignores, and their committed content.
+"""Queries to Git: tracked and ignored files, changes and committed content.
 
-Nothing else asks Git, and nothing reads below `.git`. The repository may be a stranger's, so Git
-runs without whatever its configuration could start: hooks, monitors, transports, pagers.
+No other module runs Git, and none reads `.git`. The repository is untrusted, so Git runs with
+hooks, file system monitors, transports and pagers disabled.
 """
 
 from __future__ import annotations
@@ -30,15 +30,15 @@ _ENVIRONMENT = {
     **{"GIT_CONFIG_NOSYSTEM": "1", "GIT_CONFIG_GLOBAL": os.devnull},  # filters that fetch files
     "GIT_ALLOW_PROTOCOL": "none",  # which no configuration of a repository outranks
 }
-_OF_ONE_REPOSITORY = frozenset(
+_HOOK_VARIABLES = frozenset(
     f"GIT_{name}"
     for name in "DIR WORK_TREE INDEX_FILE COMMON_DIR PREFIX OBJECT_DIRECTORY SHALLOW_FILE "
     "ALTERNATE_OBJECT_DIRECTORIES CONFIG_PARAMETERS CONFIG_COUNT".split()
 )
-"""What Git tells its hooks. Another repository must not be taken for theirs."""
+"""Variables that Git sets for hooks. They would redirect commands to the hook's repository."""
 
 
-_SOURCES = ".gitmodules"
+_GITMODULES = ".gitmodules"
 
 
 class TrackedFiles:
@@ -54,11 +54,11 @@ class TrackedFiles:
         self.may_have_new_links = cache(may_have_new_links)
 
     def holds(self, path: str) -> bool | None:
-        """Whether Git tracks the file `path`, or a file below the folder `path`.
+        """Return whether Git tracks the file `path`, or a file below the folder `path`.
 
         False outside of repositories, None where Git cannot tell.
         """
-        repository, name = _place(path)
+        repository, name = _locate(path)
         if not repository:
             return False
         ids = self._ids_in(repository)
@@ -67,8 +67,8 @@ class TrackedFiles:
         return name in ids or _next(self._names[repository], f"{name}/").startswith(f"{name}/")
 
     def holds_content(self, path: str) -> bool:
-        """Whether Git tracks the file `path` as it is read, whatever its line endings are."""
-        repository, name = _place(path)
+        """Return whether a file equals its version in the index, ignoring line endings."""
+        repository, name = _locate(path)
         known = (self._ids_in(repository) or {}).get(name, "")
         if not known:
             return False
@@ -79,21 +79,21 @@ class TrackedFiles:
         return tracked is not None and tracked.replace(b"\r", b"") == content.replace(b"\r", b"")
 
     def is_linked(self, path: str) -> bool:
-        """Whether a link of the checked repository may lead to the real `path`, or its folders."""
-        repository = disk.repository(".") or _place(path)[0]
+        """Return whether a tracked link may point to the resolved `path` or to a parent."""
+        repository = disk.repository(".") or _locate(path)[0]
         if repository not in self._linked:
             paths = (os.path.join(repository, name) for name in self._ids_in(repository) or ())
             self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
         return os.path.join(path, "").startswith(self._linked[repository])
 
     def holds_submodule(self, folder: str, base: str) -> bool:
-        """Whether the repository in `folder` is at the commit that the one around it tracks.
+        """Return whether `folder` is a trusted submodule at the commit that its parent tracks.
 
-        It has to be a submodule in the revision `base`, too, and from the same address: a pull
-        request can call any clone one, and have any repository cloned.
+        It must be a submodule with the same URL in `base`: a pull request can declare any clone
+        a submodule, and can have any repository cloned.
         """
         if folder not in self._submodules:
-            repository, name = _place(folder)
+            repository, name = _locate(folder)
             head = (_run(folder, "rev-parse", "HEAD") or b"").decode().strip()
             revision = base if name_of(repository) == "." else "HEAD"  # of an enclosing submodule
             listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
@@ -102,9 +102,9 @@ class TrackedFiles:
         return self._submodules[folder] and not self.has_other_sources(folder, base)
 
     def has_other_sources(self, folder: str, base: str) -> bool:
-        """Whether the addresses of submodules have changed, and `folder` is a repository here."""
+        """Return whether `folder` is in this repository and .gitmodules changed since `base`."""
         changes = self.changes(base)
-        sources = os.path.relpath(os.path.join(_root(), _SOURCES))
+        sources = os.path.relpath(os.path.join(_root(), _GITMODULES))
         return name_of(folder) is not None and (changes is None or sources in changes)
 
     def _ids_in(self, repository: str) -> dict[str, str] | None:
@@ -114,8 +114,8 @@ class TrackedFiles:
         return self._ids[repository]
 
     def ignores(self, path: str) -> bool:
-        """Whether Git ignores the file or folder `path`; not where there is no Git."""
-        repository, name = _place(path)
+        """Return whether Git ignores a file or directory; False without Git."""
+        repository, name = _locate(path)
         if not repository:
             return False
         if repository not in self._ignored:
@@ -127,10 +127,7 @@ class TrackedFiles:
 
 
 def _target(link: str) -> str:
-    """How the paths begin that a link leads to; "" where it may lead anywhere.
-
-    That is so if it cannot be followed, or leads elsewhere for each process.
-    """
+    """Return a link's target as a path prefix; "" if it is unresolvable or varies by process."""
     real = disk.real_path(link)
     if real == disk.UNRESOLVED or disk.differs_by_process(link):
         return ""
@@ -142,8 +139,8 @@ def _has_id(content: bytes, blob_id: str) -> bool:
     return hashlib.new(method, b"blob %d\0%b" % (len(content), content)).hexdigest() == blob_id
 
 
-def _place(path: str) -> tuple[str, str]:
-    """The repository around `path`, "" for none, and what it calls the file."""
+def _locate(path: str) -> tuple[str, str]:
+    """Return the repository that contains `path` ("" for none) and the path within it."""
     path = os.path.abspath(path)
     repository = disk.repository(os.path.dirname(path))
     name = os.path.relpath(path, repository).replace(os.sep, "/") if repository else ""
@@ -151,15 +148,15 @@ def _place(path: str) -> tuple[str, str]:
 
 
 def _next(names: list[str], name: str) -> str:
-    """The first of the sorted `names` that is not before `name`."""
+    """Return the first of the sorted `names` that is not before `name`."""
     at = bisect_left(names, name)
     return names[at] if at < len(names) else ""
 
 
 def tracked_files(folder: str) -> dict[str, str] | None:
-    """The tracked files below `folder`, by paths from there with "/", and Git's ids of them.
+    """Map the tracked files below `folder`, by relative path, to their object IDs.
 
-    None where there is no repository or no Git.
+    Returns None without a repository or without Git.
     """
     lines = _list(folder, "--stage")
     if lines is None:
@@ -170,15 +167,14 @@ def tracked_files(folder: str) -> dict[str, str] | None:
 
 def _list(folder: str, *options: str) -> list[str] | None:
     output = _run(folder, "ls-files", "-z", *options)
-    return None if output is None else [os.fsdecode(each) for each in output.split(b"\0") if each]
+    return None if output is None else [os.fsdecode(name) for name in output.split(b"\0") if name]
 
 
 def committed(revision: str, path: str) -> bytes | None:
-    """The content of the file `path` at `revision`; None where that has no such file.
+    """Return the content of a file at `revision`, or None if it does not exist there.
 
-    The repository around the working directory answers for all that is in it: a submodule, whose
-    address a pull request can change, has revisions of the same names. Links on the way lead to
-    where they did at `revision`.
+    The working directory's repository is queried even for paths in a submodule, whose URL a pull
+    request can change. Links are resolved as of `revision`.
     """
     path = os.path.abspath(path)
     root, name = disk.repository("."), name_of(path)
@@ -194,9 +190,9 @@ def committed(revision: str, path: str) -> bytes | None:
 
 
 def name_of(path: str) -> str | None:
-    """What the repository around the working directory calls `path`; None for what is elsewhere.
+    """Return `path` relative to the working directory's repository, or None if it is outside.
 
-    Its own links are names like others: a pull request can change where they lead.
+    Links inside the repository are not resolved, because a pull request can change them.
     """
     root = disk.real_path(disk.repository(".") or os.devnull)
     ways = [os.path.abspath(path)]
@@ -207,26 +203,26 @@ def name_of(path: str) -> str | None:
 
 
 def changes(revision: str) -> dict[str, str] | None:
-    """The files that are not as in `revision`, with what they were called there; "" for new ones.
+    """Map the files changed since `revision` to their earlier paths; "" for added files.
 
-    Paths start from the working directory. None where Git cannot tell. Of many files, only those
-    that are the same are found under another name.
+    Paths are relative to the working directory. In very large changes only exact renames are
+    detected. Returns None if Git fails.
     """
     differences = _differences(revision)
     return None if differences is None else {now: then for then, now, _ in differences if now}
 
 
 def may_have_new_links(revision: str) -> bool:
-    """Whether a link, or a submodule that may hold one, is new or changed since `revision`.
+    """Return whether a link or a submodule was added or changed since `revision`.
 
-    Git tells, as a step of the job may have written through a link and then removed it.
+    The index is used, because a CI step may have written through a link and then removed it.
     """
     differences = _differences(revision)
     return differences is None or any(mode in (_LINK, _SUBMODULE) for *_, mode in differences)
 
 
 def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
-    """The earlier and the present path of each changed file ("" for none), and its mode."""
+    """Return the earlier and the present path of each changed file ("" for none), and its mode."""
     words = ("diff", "--cached", "--ignore-submodules=none", "--find-renames", "-l400", "-z")
     output = _run(_root(), *words, "--raw", "--end-of-options", revision, "--")
     if output is None:
@@ -242,7 +238,7 @@ def _differences(revision: str) -> list[tuple[str, str, bytes]] | None:
 
 
 def commit(revision: str) -> str:
-    """The commit `revision` of the repository around the working directory; "" for none."""
+    """Return the commit ID of `revision` in the working directory's repository, or ""."""
     commit_id = _run(
         _root(), "rev-parse", "--verify", "-q", "--end-of-options", f"{revision}^{{commit}}"
     )
@@ -250,16 +246,16 @@ def commit(revision: str) -> str:
 
 
 def branch_point(revision: str) -> str:
-    """The commit at which the current branch left `revision`; "" where that is not here.
+    """Return the merge base of HEAD and `revision`, or "" if the revision is missing.
 
-    It is `revision` itself in a shallow checkout, and where merges have made several such commits.
+    Falls back to `revision` itself in a shallow checkout and if there are several merge bases.
     """
     points = _run(_root(), "merge-base", "--all", "--end-of-options", "HEAD", revision) or b""
     return points.decode().strip() if len(points.split()) == 1 else commit(revision)
 
 
 def missing(revision: str) -> str:
-    """That the commit `revision` is not here, and how to get it."""
+    """Return the message that explains how to fetch a missing revision."""
     return (
         f"commit {revision} is not in this checkout: set `fetch-depth: 0` for actions/checkout, "
         f"or run `git fetch --depth=1 origin {revision}`"
@@ -268,7 +264,7 @@ def missing(revision: str) -> str:
 
 @contextmanager
 def tree(revision: str) -> Iterator[str]:
-    """A temporary folder with the files of `revision`, as a repository; "" where that fails."""
+    """Check out `revision` into a temporary repository and yield its path, or "" on failure."""
     import tempfile
 
     with tempfile.TemporaryDirectory(prefix="kafkalint-") as folder:
@@ -278,7 +274,7 @@ def tree(revision: str) -> Iterator[str]:
 
 
 def folder_in(tree: str, folder: str) -> str:
-    """What `folder` is in a `tree` of its repository; `folder` itself where that has none."""
+    """Return the path of `folder` in the checkout `tree`, or `folder` if it is missing there."""
     name = name_of(folder)
     earlier = os.path.join(tree, name or "")
     is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
@@ -286,10 +282,9 @@ def folder_in(tree: str, folder: str) -> str:
 
 
 def _check_out(commit_id: str, folder: str) -> bool:
-    """Fill the empty `folder` with the files of a commit, as a repository; whether that worked.
+    """Check out a commit into a new repository in `folder`; return whether that succeeded.
 
-    The repository around the working directory is only read. Programs that its configuration
-    or the user's would start to change files (filters) are not known in the new one.
+    The original repository is only read. Neither its filters nor the user's apply.
     """
     objects = _run(_root(), "rev-parse", "--path-format=absolute", "--git-path", "objects")
     if objects is None or _run(folder, "init", "-q", "--template=") is None:
@@ -304,19 +299,19 @@ def _check_out(commit_id: str, folder: str) -> bool:
 
 
 def _root() -> str:
-    """Where Git is asked: a pull request can make any other folder look like a bare repository."""
+    """Return the repository root; any other directory could be disguised as a bare repository."""
     return disk.repository(".") or "."
 
 
 def _run(folder: str, *arguments: str, stdin: bytes = b"") -> bytes | None:
-    """What Git prints, None where it fails or is not installed."""
+    """Run Git and return its output, or None if it fails or is not installed."""
     import shutil  # this and subprocess take as long to load as a small check
     import subprocess
 
     program = shutil.which("git")
     if program is None or not os.path.isabs(program):  # a relative one may be the repository's own
         return None
-    environment = {k: v for k, v in os.environ.items() if k not in _OF_ONE_REPOSITORY}
+    environment = {k: v for k, v in os.environ.items() if k not in _HOOK_VARIABLES}
     options = [word for setting in _SETTINGS for word in ("-c", setting)]
     try:
         process = subprocess.run(

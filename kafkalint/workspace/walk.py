@@ -1,7 +1,6 @@
-"""The files below a folder, without the ones that never hold a deployment.
+"""Traversal of a directory tree that skips files that cannot describe a deployment.
 
-Folders are entered once each, links to folders after everything else, so that no link can lead
-in circles.
+Each directory is entered once, and linked directories last, so that links cannot cause cycles.
 """
 
 from __future__ import annotations
@@ -14,26 +13,26 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.exclusion import Excluded
 
 Purpose = Callable[[str], str]
-"""The environment that the user names for a path; "" for none."""
+"""Returns the environment of a path, or ""."""
 
 
 def no_purpose(path: str) -> str:
-    """The same where none is named."""
+    """Assign no environment to any path."""
     return ""
 
 
 class Step(NamedTuple):
-    """A file on the way."""
+    """A file found by a walk."""
 
     path: str
     through_link: bool
 
 
 class Walk:
-    """One walk below the folder `root` (a path as in the report).
+    """An iterable of the files below the report path `root`.
 
-    `closed` and `packed_charts` fill on the way. A folder is entered again through a link only
-    where `purpose` gives another text for that path.
+    Iteration collects unreadable directories in `closed` and chart archives in `packed_charts`.
+    A directory is entered again through a link only if the link has another `purpose`.
     """
 
     def __init__(
@@ -64,7 +63,7 @@ class Walk:
             yield from self._below(self._links.pop(0), through_link=True)
 
     def ignores(self, path: str) -> bool:
-        """Whether Git ignores `path`, and the folder that was named is not ignored itself."""
+        """Return whether Git ignores `path`; always False if it ignores the root too."""
         return self._gitignore and self._boundary.tracked.ignores(path)
 
     def _below(self, prefix: str, through_link: bool = False) -> Iterator[Step]:

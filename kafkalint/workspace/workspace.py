@@ -1,21 +1,19 @@
-"""The files around the ones that are judged, read at most once.
+"""Cached file access for readers.
 
-Every path is "as in the report": relative to the working directory with "/", or absolute
-where the file is outside of it. Nothing but regular files of an honest size is ever opened,
-because the paths come from the configuration that is judged.
+All paths are report paths: relative to the working directory with "/", or absolute outside it.
+Only regular files of limited size are read, because the paths come from untrusted files.
 """
 
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from kafkalint.core.errors import InputError, SyntaxProblem
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.syntax.text import Text, decode
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
@@ -23,22 +21,19 @@ from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.walk import Walk
 
-if TYPE_CHECKING:
-    from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
-
 _ADDRESS_OF_MODULE = regex(rb'"Source"\s*:\s*"(?:[^"\\]|\\.)*+"')
-"""In the list of what `terraform init` has fetched; it may have a login."""
-_OF_VALUES = regex(r"\.(?:env(?:\.[\w-]+)?|tfvars(?:\.json)?|ya?ml|toml|properties)\Z")
-"""Files that tools take values from by their name, which may change what others say."""
+"""A module URL in the manifest of `terraform init`; it may contain credentials."""
+_VALUES_FILE = regex(r"\.(?:env(?:\.[\w-]+)?|tfvars(?:\.json)?|ya?ml|toml|properties)\Z")
+"""Files that supply values to other files."""
 _VARIABLE = regex(r"""(?ms)^\s{0,8}"?([\w-]+)"?\s*[:=]\s*(.*?)(?=^\s{0,8}"?[\w-]+"?\s*[:=]|\Z)""")
-"""A variable of a file in Terraform's language, and all that it is set to."""
+"""The name and the whole value of a variable in a .tfvars file."""
 _QUOTED = regex(r'"((?:[^"\\\n]|\\.)++)"?')
 _WORD = regex(r"""[^\s"'\\/:=,;@?&\[\]{}]{5,}""")
-_FIRST_OF_MARKS = (b"\xef", b"\xff", b"\xfe", b"\x00")
+_BOM_FIRST_BYTES = (b"\xef", b"\xff", b"\xfe", b"\x00")
 
 
 def report_path(path: str) -> str:
-    """`path` as reports name it: normalised, relative to the working directory, with "/"."""
+    """Normalize `path` for reports: relative to the working directory, with "/"."""
     path = os.path.normpath(path)
     if os.path.isabs(path):
         here = os.getcwd()
@@ -53,8 +48,22 @@ def report_path(path: str) -> str:
     return path.replace(os.sep, "/")
 
 
+class ChartCoverage(Protocol):
+    """The parts of a Helm chart that could be rendered."""
+
+    @property
+    def folder(self) -> str:
+        """The chart's directory."""
+
+    def has(self, folder: str) -> bool:
+        """Return whether all templates of the chart or subchart in `folder` were rendered."""
+
+
 class Files:
-    """The Workspace of one audit: the disk, with given contents (stdin) laid over it."""
+    """The `Workspace` of one audit: the disk, overlaid with `contents` such as standard input.
+
+    `mask` takes a variable's name and value and returns the value that readers may see.
+    """
 
     def __init__(
         self,
@@ -62,25 +71,24 @@ class Files:
         contents: Mapping[str, bytes] | None = None,
         var_files: Sequence[str] = (),
         boundary: Boundary | None = None,
+        mask: Callable[[str, str], str] = lambda name, value: value,
     ) -> None:
         self._boundary = boundary or Boundary(files=var_files)
         self._var_files = tuple(var_files)
         self._raw_variables = variables or {}
-        self._variables = {
-            name: without_secret(name, text) for name, text in (variables or {}).items()
-        }
+        self._variables = {name: mask(name, text) for name, text in (variables or {}).items()}
         self._contents = {report_path(path): content for path, content in (contents or {}).items()}
         self.concealed: set[str] = set()
         self.left_out: set[Notice] = set()
         self.beside: frozenset[str] = frozenset()  # claimed files that the user did not name
-        self.is_excerpt = False  # single files were named: what is elsewhere may matter to them
-        self.is_private = False  # the files in work may hold secrets that a stranger is not to see
-        self.charts: list[RenderedChart] = []
+        self.is_excerpt = False  # single files were selected, so context may be missing
+        self.is_private = False  # the files being read may contain secrets of the CI job
+        self.charts: list[ChartCoverage] = []
         self._texts: dict[str, Text | InputError | None] = {}
         self._folders: dict[str, tuple[str, ...]] = {}
 
     def take(self, path: str, content: bytes) -> Text:
-        """The text of a file whose `content` is at hand already. Raises UnreadableError."""
+        """Decode and cache a file that was already read. Raises UnreadableError."""
         text = self._texts.get(path)
         if text is None:
             text = self._texts[path] = _decode(path, content)
@@ -89,40 +97,44 @@ class Files:
         return text
 
     def read(self, path: str) -> Text | None:
+        """Return a file's text, or None if it does not exist. Raises InputError."""
         path = report_path(path)
         if self.is_private:
             self._boundary.refuse_changed(path)
         if path not in self._texts:
             self._texts[path] = self._load(path)
         elif self._texts[path] is not None and path not in self._contents:
-            self._boundary.refuse_private(path)  # it was taken to be judged, not for others to read
+            self._boundary.refuse_private(path)  # cached for its own audit, not for references
         text = self._texts[path]
         if isinstance(text, InputError):
-            if _OF_VALUES.search(path):
+            if _VALUES_FILE.search(path):
                 self.leave_out(path, text)
             raise text
         return text
 
     def leave_out(self, path: str, problem: InputError) -> None:
+        """Record that a values file is unreadable. Syntax errors count only in pull requests."""
         if self._boundary.base or not isinstance(problem, SyntaxProblem):
             self.left_out.add(Notice("unreadable", path, problem.line, problem.message))
 
     def list(self, folder: str) -> Sequence[str]:
+        """Return the sorted paths of the files directly in a directory."""
         folder = report_path(folder or ".")
         if folder not in self._folders:
             self._folders[folder] = self._scan(folder)
         return self._folders[folder]
 
     def folders(self, folder: str) -> Sequence[str]:
+        """Return the sorted paths of a directory's subdirectories."""
         return self._boundary.files_in(report_path(folder or "."), or_folders=True)
 
     def below(self, folder: str) -> Sequence[str]:
-        """The paths of all files below a folder, without those that hold no configuration."""
+        """Return the paths of all possible configuration files below a directory."""
         walk = Walk(report_path(folder or "."), Excluded(), self._boundary, gitignore=False)
         return [step.path for step in walk if not self.is_hidden(step.path)]
 
     def chart_around(self, path: str) -> str | None:
-        """The folder of the Helm chart that a file is part of, the outermost of several."""
+        """Return the directory of the outermost Helm chart that contains a file, or None."""
         folder, chart = os.path.dirname(path), None
         while True:
             if os.path.join(folder, "Chart.yaml") in self.list(folder):
@@ -134,38 +146,46 @@ class Files:
             folder = os.path.dirname(folder)
 
     def refusal(self, path: str) -> str:
+        """Return why `path` may not be read, or "", and record a refusal for the report."""
         return self._boundary.refusal(report_path(path or "."))
 
     def is_hidden(self, path: str) -> bool:
+        """Return whether the existence of an untracked file must be hidden from other files."""
         return path not in self._texts and self._boundary.is_hidden(path)
 
     def trust_group(self, path: str) -> str:
-        """See `Boundary.trust_group`; standard input is the user's own."""
+        """Return the file's `Boundary.trust_group`; standard input is in the default group."""
         return "" if path in self._contents else self._boundary.trust_group(path)
 
     @property
     def tracked(self) -> TrackedFiles:
+        """The cache of Git's answers."""
         return self._boundary.tracked
 
     def repository(self, path: str) -> str:
+        """Return the root of a file's repository, or else the working directory."""
         return disk.repository(os.path.dirname(path) or ".") or os.getcwd()
 
     def is_ignored(self, path: str) -> bool:
+        """Return whether Git ignores `path`."""
         return self.tracked.ignores(path)
 
     def is_rendered(self, chart: str) -> bool:
-        return any(each.has(chart) for each in self.charts)
+        """Return whether all templates of the Helm chart in a directory were rendered."""
+        return any(parent.has(chart) for parent in self.charts)
 
     def rendered(self) -> Sequence[str]:
-        return [each.folder for each in self.charts if each.has(each.folder)]
+        """Return the directories of the fully rendered top-level Helm charts."""
+        return [chart.folder for chart in self.charts if chart.has(chart.folder)]
 
     def variables(self) -> dict[str, str]:
+        """Return the variables that the user supplied, with secrets masked."""
         return self._variables
 
     def supplied_texts(self, only_private: bool = False) -> dict[str, str]:
-        """What the user gave, each text with the name that is shown instead.
+        """Map the values of supplied variables to the placeholders that replace them in reports.
 
-        With `only_private`, nothing of files that Git tracks as they are, which anyone can read.
+        `only_private` omits unmodified tracked files, which anyone can read.
         """
         variables = [*self._raw_variables.items()]
         for path in self._var_files:
@@ -180,47 +200,52 @@ class Files:
         }
 
     def supplied_pieces(self) -> dict[str, str]:
-        """The words of what only the user has, each with the name that is shown instead.
+        """Map the words in private variable values to the placeholders that replace them.
 
-        A stranger's file can have a value cut up as a path, a mount or a listener. Words that other
-        files or their paths have, too, are known to all.
+        An untrusted file can have a value split up as a path, a mount or a listener. Words that
+        also occur in other files or their paths are public and are omitted.
         """
         supplied = self.supplied_texts(only_private=True)
-        own = {report_path(path) for path in self._var_files}
-        texts = (each for each in self._texts.values() if isinstance(each, Text))
-        known = [f"{each.path}\n{each.content}".lower() for each in texts if each.path not in own]
+        var_files = {report_path(path) for path in self._var_files}
+        texts = (file for file in self._texts.values() if isinstance(file, Text))
+        known = [
+            f"{file.path}\n{file.content}".lower() for file in texts if file.path not in var_files
+        ]
         return {
             written: name
             for text, name in supplied.items()
             for word in _WORD.findall(text)
-            if not any(word.lower() in each for each in known)
+            if not any(word.lower() in content for content in known)
             for written in (word, word.lower(), word.upper())
         }
 
     def is_withheld(self, var_file: str) -> bool:
+        """Return whether a variable file is private to the CI job of a pull request."""
         return bool(self._boundary.trust_group(var_file))
 
     def var_files(self) -> Sequence[str]:
+        """Return the paths of the supplied Terraform variable files."""
         return self._var_files
 
     def var_file(self, path: str) -> Text | None:
+        """Return the text of a supplied variable file, or None if it does not exist."""
         try:
             return self.take(report_path(path), self.source(report_path(path)))
         except (FileNotFoundError, NotADirectoryError):
             return None
 
     def source(self, path: str) -> bytes:
-        """The bytes of a file as they stand now. Raises what `disk.content` does."""
+        """Return a file's bytes, bypassing the cache. Raises the errors of `disk.content`."""
         content = self._contents.get(path)
         return self._boundary.content(path) if content is None else content
 
     def content(self, path: str) -> str | None:
-        """The characters of a file that was read during this audit, None for any other."""
+        """Return the text of a file that this audit has read, or None."""
         text = self._texts.get(path)
         return text.content if isinstance(text, Text) else None
 
     def contents(self) -> Sequence[str]:
-        """The characters of every file that was read."""
+        """Return the texts of all files that this audit has read."""
         return [text.content for text in self._texts.values() if isinstance(text, Text)]
 
     def _load(self, path: str) -> Text | InputError | None:
@@ -244,8 +269,8 @@ class Files:
 
 
 def as_utf8(content: bytes) -> bytes:
-    """What a byte order mark announces (UTF-16 from Windows) as UTF-8, the mark taken off."""
-    if content[:1] not in _FIRST_OF_MARKS:
+    """Convert content with a byte order mark to plain UTF-8; leave other content unchanged."""
+    if content[:1] not in _BOM_FIRST_BYTES:
         return content
     try:
         return decode("", content).content.encode()

@@ -20,7 +20,12 @@ from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.core.errors import UsageError
 from kafkalint.engine.findings import Report
 from kafkalint.knowledge.definitions import settings
-from kafkalint.knowledge.secrets.detection import CREDENTIALS, is_secret, is_sensitive
+from kafkalint.knowledge.secrets.detection import (
+    CREDENTIALS,
+    is_secret,
+    is_sensitive,
+    without_secret,
+)
 from kafkalint.reporters import Style
 from kafkalint.reporters.redaction import Redaction, shown_error, without_credentials
 from kafkalint.workspace.workspace import Files
@@ -668,7 +673,7 @@ Resources:
     ],
 )
 def test_a_given_secret_with_a_harmless_name_is_never_used(name: str, text: str) -> None:
-    assert text not in Files({name: text}).variables().values()
+    assert text not in Files({name: text}, mask=without_secret).variables().values()
 
 
 @pytest.mark.parametrize(
@@ -684,7 +689,7 @@ def test_a_given_secret_with_a_harmless_name_is_never_used(name: str, text: str)
     ],
 )
 def test_a_given_name_of_a_resource_is_used(name: str, text: str) -> None:
-    assert Files({name: text}).variables() == {name: text}
+    assert Files({name: text}, mask=without_secret).variables() == {name: text}
 
 
 def test_a_sensitive_value_of_a_plan_is_in_no_report() -> None:

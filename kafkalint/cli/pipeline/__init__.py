@@ -1,1 +1,1 @@
-"""From paths to a report: reads files, joins clusters, judges them."""
+"""Orchestration of an audit: read files, assemble clusters and evaluate rules."""

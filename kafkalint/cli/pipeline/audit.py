@@ -1,4 +1,4 @@
-"""The whole way from paths to a report; the command line is only a caller of this."""
+"""The entry points that turn paths or running clusters into a report."""
 
 from __future__ import annotations
 
@@ -24,17 +24,21 @@ from kafkalint.readers.assembly.named_files import shown_unless
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace.workspace import Files, report_path
 
-_MOST_NAMED = 10
-"""How many of the files that a cluster was compared with are named."""
+_MAX_LISTED_FILES = 10
+"""The maximum number of files listed in the notice of a drift comparison."""
 
 
 class Options(Record):
-    """What the user chose. `select` and `ignore` hold rule ids and group names.
+    """The options of an audit.
 
-    `exclude` holds patterns as in a .gitignore file of the working directory.
-    `var_files` are files of variables in Terraform's language, `variables` those of all others.
-    `suppressions_from` is a revision: the own rules are those of it.
-    `stdin` is the content that the path "-" stands for, judged as the file `stdin_filename`.
+    Attributes:
+        select: The rule ids and groups to run.
+        ignore: The rule ids and groups to skip.
+        exclude: Patterns in .gitignore syntax, relative to the working directory.
+        suppressions_from: The trusted revision, which also supplies the custom rules.
+        variables: The supplied variables, except for those in `var_files`.
+        var_files: The paths of Terraform variable files.
+        stdin: The content of the path "-", audited as the file `stdin_filename`.
     """
 
     environment: str = "production"
@@ -52,22 +56,21 @@ class Options(Record):
     stdin: bytes | None = None
     stdin_filename: str = ""
     contents: Mapping[str, bytes] = field(default_factory=dict)
-    """What is read instead of the files of these paths: edits that are tried."""
-    beside: bool = True  # take files beside those of the paths for context
-    standalone: frozenset[str] = frozenset()  # property files to judge alone, too, where mounted
-    writes: bool = False  # edits will be written: they are proven on all files, not on a cluster's
-    private_files: tuple[str, ...] = ()  # that gave `variables`, and no other file may read
+    """Contents to read instead of the files at these paths, to verify edits."""
+    beside: bool = True  # read the siblings of single files as context
+    standalone: frozenset[str] = frozenset()  # property files to audit alone even if mounted
+    writes: bool = False  # edits will be written: verify them against all files
+    private_files: tuple[str, ...] = ()  # variable files that other files may not refer to
     configuration: Configuration = Configuration()
 
 
 def audit_paths(
     paths: Sequence[str], options: Options, rules: Sequence[Rule] | None = None
 ) -> Report:
-    """What is wrong with the Kafka deployments described at `paths`.
+    """Audit the Kafka deployments described at `paths`.
 
-    `rules` are those that `load_rules` gave, where that was done already. Raises UsageError for
-    paths that do not exist and for broken rules; what is wrong with the files themselves is in the
-    report.
+    `rules` defaults to `load_rules(options)`. Raises UsageError for missing paths and invalid
+    rules; unreadable files become notices in the report.
     """
     with no_collection():
         rules = rules or load_rules(options)
@@ -76,7 +79,7 @@ def audit_paths(
 
 
 def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
-    """What reads files again with edits in them, for `fixes` to see what these change."""
+    """Return a function that reads clusters from edited files, to verify fixes."""
 
     def read(names: Sequence[str], contents: Mapping[str, bytes]) -> Sequence[Cluster]:
         stdin = contents.get(report_path(options.stdin_filename), options.stdin)
@@ -84,7 +87,7 @@ def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
             options,
             contents={**options.contents, **contents},
             stdin=stdin,
-            beside=not names,  # which are all files of some clusters
+            beside=not names,  # `names` already lists all files of the clusters
         )
         stdin_paths = (
             {report_path(options.stdin_filename): STANDARD_INPUT} if stdin is not None else {}
@@ -97,7 +100,7 @@ def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
 
 
 def load_rules(options: Options) -> Sequence[Rule]:
-    """The rules that the user chose; raises UsageError and FileError."""
+    """Load the selected built-in and custom rules. Raises UsageError or FileError."""
     from kafkalint.workspace import git
 
     folders, revision = options.rules_dirs, options.suppressions_from
@@ -114,9 +117,9 @@ def audit_clusters(
     options: Options,
     rules: Sequence[Rule] | None = None,
 ) -> Report:
-    """What is wrong with clusters that were not read from files; raises UsageError for rules.
+    """Audit clusters that were not read from files.
 
-    `rules` are those that `load_rules` gave, where that was done already.
+    `rules` defaults to `load_rules(options)`. Raises UsageError for invalid rules.
     """
     with no_collection():
         rules = rules or load_rules(options)
@@ -131,9 +134,9 @@ def audit_against(
     options: Options,
     rules: Sequence[Rule] | None = None,
 ) -> Report:
-    """What is wrong with a running cluster, and where the files at `paths` differ from it.
+    """Audit a running cluster and its drift from the files at `paths`.
 
-    Raises UsageError for paths that do not exist or that do not describe just this cluster.
+    Raises UsageError if the paths are missing or do not identify a single cluster.
     """
     from kafkalint.readers.assembly import live_matching
 
@@ -143,20 +146,20 @@ def audit_against(
         all_notices = [*notices, *file_notices]
         with crashes.contained(all_notices, "comparing the cluster with the files"):
             running = replace(running, described=live_matching.described(clusters, running))
-            all_notices.append(_comparison(running))
+            all_notices.append(_drift_notice(running))
         configured = options.configuration.applied_to([running])
         return _report(rules, configured, all_notices, options, files)
 
 
-def _comparison(running: Cluster) -> Notice:
-    """Which files a running cluster was compared with, and how much differs."""
+def _drift_notice(running: Cluster) -> Notice:
+    """Return a notice with the compared files and the number of differences."""
     from kafkalint.model.facts.drift import differences
     from kafkalint.readers.assembly.live_matching import is_recognised
 
     files = running.described.files if running.described is not None else ()
-    names = ", ".join(visible(file) for file in files[:_MOST_NAMED])
-    if len(files) > _MOST_NAMED:
-        names += f" and {len(files) - _MOST_NAMED} more"
+    names = ", ".join(visible(file) for file in files[:_MAX_LISTED_FILES])
+    if len(files) > _MAX_LISTED_FILES:
+        names += f" and {len(files) - _MAX_LISTED_FILES} more"
     number = len(differences(running))
     result = f"{number or 'no'} {'difference' if number < 2 else 'differences'}"
     if running.described is not None and not is_recognised(running.described, running):
@@ -244,8 +247,8 @@ def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
 def _decided(
     rules: Iterable[Rule], judgement: evaluation.Judgement, options: Options
 ) -> frozenset[str]:
-    """Rules and groups all of whose findings are in the report."""
-    environments = {each.name for each in judgement.environments.values()} or {options.environment}
+    """Return the rules and groups that were evaluated without any undecided check."""
+    environments = {env.name for env in judgement.environments.values()} or {options.environment}
     open_rules = {undecided.rule.id for undecided in judgement.undecided}
     open_rules.update(rule.id for rule in rules if rule.disabled_codes)
     left_out = {rule.group for rule in rules if rule.id in open_rules}
@@ -261,7 +264,7 @@ def _decided(
 
 @contextmanager
 def no_collection() -> Iterator[None]:
-    """Without the cyclic garbage collector: it would walk the growing trees again and again."""
+    """Disable the cyclic garbage collector, which would rescan the growing syntax trees."""
     was_enabled = gc.isenabled()
     gc.disable()
     try:

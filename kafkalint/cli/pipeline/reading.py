@@ -1,12 +1,12 @@
-"""From paths to clusters: finds the files, has each source read its own, joins what they say."""
+"""Reading of clusters: discover files, run the readers and join their results."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+import posixpath
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from kafkalint import readers
-from kafkalint.cli.pipeline import indirect_files
 from kafkalint.core import crashes
 from kafkalint.core.errors import InputError, UsageError
 from kafkalint.core.notices import Notice
@@ -15,17 +15,20 @@ from kafkalint.core.values import Value
 from kafkalint.core.visible import visible
 from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
+from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.readers import Source
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.kubernetes.helm import rendering
 from kafkalint.readers.properties import brokers
 from kafkalint.syntax.escapes import unescaped
+from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import DEVELOPMENT, telling_word
-from kafkalint.workspace.exclusion import Excluded
+from kafkalint.workspace.exclusion import Excluded, skips_folder
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files
 
@@ -44,10 +47,9 @@ _PACKED = "packed charts are not read: check the output of `helm template`"
 def read_clusters(
     paths: Sequence[str], options: Options, tracked: TrackedFiles | None = None
 ) -> tuple[tuple[Cluster, ...], tuple[Notice, ...], Files]:
-    """The clusters described at `paths`, what there is to say about the files, and these.
+    """Return the clusters described at `paths`, notices about their files, and the workspace.
 
-    `tracked` is what Git has said already, which a stranger's patterns can make it slow to say.
-    Raises UsageError for paths that do not exist.
+    `tracked` reuses Git's answers from an earlier call. Raises UsageError for missing paths.
     """
     stdin = _standard_input(paths, options)
     on_disk = [path for path in paths if path != STANDARD_INPUT]
@@ -55,8 +57,8 @@ def read_clusters(
     boundary = Boundary(
         [*on_disk, *stdin], supplied, options.contents, options.suppressions_from, tracked
     )
-    files = Files(options.variables, stdin, options.var_files, boundary)
-    if options.suppressions_from:  # a stranger's functions could show it in pieces
+    files = Files(options.variables, stdin, options.var_files, boundary, without_secret)
+    if options.suppressions_from:  # untrusted expressions could reveal a value in pieces
         files.concealed.update(files.supplied_texts(only_private=True))
     known = {source.NAME: source for source in readers.load()}
     notices: list[Notice] = []
@@ -72,16 +74,17 @@ def read_clusters(
         boundary,
         options.beside,
         configuration.alerts,
-        lambda path: configuration.environment_name(path) or _purpose(path),
+        lambda path: configuration.environment_name(path) or _environment_by_name(path),
     )
     notices += discovered.notices
     files.is_excerpt = bool(discovered.named_files)
     claimed: dict[str, list[SourceFile]] = {name: [] for name in known}
-    for take in (indirect_files.rendered, indirect_files.listed):
-        for name, taken in take(discovered, excluded, files, claims, notices):
-            claimed[name].append(taken)
+    charts, rendered = rendering.render_charts(discovered, excluded, files, claims, notices)
+    listed = _listed_manifests(discovered, excluded, files, claims, notices)
+    for name, source_file in (*rendered, *listed):
+        claimed[name].append(source_file)
     for file in discovered.files:
-        if any(chart.covers(file.path) for chart in files.charts):
+        if any(chart.covers(file.path) for chart in charts):
             continue
         with crashes.contained(notices, "decoding it", file.path):
             try:
@@ -99,22 +102,13 @@ def read_clusters(
     nothing: tuple[Cluster, ...] = ()
     assembled = crashes.skip_crash(
         lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
-        [indirect_files.with_value_files(each, files) for each in readings.clusters()],
+        [rendering.with_value_files(cluster, charts) for cluster in readings.clusters()],
         nothing,
         lambda error, cluster: notices.append(
             crashes.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)
         ),
     )
-    alerts, targets = readings.monitoring()
-    if alerts or targets:
-        from kafkalint.readers.assembly import monitoring as watched
-
-        with_alerts = watched.watched(assembled, alerts, configuration.alerts)
-        assembled = watched.scraped(with_alerts, targets, configuration.alerts)
-    if addresses := readings.sought():
-        from kafkalint.readers.assembly import client_addresses
-
-        assembled = client_addresses.connect(assembled, addresses)
+    assembled = _with_observers(assembled, readings, options)
     judged = readings.judged(configuration.applied_to(assembled))
     clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
     with crashes.contained(notices, "choosing the environments of mounted files"):
@@ -128,9 +122,9 @@ def read_clusters(
         for path in discovered.packed_charts
         if f"{path.rpartition('charts/')[0]}Chart.yaml" not in judged_files
     ]
-    left_out = {each for each in files.left_out if not excluded.ignores(each.path)}
+    left_out = {notice for notice in files.left_out if not excluded.ignores(notice.path)}
     all_notices = sorted(boundary.notices({*notices, *readings.notices(clusters), *left_out}))
-    # On one line each: what a file says must not look like advice below it.
+    # Escape line breaks, so that quoted text cannot pass for advice.
     shown = tuple([notice._replace(message=visible(notice.message)) for notice in all_notices])
     return clusters, shown, files
 
@@ -138,18 +132,18 @@ def read_clusters(
 def _mounted_elsewhere(
     files: Iterable[SourceFile], clusters: Sequence[Cluster], options: Options
 ) -> set[str]:
-    """Those of `files` that are for production, and that only other environments use."""
+    """Return the production files that only clusters of other environments use."""
     configuration = options.configuration
     paths = {file.path for file in files if configuration.is_for_production(file.path)}
     if not paths or options.environment != AUTO:
         return set()
-    users = [each for each in clusters if not paths.isdisjoint(each.used_files)]
+    users = [cluster for cluster in clusters if not paths.isdisjoint(cluster.used_files)]
     kept = [
-        each.used_files
-        for each in users
-        if (configuration.environment(each) or environments.choose(each)).is_production
+        cluster.used_files
+        for cluster in users
+        if (configuration.environment(cluster) or environments.choose(cluster)).is_production
     ]
-    return {path for each in users for path in paths & each.used_files}.difference(*kept)
+    return {path for cluster in users for path in paths & cluster.used_files}.difference(*kept)
 
 
 def _unread_notice(
@@ -166,7 +160,7 @@ def _unread_notice(
 
 
 class _Readings:
-    """What each source makes of its files, without what another one reads as a part of its own."""
+    """The results of all readers. A file that one reader consumes is withheld from the others."""
 
     def __init__(
         self,
@@ -177,7 +171,7 @@ class _Readings:
         options: Options,
     ) -> None:
         self.known = known
-        self.believes_plans = not options.suppressions_from  # else a stranger wrote them
+        self.trusts_plans = not options.suppressions_from  # a committed plan may be outdated
         self.standalone = options.standalone
         self.files = files
         self.claimed = claimed
@@ -189,15 +183,15 @@ class _Readings:
         self.readings: dict[str, Reading] = {}
         self.crashes: list[Notice] = []
         read: dict[str, list[SourceFile]] = {}
-        for name in (*claimed, *claimed):  # what a later source takes, an earlier one reads again
-            taken = self._taken_from(name)
+        for name in (*claimed, *claimed):  # twice: a later reader may consume files
+            taken = self._consumed_by_others(name)
             left = [file for file in claimed[name] if file.path not in taken]
             if (left and read.get(name) != left) or (name in read and not left):
                 self.readings[name] = self._read(name, left)
                 read[name] = left
 
     def clusters(self) -> list[Cluster]:
-        """All that was read, asked about or not: what is not may be the rest of what is."""
+        """Return all clusters, including those of context files, which may complete others."""
         return [
             replace(cluster, reader=name)
             for name, reading in self.readings.items()
@@ -205,7 +199,7 @@ class _Readings:
         ]
 
     def monitoring(self) -> tuple[list[Alert], list[ScrapeTarget]]:
-        """All alerts and scrape targets that no file gives to a cluster."""
+        """Return the alerts and scrape targets that are not yet assigned to a cluster."""
         readings = self.readings.values()
         return (
             [alert for reading in readings for alert in reading.alerts],
@@ -213,17 +207,17 @@ class _Readings:
         )
 
     def sought(self) -> list[Value[str]]:
-        """The addresses at which programs look for Kafka."""
+        """Return the bootstrap addresses that client programs use."""
         return [address for reading in self.readings.values() for address in reading.sought]
 
     def judged(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
-        """The clusters that a file which the user named is part of."""
+        """Return the clusters that use a file selected on the command line."""
         return tuple(cluster for cluster in clusters if self._is_named(cluster))
 
     def notices(self, clusters: Iterable[Cluster]) -> list[Notice]:
-        """The notices, except for files that are neither named nor part of `clusters`.
+        """Return the notices, except for context files that are not part of `clusters`.
 
-        What one combination of files leaves out may be judged in another.
+        A node is not reported as skipped if another combination of files includes it.
         """
         beside = {file.path for files in self.claimed.values() for file in files} - self.named
         beside = beside.difference(*(cluster.files for cluster in clusters))
@@ -259,13 +253,13 @@ class _Readings:
             ),
         )
 
-    def _taken_from(self, name: str) -> set[str]:
-        """The files that are parts of what other sources describe, if any of that is judged."""
+    def _consumed_by_others(self, name: str) -> set[str]:
+        """Return the files consumed by the other readers that found a selected cluster."""
         return {
             path
             for other, reading in self.readings.items()
             if other != name and self.judged(reading.clusters)
-            if self.believes_plans or other != plans.NAME
+            if self.trusts_plans or other != plans.NAME
             for path in reading.consumed
             if name != brokers.NAME or path not in self.standalone
         }
@@ -276,8 +270,8 @@ class _Readings:
         return bool(self.named_parts) and not self.named_parts.isdisjoint(cluster.used_files)
 
 
-def _purpose(path: str) -> str:
-    """What its words say that it is for: a link can put a file of development into production."""
+def _environment_by_name(path: str) -> str:
+    """Return "production", "development" or "", according to the words in a path."""
     word = telling_word(path).lower()
     return word and ("development" if word in DEVELOPMENT else "production")
 
@@ -305,3 +299,51 @@ def _standard_input(paths: Sequence[str], options: Options) -> dict[str, bytes]:
             remedy="kafkalint check --stdin-filename docker-compose.yml - < FILE",
         )
     return {options.stdin_filename: options.stdin}
+
+
+def _listed_manifests(
+    discovered: discovery.Discovery,
+    excluded: Excluded,
+    files: Files,
+    claims: discovery.Claims,
+    notices: list[Notice],
+) -> Iterator[tuple[str, SourceFile]]:
+    """Return (reader name, file) for Kustomize resources that discovery missed by name."""
+    taken: dict[tuple[str, str], SourceFile] = {}
+    for file in discovered.files:
+        if not is_kustomization(file.path):
+            continue
+        from kafkalint.readers.kubernetes import kustomize
+
+        with crashes.contained(notices, "reading what it lists", file.path):
+            try:
+                for path in kustomize.resources(files.take(file.path, file.written)):
+                    is_walked = not any(skips_folder(part, ()) for part in path.split("/")[:-1])
+                    if (is_named_manifest(path) and is_walked) or excluded.ignores(path):
+                        continue
+                    if path in files.list(posixpath.dirname(path)) and (text := files.read(path)):
+                        for name in claims(f"{path}.yaml", text.content.encode()):
+                            taken[name, path] = SourceFile(path, text, file.named)
+            except InputError as problem:
+                where = problem.path or file.path
+                notices.append(Notice("unreadable", where, problem.line, problem.message))
+    claimed = {(name, file.path) for file in discovered.files for name in file.sources}
+    return ((name, file) for (name, path), file in taken.items() if (name, path) not in claimed)
+
+
+def _with_observers(
+    assembled: tuple[Cluster, ...], readings: _Readings, options: Options
+) -> tuple[Cluster, ...]:
+    """Attach alerts, scrape targets and client bootstrap addresses to their clusters."""
+    configuration = options.configuration
+    alerts, targets = readings.monitoring()
+    if alerts or targets:
+        from kafkalint.readers.assembly import monitoring as watched
+
+        with_alerts = watched.watched(assembled, alerts, configuration.alerts)
+        assembled = watched.scraped(with_alerts, targets, configuration.alerts)
+    if addresses := readings.sought():
+        from kafkalint.readers.assembly import client_addresses
+
+        assembled = client_addresses.connect(assembled, addresses)
+    return assembled

@@ -70,13 +70,10 @@ _VARIABLES = regex(
 )
 _FILE = r"\s*[\"']?[\w./${}-]*\.properties"
 _EDIT = regex(rf"sed\s(?:[^;&|\n\\]|\\.|\\\n){{0,500}}?\.properties|(?:>>?|tee(?:\s+-a)?){_FILE}")
-_ALTER = regex(r"kafka-(?:acls|configs)[^;&|\n]{0,500}?--(?:add|alter|remove)\b")
 _APPEND = regex(
     rf"echo\s+(?:-\w+\s+)?(?:\"([^\"]*)\"|'([^']*)'|([^\s>;&|]*))\s*(?:\\\s*)?>>{_FILE}"
 )
 
-_FOLLOWED = regex(rf"(?:exec\s+)?[\w./]*(?:{_OWN}|kafka-server-start)|\w+=(?:\"[^\"]*\"|\S*)\s*\Z")
-_NAMED_LATER = regex(r"(?:export|declare)\s+[^=]*[$`]")
 
 MAX_LINE, MAX_TEXT = 10_000, 200_000
 """Limits in characters, which bound the backtracking of the patterns above."""
@@ -193,15 +190,6 @@ def only_ends(start: Start) -> bool:
     return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
 
 
-def unfollowed(start: Start) -> Iterator[str]:
-    """Yield the commands whose effect on a server's configuration cannot be evaluated."""
-    for command in shell.commands(start.text.or_else("")):
-        is_open = _NAMED_LATER.match(command.text) or _EDIT.search(_APPEND.sub("", command.text))
-        is_followed = _FOLLOWED.match(" ".join(command.words)) or _ENDS.match(command.program)
-        if not command.is_substituted and (is_open or not is_followed):
-            yield command.text
-
-
 def properties_file(text: str) -> str:
     """Return the path of the properties file passed to a server's start script, or ""."""
     match = _PROPERTIES.search(text)
@@ -233,11 +221,6 @@ def appended(start: Start) -> dict[str, Value[str]]:
         if equals:
             lines[key.strip()] = Value(text.strip(), start.text.origins)
     return lines
-
-
-def alters_broker(command: str) -> bool:
-    """Return whether a command edits a properties file or a running broker's settings or ACLs."""
-    return (_EDIT.search(command) or _ALTER.search(command)) is not None
 
 
 def edits_configuration(start: Start) -> bool:

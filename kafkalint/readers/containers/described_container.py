@@ -47,7 +47,5 @@ class DescribedContainer(NamedTuple):
     is_built: bool = False
     may_be_partial: bool = False
     read_only: Value[bool] = absent()  # whether it can write to its mounts alone
-    built_with: tuple[Value[str], ...] = ()  # what its Dockerfile runs
-    checked_with: tuple[Value[str], ...] = ()  # what its health checks and hooks run
     connectors: tuple[Text, ...] = ()  # the files that are sent to its API
     redirects: tuple[LoopbackRedirect, ...] = ()

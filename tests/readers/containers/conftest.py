@@ -9,6 +9,7 @@ from textwrap import dedent
 import pytest
 from folders import claimed, write
 
+from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Cluster, Node
 from kafkalint.readers.containers import compose
 from kafkalint.readers.interface import Reading
@@ -31,7 +32,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Readi
     ) -> Reading:
         files = {path: dedent(content) for path, content in files.items()}
         write(tmp_path, files)
-        workspace = Files(variables)
+        workspace = Files(variables, mask=without_secret)
         asked = files if named is None else {path: files[path] for path in files if path in named}
         return compose.read(claimed(compose, asked, workspace, beside), workspace)
 

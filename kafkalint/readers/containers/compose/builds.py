@@ -35,7 +35,6 @@ class Build(NamedTuple):
     copies: tuple[tuple[str, str], ...]
     entrypoint: Value[str]
     command: Value[str]
-    runs: tuple[Value[str], ...]
     is_guess: bool = False
 
 
@@ -135,7 +134,6 @@ def _parsed(
         tuple((join(folder, copy.source), copy.target) for copy in stage.copies),
         _start(reader, stage.entrypoint),
         _start(reader, stage.command),
-        tuple(Value(entry.value, (entry.origin,)) for entry in stage.commands),
     )
 
 

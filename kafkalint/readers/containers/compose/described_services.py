@@ -172,8 +172,6 @@ def _described(reader: Reader) -> DescribedContainer | None:
         command_line=tuple(reader.command_line()),
         written_image=reader.raw("image").or_else("") or "",
         image_volumes=build.volumes if build else (),
-        built_with=build.runs if build else (),
-        checked_with=(services.healthcheck(reader),),
         connectors=connectors,
         missing=missing or _missing(project, reader),
         is_built="build" in reader.node,

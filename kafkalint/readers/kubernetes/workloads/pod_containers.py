@@ -40,11 +40,6 @@ _TAG = regex(r"\{\{[^{}]*\}\}")
 _LINKS = frozenset({"zookeeper.connect", *QUORUM_KEYS})
 """Settings that tell which cluster a node belongs to."""
 _PORT = "KAFKA_PORT"
-_CHECKS = (
-    *(("livenessProbe",), ("readinessProbe",), ("startupProbe",)),
-    *(("lifecycle", "postStart"), ("lifecycle", "preStop")),
-)
-"""The probes and hooks that run additional commands in a container."""
 MAX_CONTAINERS = 20
 """Maximum containers audited per pod."""
 _KAFKA_PORT_FAMILIES = ("cp-", "confluent", "wurstmeister")
@@ -188,9 +183,6 @@ def _started(
         hostname=pod.hostname,
         expand=lambda value: Value(shell.run(value.data), value.origins),
         command_line=tuple(command_words(item)),
-        checked_with=tuple(
-            _line(item.get(*way, "exec", "command"), variables, shell) for way in _CHECKS
-        ),
         missing=environment.missing or _missing_file(volumes, " ".join(read_files)),
         read_only=item.get("securityContext", "readOnlyRootFilesystem").boolean(),
     )

@@ -9,6 +9,7 @@ import pytest
 from folders import claimed, write
 from stacks import ReadStacks
 
+from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers.cloud import cloudformation
 from kafkalint.readers.cloud.cloudformation.clusters import read_stacks
 from kafkalint.workspace.workspace import Files
@@ -22,7 +23,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[..., ReadS
     def reader(files: str | Mapping[str, str], **variables: str) -> ReadStacks:
         files = {"template.yaml": files} if isinstance(files, str) else files
         write(tmp_path, files)
-        workspace = Files(variables)
+        workspace = Files(variables, mask=without_secret)
         made = list(read_stacks(claimed(cloudformation, files, workspace), workspace))
         found = [stack for stack, _ in made if stack is not None]
         return ReadStacks(found, [notice for _, notices in made for notice in notices])

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from kafkalint.core.values import Value
+from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers.cloud import terraform
 from kafkalint.readers.cloud.resource import Resource, Stack, plain
 from kafkalint.readers.cloud.terraform.clusters import _raised_recursion_limit, read_stacks
@@ -67,7 +68,7 @@ def read_folder(
         target = folder / path
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_text(content)
-    workspace = Files(variables, var_files=var_files)
+    workspace = Files(variables, var_files=var_files, mask=without_secret)
     claimed = []
     for path in files:
         if terraform.claims(path, files[path].encode()):

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from folders import claimed, write
 
+from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.readers.interface import Reading
 from kafkalint.readers.properties import brokers
 from kafkalint.workspace.workspace import Files
@@ -22,7 +23,7 @@ def read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> ReadFolder:
 
     def reader(files: Mapping[str, str], variables: Mapping[str, str] | None = None) -> Reading:
         write(tmp_path, files)
-        workspace = Files(variables)
+        workspace = Files(variables, mask=without_secret)
         return brokers.read(claimed(brokers, files, workspace), workspace)
 
     return reader
