@@ -73,9 +73,9 @@ def run(arguments: Sequence[str]) -> int:
         click.echo(visible(output.getvalue(), keep="\n"), nl=False, err=True)
         return problem.exit_code
     except KafkalintError as problem:
-        from kafkalint.reporters.redaction import shown_error
+        from kafkalint.reporters.redaction import redact_error
 
-        click.echo(f"kafkalint: {shown_error(problem)}", err=True)
+        click.echo(f"kafkalint: {redact_error(problem)}", err=True)
         return problem.exit_status
     except (KeyboardInterrupt, click.Abort):
         click.echo("kafkalint: interrupted", err=True)

@@ -5,10 +5,10 @@ from __future__ import annotations
 import click
 
 from kafkalint.cli.configured import configuration_of
-from kafkalint.cli.options import together
+from kafkalint.cli.options import combine_options
 from kafkalint.engine.findings import Report
 
-baseline_options = together(
+baseline_options = combine_options(
     click.option(
         "--baseline",
         metavar="FILE",
@@ -25,7 +25,9 @@ baseline_options = together(
 )
 
 
-def accepted(report: Report, ctx: click.Context, writes: bool = True, revision: str = "") -> Report:
+def apply_baseline(
+    report: Report, ctx: click.Context, writes: bool = True, revision: str = ""
+) -> Report:
     """Apply the baseline (read from `revision` if given), or write and apply a new one."""
     known, written = ctx.params["baseline"], writes and ctx.params["write_baseline"]
     if not known and not written:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from kafkalint.cli import options, outcome
-from kafkalint.cli.baselines import accepted, baseline_options
+from kafkalint.cli.baselines import apply_baseline, baseline_options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.core.record import replace
 from kafkalint.syntax.text import MAX_BYTES
@@ -79,7 +79,7 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     check was found, or a Kafka file could not be read.
     """
     args = outcome.Arguments(**params)
-    outcome.check_folders(args.outputs)
+    outcome.check_output_directories(args.outputs)
     piped = _stdin(args.paths, args.stdin_filename)
 
     from kafkalint.cli.pipeline.audit import audit_paths
@@ -95,14 +95,14 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     chosen = supply(chosen, args.var_files)
     report = audit_paths(args.paths, chosen)
     if not args.since and not args.suppressions_from:
-        return outcome.deliver(accepted(report, ctx), args)
+        return outcome.deliver(apply_baseline(report, ctx), args)
     from kafkalint.cli.pipeline.pull_requests import PullRequest
 
     pull_request = PullRequest(args.paths, chosen, args.var_files, supply)
     if args.suppressions_from:
         report = pull_request.limit_suppressions(report, args.suppressions_from)
     if not args.since or not args.suppressions_from:  # else only what is in the base is known
-        report = accepted(report, ctx, revision=args.suppressions_from)
+        report = apply_baseline(report, ctx, revision=args.suppressions_from)
     if args.since:
         report = pull_request.mark_old_findings(report, args.since)
     base = args.since or args.suppressions_from
@@ -136,5 +136,5 @@ def _stdin(paths: Sequence[str], filename: str | None) -> bytes | None:
         )
     content = sys.stdin.buffer.read(MAX_BYTES + 1)
     if len(content) > MAX_BYTES:
-        content += sys.stdin.buffer.read(max(0, disk.largest(content) - MAX_BYTES))
+        content += sys.stdin.buffer.read(max(0, disk.size_limit(content) - MAX_BYTES))
     return content

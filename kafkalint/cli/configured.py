@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import click
 from click.core import ParameterSource
 
-from kafkalint.cli.options import together
+from kafkalint.cli.options import combine_options
 
 if TYPE_CHECKING:
     from kafkalint.cli.config.configuration import Configuration
@@ -28,7 +28,7 @@ def _keep(name: str) -> Any:
     return keep
 
 
-config_options = together(
+config_options = combine_options(
     click.option(
         "--config",
         metavar="FILE",

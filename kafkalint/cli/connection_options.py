@@ -27,7 +27,7 @@ bootstrap_option = click.option(
 )
 
 
-client_options = options.together(
+client_options = options.combine_options(
     click.option(
         "--command-config",
         metavar="FILE",
@@ -53,7 +53,7 @@ client_options = options.together(
 )
 
 
-class Reach(NamedTuple):
+class ConnectionOptions(NamedTuple):
     """Connection options: the properties file, `-X` overrides, total timeout and probing."""
 
     command_config: str | None

@@ -107,7 +107,7 @@ def lines(name: str, kafka_version: str, rules: Sequence[Rule], paint: Paint) ->
     rule_id, _, code = name.partition("/")
     if (rule := catalogue.find(rule_id, rules)) is not None:
         if code and code not in rule.codes:
-            raise catalogue.no_such(name, catalogue.selectors([rule], [name]))
+            raise catalogue.unknown_selector(name, catalogue.selectors([rule], [name]))
         return rule_page.lines(rule, paint, code)
     if setting_page.is_known(name):
         return setting_page.lines(name, kafka_version, rules, paint)
@@ -123,7 +123,7 @@ def _unknown_name_error(name: str, rules: list[str]) -> UsageError:
     from kafkalint.cli.pages import kind_page, setting_page, variable_page
     from kafkalint.knowledge.definitions.unknown_keys import owner
 
-    if variable_page.looks_like_one(name):
+    if variable_page.looks_like_variable(name):
         remedy = did_you_mean(name, variable_page.names())
         remedy = remedy or "no known container image reads it"
         return UsageError(f"no Kafka setting corresponds to '{name}'", remedy=remedy)

@@ -93,7 +93,9 @@ def _write(fixed: Outcome, around: Sequence[str], configured: Sequence[str]) -> 
         try:
             disk.rewrite(path, content, [*around, *configured] if path in alerts else around)
         except OSError as problem:
-            raise UsageError(f"{visible(path)} cannot be written: {disk.say(problem)}") from None
+            raise UsageError(
+                f"{visible(path)} cannot be written: {disk.error_message(problem)}"
+            ) from None
         click.echo(f"fixed {visible(path)}")
 
 

@@ -39,7 +39,7 @@ def command(what: str) -> int:
     try:
         disk.write(NAME, starter_configuration.text(report))
     except OSError as problem:
-        raise UsageError(f"cannot be written: {disk.say(problem)}", path=NAME) from None
+        raise UsageError(f"cannot be written: {disk.error_message(problem)}", path=NAME) from None
     numbers = Counter(report.environment_of(cluster).name for cluster in report.clusters)
     counts = ", ".join(
         f"{plural(number, 'cluster')} for {name}" for name, number in numbers.items()
@@ -67,7 +67,9 @@ def _write_alerts() -> int:
         try:
             disk.write(ALERTS, starter_alerts.text(clusters, alerts))
         except OSError as problem:
-            raise UsageError(f"cannot be written: {disk.say(problem)}", path=ALERTS) from None
+            raise UsageError(
+                f"cannot be written: {disk.error_message(problem)}", path=ALERTS
+            ) from None
         click.echo(f"Wrote {ALERTS} with {plural(len(alerts), 'alert')}.")
     if missing:
         click.echo(f"No exporter found here reports {missing}.", err=True)

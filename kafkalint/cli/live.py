@@ -10,15 +10,15 @@ import click
 from msgspec.structs import replace
 
 from kafkalint.cli import connection_options, options, outcome
-from kafkalint.cli.baselines import accepted, baseline_options
+from kafkalint.cli.baselines import apply_baseline, baseline_options
 from kafkalint.cli.configured import Command, config_options
 from kafkalint.cli.options import Output
 from kafkalint.cli.pipeline.audit import (
     Options,
     audit_against,
     audit_clusters,
+    gc_disabled,
     load_rules,
-    no_collection,
 )
 from kafkalint.core.errors import UnreadableError, UsageError
 from kafkalint.core.notices import Notice
@@ -93,10 +93,10 @@ def command(ctx: click.Context, /, **params: Any) -> int:
         click.echo(policy())
         return 0
     saved = [Output("", args.snapshot_file)] if args.snapshot_file else []
-    outcome.check_folders([*args.outputs, *saved])
+    outcome.check_output_directories([*args.outputs, *saved])
     chosen = outcome.audit_options(ctx)
     rules = load_rules(chosen)  # report invalid rules before connecting
-    brokers = connection_options.Reach(
+    brokers = connection_options.ConnectionOptions(
         args.command_config, args.extra, args.timeout, not args.no_probe
     )
     if args.msk:
@@ -105,8 +105,8 @@ def command(ctx: click.Context, /, **params: Any) -> int:
                 "--msk gets the brokers from AWS and cannot be combined with --bootstrap, "
                 "--against, --snapshot or --from-snapshot."
             )
-        return outcome.deliver(accepted(_audit_msk(args, brokers, chosen), ctx), args)
-    ctx.with_resource(no_collection())
+        return outcome.deliver(apply_baseline(_audit_msk(args, brokers, chosen), ctx), args)
+    ctx.with_resource(gc_disabled())
     if args.from_snapshot:
         if args.bootstrap or args.command_config or args.extra:
             raise click.UsageError(
@@ -130,12 +130,12 @@ def command(ctx: click.Context, /, **params: Any) -> int:
             snapshot = replace(snapshot, config_file=args.snapshot_file)
     if saved:
         _save(snapshot, args.snapshot_file)
-    report = judged(snapshot, args.against, chosen, rules)
-    return outcome.deliver(accepted(report, ctx), args)
+    report = audit_snapshot(snapshot, args.against, chosen, rules)
+    return outcome.deliver(apply_baseline(report, ctx), args)
 
 
 def _audit_msk(
-    args: outcome.Arguments, brokers: connection_options.Reach, chosen: Options
+    args: outcome.Arguments, brokers: connection_options.ConnectionOptions, chosen: Options
 ) -> Report:
     """Audit MSK clusters. Raises UsageError or AwsProblem."""
     from kafkalint.readers.live import msk_audit
@@ -148,7 +148,7 @@ def _audit_msk(
     return audit_clusters(seen.clusters, seen.notices, chosen)
 
 
-def judged(
+def audit_snapshot(
     snapshot: Snapshot,
     against: Sequence[str],
     chosen: Options,
@@ -157,7 +157,7 @@ def judged(
     """Audit a snapshot, including its drift from the files at `against`."""
     from kafkalint.readers.live import model, notices
 
-    all_notices = [*notices.of(snapshot)]
+    all_notices = [*notices.snapshot_notices(snapshot)]
     running = model.readable_cluster(snapshot, all_notices)
     if against:
         return audit_against(running, all_notices, against, chosen, rules)

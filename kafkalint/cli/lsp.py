@@ -17,7 +17,7 @@ import click
 
 from kafkalint import __version__
 from kafkalint.cli import check, explain, options, outcome
-from kafkalint.cli.baselines import accepted
+from kafkalint.cli.baselines import apply_baseline
 from kafkalint.core.errors import KafkalintError, UsageError
 from kafkalint.engine import catalogue
 from kafkalint.engine.findings import Edit, Finding, Report, Severity
@@ -65,7 +65,7 @@ def audit(path: str, texts: Mapping[str, str]) -> Report:
     ctx = check.command.make_context("check", [path])
     contents = {report_path(name): text.encode() for name, text in texts.items()}
     chosen = outcome.audit_options(ctx, contents=contents)
-    return _language.localized(accepted(audit_paths([path], chosen), ctx, writes=False))
+    return _language.localized(apply_baseline(audit_paths([path], chosen), ctx, writes=False))
 
 
 def _server() -> LanguageServer:

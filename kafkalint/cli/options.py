@@ -24,7 +24,7 @@ SETTINGS: dict[str, Any] = {
 """Context settings of every command: `--fail-on` is KAFKALINT_FAIL_ON for all of them."""
 
 
-def together(*options: Callable[[F], F]) -> Callable[[F], F]:
+def combine_options(*options: Callable[[F], F]) -> Callable[[F], F]:
     """Combine option decorators into one, keeping their order in the help."""
     return lambda command: reduce(lambda result, option: option(result), reversed(options), command)
 
@@ -59,7 +59,9 @@ def names(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> 
     return tuple(dict.fromkeys(name for name in split if name))
 
 
-def shown(ctx: click.Context, param: click.Parameter, values: Iterable[str]) -> tuple[str, ...]:
+def parse_show(
+    ctx: click.Context, param: click.Parameter, values: Iterable[str]
+) -> tuple[str, ...]:
     """Parse and validate the report sections given to `--show`."""
     chosen = names(ctx, param, values)
     for name in chosen:
@@ -131,7 +133,7 @@ rules_option = click.option(
 )
 
 
-select_options = together(
+select_options = combine_options(
     *(
         click.option(
             name,
@@ -146,7 +148,7 @@ select_options = together(
 )
 
 
-exclude_options = together(
+exclude_options = combine_options(
     click.option(
         "--exclude",
         metavar="PATTERN",
@@ -166,15 +168,15 @@ color_option = click.option(
 )
 
 
-def speak(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
+def set_language(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
     """Set the report language for the duration of the command."""
-    ctx.with_resource(_language.spoken(value or _language.of_environment()))
+    ctx.with_resource(_language.use_language(value or _language.locale_language()))
 
 
 language_option = click.option(
     "--lang",
     type=click.Choice(_language.LANGUAGES),
-    callback=speak,
+    callback=set_language,
     expose_value=False,
     help="Language of text and HTML reports (default: that of LC_ALL or LANG).",
 )
@@ -209,7 +211,7 @@ show_option = click.option(
     "--show",
     metavar="WHAT",
     multiple=True,
-    callback=shown,
+    callback=parse_show,
     shell_complete=completed_from(lambda: reporters.SHOWABLE),
     help=f"Also list in full: {', '.join(reporters.SHOWABLE)}.",
 )
@@ -228,4 +230,4 @@ require_ready_option = click.option(
     help="Fail unless every cluster is ready: exit 1 if one is not, 3 if a requirement is unknown.",
 )
 
-display_options = together(full_option, show_option, color_option, language_option)
+display_options = combine_options(full_option, show_option, color_option, language_option)

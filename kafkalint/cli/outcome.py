@@ -29,7 +29,7 @@ from kafkalint.workspace import disk
 if TYPE_CHECKING:
     from kafkalint.cli.pipeline.audit import Options
 
-TO_READ = Output("text", "")
+TERMINAL_OUTPUT = Output("text", "")
 _AUDIT_OPTIONS = ("environment", "select", "ignore", "rules_dirs", "kafka_version", "exclude")
 """Options that the audit has under the same name."""
 
@@ -55,17 +55,17 @@ def deliver(report: Report, args: Arguments) -> int:
     """Write the report in every requested format and return the exit status."""
     _write_each(report, args.outputs, args)
     result = status(report, args.fail_on, args.allow_incomplete, args.require_ready)
-    if result == 3 and TO_READ not in args.outputs:
+    if result == 3 and TERMINAL_OUTPUT not in args.outputs:
         click.echo(f"kafkalint: incomplete: {visible(_why_incomplete(report))}", err=True)
     return result
 
 
 def unreachable(problem: InputError, nothing: Report, args: Arguments) -> int:
     """Report an unreachable cluster on stderr and in non-terminal outputs; return the status."""
-    _write_each(nothing, [output for output in args.outputs if output != TO_READ], args)
-    from kafkalint.reporters.redaction import shown_error
+    _write_each(nothing, [output for output in args.outputs if output != TERMINAL_OUTPUT], args)
+    from kafkalint.reporters.redaction import redact_error
 
-    click.echo(f"kafkalint: {shown_error(problem)}", err=True)
+    click.echo(f"kafkalint: {redact_error(problem)}", err=True)
     return 0 if args.allow_incomplete else problem.exit_status
 
 
@@ -79,7 +79,7 @@ def chosen_by(ctx: click.Context) -> str:
     return "KAFKALINT_ENV" if source is ParameterSource.ENVIRONMENT else "default"
 
 
-def check_folders(outputs: Sequence[Output]) -> None:
+def check_output_directories(outputs: Sequence[Output]) -> None:
     """Raise UsageError if the directory of an output file does not exist."""
     for output in outputs:
         folder = os.path.dirname(output.file) or "."
@@ -107,7 +107,7 @@ def _write_each(report: Report, outputs: Sequence[Output], args: Arguments) -> N
             text = _text(report, output, args)
         if text is not None:
             _write(text, output)
-            shown = report.crashes if output == TO_READ else shown
+            shown = report.crashes if output == TERMINAL_OUTPUT else shown
     for crash in report.crashes:
         if crash not in shown:
             place = f"{crash.path}: " if crash.path else ""
@@ -117,7 +117,7 @@ def _write_each(report: Report, outputs: Sequence[Output], args: Arguments) -> N
 def _text(report: Report, output: Output, args: Arguments) -> str:
     stream = io.StringIO()
     spoken = _language.current() if output.format in reporters.TRANSLATED else "en"
-    with _language.spoken(spoken):
+    with _language.use_language(spoken):
         reporters.load(output.format).write(
             _language.localized(report), stream, style(output, args)
         )
@@ -126,7 +126,7 @@ def _text(report: Report, output: Output, args: Arguments) -> str:
 
 def _write(text: str, output: Output) -> None:
     if not output.file:
-        prepare_stdout(for_program=output != TO_READ)
+        prepare_stdout(for_program=output != TERMINAL_OUTPUT)
         write_stdout(lambda: sys.stdout.write(text))
         return
     try:

@@ -60,7 +60,7 @@ def command(ctx: click.Context, /, **params: Any) -> None:
     """
     args = Arguments(**params)
     rules = catalogue.load(
-        args.rules_dirs, args.select, args.ignore, configuration_of(ctx).judge_by
+        args.rules_dirs, args.select, args.ignore, configuration_of(ctx).configure_rules
     )
     # There is no cluster here to choose an environment for.
     environment = "production" if args.environment == AUTO else args.environment

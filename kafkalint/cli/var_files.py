@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 
 from kafkalint.cli.check import TERRAFORM
 from kafkalint.core.errors import InputError, UsageError
-from kafkalint.knowledge.secrets.detection import describes_deployment, stand_in
+from kafkalint.knowledge.secrets.detection import describes_deployment, placeholder_for
 from kafkalint.syntax import dotenv
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.workspace import Files
@@ -49,6 +49,6 @@ def of_environment(base: str = "") -> dict[str, str]:
 def _withheld(supplied: Mapping[str, str]) -> dict[str, str]:
     """Replace possible secrets with placeholders: an untrusted template could leak them."""
     return {
-        name: text if describes_deployment(text) else stand_in(name)
+        name: text if describes_deployment(text) else placeholder_for(name)
         for name, text in supplied.items()
     }

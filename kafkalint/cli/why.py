@@ -8,7 +8,7 @@ from typing import Any
 import click
 
 from kafkalint.cli import connection_options, options
-from kafkalint.cli.live import judged
+from kafkalint.cli.live import audit_snapshot
 from kafkalint.cli.outcome import Arguments
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 from kafkalint.cli.terminal import show, stdout_style
@@ -45,11 +45,11 @@ def command(**params: Any) -> None:
     chosen = Options(environment=AUTO, suppressions=False)
     reports: list[Report] = []
     if args.bootstrap:
-        brokers = connection_options.Reach(
+        brokers = connection_options.ConnectionOptions(
             args.command_config, args.extra, args.timeout, probe=True
         )
         snapshot = brokers.take(brokers.settings(args.bootstrap))
-        reports.append(judged(snapshot, (), chosen))
+        reports.append(audit_snapshot(snapshot, (), chosen))
     if args.paths or not args.bootstrap:
         reports.append(audit_paths(args.paths or (".",), chosen))
     reports = [_language.localized(report) for report in reports]

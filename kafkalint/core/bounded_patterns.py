@@ -45,7 +45,7 @@ class PatternError(ValueError):
 
 
 @lru_cache(maxsize=256)
-def admit(pattern: str) -> Pattern:
+def compile_bounded(pattern: str) -> Pattern:
     """Compile a pattern for an unanchored search. Raises PatternError if it could be slow."""
     if len(pattern) > MAX_PATTERN:
         raise PatternError(f"a pattern can have at most {MAX_PATTERN} characters")

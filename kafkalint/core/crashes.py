@@ -83,7 +83,7 @@ def contained(notices: list[Notice], part: str, path: str = "") -> Iterator[None
             notices.append(crash)
 
 
-def up_to_crash(
+def until_crash(
     items: Iterable[T], notices: list[Notice], part: str, path: str = ""
 ) -> Iterator[T]:
     """Yield `items` until producing one crashes, and record that crash as a notice."""

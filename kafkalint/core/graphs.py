@@ -8,7 +8,9 @@ from typing import TypeVar
 T = TypeVar("T")
 
 
-def linked(things: Sequence[T], links: Callable[[T], Iterable[Hashable]]) -> list[list[T]]:
+def connected_components(
+    things: Sequence[T], links: Callable[[T], Iterable[Hashable]]
+) -> list[list[T]]:
     """Group the items that share a link, directly or transitively."""
     leader = list(range(len(things)))
 

@@ -63,7 +63,7 @@ def is_private_address(host: str) -> bool:
     return _PRIVATE_ADDRESS.match(host) is not None
 
 
-def misspelt(host: str, names: Iterable[str]) -> str:
+def intended_name(host: str, names: Iterable[str]) -> str:
     """Return the name of which `host` is a misspelling; "" if it is correct or resembles none."""
     known = [name.lower() for name in names]
     if host in known or "." in host:

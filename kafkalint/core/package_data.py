@@ -54,7 +54,7 @@ def json_table(*path: str) -> dict[str, Any]:
     return table
 
 
-def described(kind: Callable[..., T], folder: str, name: str) -> T:
+def load_record(kind: Callable[..., T], folder: str, name: str) -> T:
     """Load `schemas/data/<folder>/<name>.json` as a named tuple of type `kind`.
 
     The key `like` inherits from another file. Lists take the type of the field's default.

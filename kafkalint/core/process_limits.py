@@ -7,8 +7,8 @@ import signal
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
-MOST_BYTES = 2 << 30
-MOST_SECONDS = 600
+MAX_BYTES = 2 << 30
+MAX_SECONDS = 600
 
 
 @contextmanager
@@ -19,7 +19,7 @@ def limited_memory() -> Iterator[None]:
 
         before = resource.getrlimit(resource.RLIMIT_DATA)
         if before[0] == resource.RLIM_INFINITY:
-            resource.setrlimit(resource.RLIMIT_DATA, (MOST_BYTES, before[1]))
+            resource.setrlimit(resource.RLIMIT_DATA, (MAX_BYTES, before[1]))
     except (ImportError, ValueError, OSError):
         yield
         return
@@ -37,7 +37,7 @@ def limit_processor_time() -> None:
         soft, hard = resource.getrlimit(resource.RLIMIT_CPU)
         if soft == resource.RLIM_INFINITY:
             signal.signal(signal.SIGXCPU, _give_up)
-            resource.setrlimit(resource.RLIMIT_CPU, (MOST_SECONDS, hard))
+            resource.setrlimit(resource.RLIMIT_CPU, (MAX_SECONDS, hard))
 
 
 def _give_up(signal_number: int, frame: object) -> None:

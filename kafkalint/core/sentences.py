@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from kafkalint.core.regex import regex
-from kafkalint.core.visible import unlike_advice
+from kafkalint.core.visible import escape_line_start
 
 ALL_BROKERS = "the brokers"
 """The name of a node that stands for all brokers of a cluster."""
@@ -24,9 +24,9 @@ def quoted_name(name: str, is_label: bool = False) -> str:
     return f'{word[1]}"{word[2]}"' if word and (word[1] or not is_label) else name
 
 
-def smoothed(sentence: str) -> str:
+def normalize_message(sentence: str) -> str:
     """Use "in" before file names, and keep a message from starting like a command."""
-    sentence = unlike_advice(sentence)
+    sentence = escape_line_start(sentence)
     return _ON_FILE.sub(lambda match: " start with " if match[1] else " in ", sentence)
 
 

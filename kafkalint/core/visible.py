@@ -41,14 +41,14 @@ def visible(text: str, keep: str = "") -> str:
     )
 
 
-def unlike_advice(text: str) -> str:
+def escape_line_start(text: str) -> str:
     """Prefix an ellipsis to text that starts like a command or a fix in a report."""
     return f"…{text.lstrip()}" if _LIKE_ADVICE.match(text) else text
 
 
 def visible_name(text: str) -> str:
     """Escape an untrusted name or path that may start a line."""
-    return unlike_advice(visible(text))
+    return escape_line_start(visible(text))
 
 
 def visible_json(text: str) -> str:

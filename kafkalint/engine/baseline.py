@@ -74,7 +74,7 @@ class Baseline(Record):
     def apply(self, report: Report) -> Report:
         """Return the report with accepted findings marked as old, and a notice for stale ones."""
         moved, rules, left = self._moved(report), {*report.rules}, _Remaining(self)
-        report = without(
+        report = mark_known(
             report,
             lambda finding: not self.is_mandatory(finding) and left.take(finding, moved),
             self.source,
@@ -161,7 +161,7 @@ class _Remaining:
             self.severities[key], self._opens[key] = [*accepted], self._opens[whole]
 
 
-def without(report: Report, is_known: Callable[[Finding], bool], source: str) -> Report:
+def mark_known(report: Report, is_known: Callable[[Finding], bool], source: str) -> Report:
     """Return the report with known findings marked as old, labelled with `source`."""
     findings = [
         finding._replace(new=False)
@@ -214,7 +214,9 @@ def write(baseline: Baseline) -> None:
     try:
         disk.write(baseline.path, text)
     except OSError as problem:
-        raise UsageError(f"cannot be written: {disk.say(problem)}", path=baseline.path) from None
+        raise UsageError(
+            f"cannot be written: {disk.error_message(problem)}", path=baseline.path
+        ) from None
 
 
 def _listed(items: Iterable[object]) -> str:

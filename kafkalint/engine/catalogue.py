@@ -36,13 +36,13 @@ def load(
     """
     rules = built_in()
     for folder in folders:
-        rules += user_rules(folder, {rule.id: rule for rule in rules}, base)
+        rules += custom_rules(folder, {rule.id: rule for rule in rules}, base)
     configure(rules)
     known = selectors(rules, (*select, *ignore))
     select, ignore = _resolve_renamed_groups(select, known), _resolve_renamed_groups(ignore, known)
     for name in (*select, *ignore):
         if name not in known:
-            raise no_such(name, known)
+            raise unknown_selector(name, known)
     return [rule for rule in rules if _narrow(rule, {*select}, {*ignore})]
 
 
@@ -88,7 +88,7 @@ def built_in() -> list[Rule]:
     return rules
 
 
-def user_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
+def custom_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule]:
     """Load and validate the custom rules below a directory. Raises FileError or UsageError."""
     from pathlib import Path
 
@@ -103,7 +103,7 @@ def user_rules(folder: str, taken: dict[str, Rule], base: str = "") -> list[Rule
     rules: list[Rule] = []
     for path in paths:
         group = path.parent.name if path.parent != root else root.resolve().name
-        rule = user_rule(path, group, boundary)
+        rule = custom_rule(path, group, boundary)
         if rule.id in taken:
             raise rule.error(
                 ("id",), f"rule id '{rule.id}' is already used by {taken[rule.id].path}"
@@ -125,7 +125,7 @@ def _rule_files(folder: Path, boundary: Boundary) -> Iterator[Path]:
             yield folder / entry.name
 
 
-def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
+def custom_rule(path: Path, group: str, boundary: Boundary) -> Rule:
     """Load a custom rule and validate it against the schema and the model. Raises FileError."""
     from kafkalint.syntax.checked_yaml import validate
 
@@ -134,7 +134,7 @@ def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
     except UnicodeDecodeError:
         raise FileError("cannot be read: not UTF-8 text", path=str(path)) from None
     except OSError as problem:
-        raise FileError(f"cannot be read: {disk.say(problem)}", path=str(path)) from None
+        raise FileError(f"cannot be read: {disk.error_message(problem)}", path=str(path)) from None
     except InputError as problem:
         raise FileError(problem.message, path=str(path)) from None
     validate(str(path), text, "rule")
@@ -145,7 +145,7 @@ def user_rule(path: Path, group: str, boundary: Boundary) -> Rule:
     return rule
 
 
-def no_such(name: str, known: Iterable[str]) -> UsageError:
+def unknown_selector(name: str, known: Iterable[str]) -> UsageError:
     """Return the usage error for an unknown selector, with a suggestion from `known`."""
     remedy = did_you_mean(name, known) or "`kafkalint rules` lists them"
     return UsageError(f"unknown rule or group '{name}'", remedy=remedy)

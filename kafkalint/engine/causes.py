@@ -43,7 +43,7 @@ class Cause(NamedTuple):
 @cache
 def load() -> tuple[Cause, ...]:
     """Return all causes in order of precedence."""
-    written = rule_file.ours(read_data("schemas", "data", "causes.yaml").decode())
+    written = rule_file.parse_packaged(read_data("schemas", "data", "causes.yaml").decode())
     return tuple(
         Cause(
             id=name,
@@ -74,7 +74,7 @@ def cause_of(finding: Finding) -> Cause | None:
     return None
 
 
-def order(finding: Finding) -> tuple[object, ...]:
+def sort_key(finding: Finding) -> tuple[object, ...]:
     """Return the sort key: impact, severity, explicit before default, then location.
 
     In a running cluster, cluster-wide findings come first.
@@ -96,7 +96,7 @@ def _requires_eavesdropping(finding: Finding) -> bool:
     return finding.rule.group == "encryption" or finding.rule.id == "zk-client-plaintext"
 
 
-def lead(findings: Iterable[Finding]) -> list[Finding]:
+def report_order(findings: Iterable[Finding]) -> list[Finding]:
     """Reorder findings that are sorted by impact into the order of the report.
 
     Broken components come first, then critical or explicitly configured risks, then omissions and

@@ -18,7 +18,7 @@ from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.storage.data_locations import data_places
+from kafkalint.model.facts.storage.data_locations import broker_ids_by_location
 
 
 @dataclass(frozen=True)
@@ -126,10 +126,12 @@ class Comparison:
         """
         owners = defaultdict[Hashable, set[Cluster]](set)
         for cluster in self.head.clusters:
-            for location in data_places(cluster):
+            for location in broker_ids_by_location(cluster):
                 owners[location].add(cluster)
         for head, base in self.base_clusters.items():
-            heirs = {owner for location in data_places(base) for owner in owners[location]} - {head}
+            heirs = {
+                owner for location in broker_ids_by_location(base) for owner in owners[location]
+            } - {head}
             if self.head.environment_of(head).is_production:
                 heirs = {heir for heir in heirs if self.head.environment_of(heir).is_production}
             if not heirs and _locations(base, {}) & _locations(head, self.changes):

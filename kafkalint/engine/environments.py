@@ -8,7 +8,7 @@ from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts.listeners.advertised_addresses import DOCKER_MACHINE
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.nodes import brokers, copies
-from kafkalint.workspace.environment_files import PRODUCTION, telling_word
+from kafkalint.workspace.environment_files import PRODUCTION, environment_word
 
 
 def choose(cluster: Cluster) -> Environment:
@@ -27,10 +27,10 @@ def of_workflow(cluster: Cluster) -> Environment | None:
 def _by_path(cluster: Cluster) -> Environment | None:
     """Return the environment that the path indicates. One production file is decisive."""
     for path in (*cluster.files, cluster.path):
-        word = telling_word(path if path == cluster.path else path.rpartition("/")[2])
+        word = environment_word(path if path == cluster.path else path.rpartition("/")[2])
         if word.lower() in PRODUCTION:
             return Environment("production", f"its path contains '{word}'")
-    word = telling_word(cluster.path)
+    word = environment_word(cluster.path)
     return Environment("development", f"its path contains '{word}'") if word else None
 
 

@@ -16,7 +16,7 @@ from kafkalint.core.values import Origin, Value, absent
 from kafkalint.engine import causes, environments, subject_names
 from kafkalint.engine.expression.errors import ExpressionError
 from kafkalint.engine.expression.evidence import Evidence
-from kafkalint.engine.expression.expression import Expression, allow_work, environment
+from kafkalint.engine.expression.expression import Expression, environment, reset_budget
 from kafkalint.engine.expression.tree import Environment as ExpressionScope
 from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severity, Undecided
 from kafkalint.engine.rule import Rule
@@ -29,7 +29,7 @@ IsShown = Callable[[Cluster, Sequence[Origin]], bool]
 """Decides whether the report includes a result at these locations of a cluster."""
 
 
-class Judgement(NamedTuple):
+class Evaluation(NamedTuple):
     """The results of all rules on all clusters.
 
     Attributes:
@@ -62,7 +62,9 @@ class _Subject:
     @property
     def mark(self) -> str:
         """Its identity across runs."""
-        return subject_names.stable(self.kind, self.entity, self.name, self.environment["cluster"])
+        return subject_names.stable_id(
+            self.kind, self.entity, self.name, self.environment["cluster"]
+        )
 
 
 class _Outcome(NamedTuple):
@@ -80,19 +82,19 @@ class _Outcome(NamedTuple):
     accepted: str | None = None  # why the configuration accepts it
 
 
-def judge(
+def evaluate(
     clusters: Iterable[Cluster],
     rules: Sequence[Rule],
     environment_name: str,
     suppressions: Suppressions | None = None,
     is_shown: IsShown = lambda cluster, locations: True,
     configured: Callable[[Cluster], Environment | None] = lambda cluster: None,
-) -> Judgement:
+) -> Evaluation:
     """Evaluate every rule on every cluster.
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
     """
-    judgement = Judgement([], [], [], [], [], {})
+    judgement = Evaluation([], [], [], [], [], {})
     suppressions = suppressions or Suppressions()
     for cluster in clusters:
         is_auto = environment_name == AUTO
@@ -110,7 +112,9 @@ def judge(
             judgement.undecided.extend(own.undecided())
             if is_auto:
                 judgement.environments[id(cluster)] = other
-    judgement.findings[:] = causes.lead(_merged(sorted(judgement.findings, key=causes.order)))
+    judgement.findings[:] = causes.report_order(
+        _merged(sorted(judgement.findings, key=causes.sort_key))
+    )
     return judgement
 
 
@@ -203,7 +207,7 @@ class _ClusterEvaluator:
     def _evaluate(self, rules: Sequence[Rule], subject: _Subject) -> None:
         scope = subject.environment
         for rule in rules:
-            allow_work(scope)
+            reset_budget(scope)
             try:
                 applies = True if rule.when is None else rule.when.run(scope)
                 if applies is not False:
@@ -398,7 +402,7 @@ def _with_reason(case: _Outcome, suppressions: Suppressions) -> _Outcome:
 
 
 def _subjects(cases: Sequence[_Outcome]) -> str:
-    return subject_names.of_all(cases[0].rule.kind, [case.subject.name for case in cases])
+    return subject_names.join_names(cases[0].rule.kind, [case.subject.name for case in cases])
 
 
 def _locations(cases: Sequence[_Outcome]) -> tuple[Origin, ...]:

@@ -246,7 +246,9 @@ class Report(Record):
     texts: Mapping[str, str] = field(default_factory=dict)  # path to content, secrets as MASK
     environments: Mapping[int, Environment] = field(default_factory=dict)
     checklists: Mapping[int, Checklist] = field(default_factory=dict)  # by `id(cluster)`
-    is_emptied: bool = False  # an earlier revision had clusters: to have none now is no mistake
+    base_has_clusters: bool = (
+        False  # an earlier revision had clusters: to have none now is no mistake
+    )
     known_from: str = ""  # why findings are not new: "accepted in baseline.json"
     hide: Callable[[str], str] = str  # redacts text that a reporter computes
     hide_line: Callable[[str, str], str] = lambda path, line: line  # the same for a line of a file
@@ -318,6 +320,6 @@ class Report(Record):
     @property
     def incomplete(self) -> bool:
         """Nothing to check was found, or a Kafka file could not be read."""
-        return (not self.clusters and not self.is_emptied) or any(
+        return (not self.clusters and not self.base_has_clusters) or any(
             notice.kind in ("unreadable", "permission") for notice in self.notices
         )

@@ -13,7 +13,7 @@ from kafkalint.core.values import Value
 from kafkalint.core.visible import visible
 from kafkalint.engine import platforms, rule_file
 from kafkalint.engine.expression import Expression, Template
-from kafkalint.engine.expression.expression import allow_work
+from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.rule_file import Field
 from kafkalint.model import Cluster, Node
@@ -62,7 +62,7 @@ class Paragraph:
         if self.when is None:
             return scopes
         for scope in scopes:
-            allow_work(scope)
+            reset_budget(scope)
         return [scope for scope in scopes if self.when.run(scope) is not False]
 
     def render(self, scopes: Sequence[Environment]) -> str:
@@ -226,7 +226,7 @@ class FixTemplate:
 
 @cache
 def _effects() -> checked_yaml.Mapping:
-    return rule_file.ours(read_data("schemas", "data", "effects.yaml").decode())
+    return rule_file.parse_packaged(read_data("schemas", "data", "effects.yaml").decode())
 
 
 def _joined(*paragraphs: str) -> str:
@@ -252,7 +252,7 @@ def _fill(pattern: _Pattern, environment: Environment) -> Entry | None:
 def _text(template: Template, environment: Environment) -> str:
     """Render a template, or return "" if one of its values is absent or unknown."""
     for expression, _ in template.expressions:
-        allow_work(environment)
+        reset_budget(environment)
         result = expression.run(environment)
         if result is None or (type(result) is Value and not result.is_known):
             return ""

@@ -110,7 +110,7 @@ class KnownError(NamedTuple):
 @cache
 def load() -> tuple[KnownError, ...]:
     """Load all known errors, specific ones before general ones."""
-    written = rule_file.ours(read_data("schemas", "data", "errors.yaml").decode())
+    written = rule_file.parse_packaged(read_data("schemas", "data", "errors.yaml").decode())
     codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
     return tuple(
         KnownError(

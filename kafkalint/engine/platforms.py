@@ -9,7 +9,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Node
 from kafkalint.model.facts.nodes import PLATFORMS, brokers, chart_name, chart_of
-from kafkalint.model.facts.settings.resolution import has_own_file, variable_of
+from kafkalint.model.facts.settings.resolution import has_mounted_config, variable_of
 
 _FAMILIES = {"swarm": "compose", "msk-express": "msk", "msk-serverless": "msk"}
 _TOOLS = {
@@ -50,7 +50,7 @@ def format_settings(lines: Sequence[str], cluster: Cluster, node: Node | None) -
     """
     node = node or next(iter(brokers(cluster)), None)
     names = {line.partition("=")[0]: "" for line in lines if not line.startswith("#")}
-    if node is not None and not (node.ignores_environment or has_own_file(node)):
+    if node is not None and not (node.ignores_environment or has_mounted_config(node)):
         names = {key: variable_of(node, key) for key in names}
     parents: Sequence[str]
     chart = chart_of(cluster)

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from kafkalint.core.sentences import smoothed
+from kafkalint.core.sentences import normalize_message
 from kafkalint.engine import platforms
 from kafkalint.engine.expression import Expression, Template
-from kafkalint.engine.expression.expression import allow_work
+from kafkalint.engine.expression.expression import reset_budget
 from kafkalint.engine.expression.tree import Environment
 from kafkalint.engine.findings import Severity
 from kafkalint.engine.fix_template import FixTemplate
@@ -109,7 +109,7 @@ class ProblemType:
 
     def _escalations_on(self, scope: Environment) -> Iterator[Escalation]:
         for escalation in self.escalations:
-            allow_work(scope)
+            reset_budget(scope)
             if escalation.when.run(scope) is True:
                 yield escalation
 
@@ -135,7 +135,7 @@ class ProblemType:
 
     def render_message(self, scopes: Sequence[Environment], defaults: str = "") -> str:
         """Return the message for the subjects of a finding, with the source of its defaults."""
-        message = smoothed(self.message.render(scopes))
+        message = normalize_message(self.message.render(scopes))
         if not defaults:
             return message
         return f"{message.removesuffix('.')} ({defaults}){'.' * message.endswith('.')}"

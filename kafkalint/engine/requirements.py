@@ -36,7 +36,7 @@ class Requirement:
 @cache
 def wording() -> Mapping[str, Any]:
     """Return the English texts, by the sections `requirements`, `evidence` and `hints`."""
-    return rule_file.ours(read_data("schemas", "data", "requirements.yaml").decode())
+    return rule_file.parse_packaged(read_data("schemas", "data", "requirements.yaml").decode())
 
 
 @cache

@@ -163,9 +163,9 @@ class Rule:
     def prose(self) -> checked_yaml.Mapping:
         """The whole file as plain mappings, lists and texts."""
         return (
-            rule_file.ours(self._text)
+            rule_file.parse_packaged(self._text)
             if self.built_in
-            else checked_yaml.whole(self.path, self._text)
+            else checked_yaml.load_mapping(self.path, self._text)
         )
 
     @property

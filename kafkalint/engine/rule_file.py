@@ -99,16 +99,16 @@ def translated(english: Any, translation: Any) -> Any:
 @cache
 def body(content: str) -> Mapping:
     """Parse a built-in rule without its examples."""
-    return ours(content.partition(_EXAMPLES)[0])
+    return parse_packaged(content.partition(_EXAMPLES)[0])
 
 
 @cache  # `fix` and the language server load the rules again for every check
 def head(content: str) -> Mapping:
     """Parse the keys before `why:` in a built-in rule, which suffice to evaluate it."""
-    return ours(content.partition(_PROSE)[0])
+    return parse_packaged(content.partition(_PROSE)[0])
 
 
-def ours(content: str) -> Mapping:
+def parse_packaged(content: str) -> Mapping:
     """Parse YAML that ships with kafkalint, quickly and without positions."""
     settings: Mapping = yaml.load(content, yaml.CBaseLoader)
     return settings

@@ -22,7 +22,7 @@ def describe(kind: str, subject: Entity) -> str:
 _TITLES = ("broker ", "controller ")  # what nodes of a running cluster are called
 
 
-def stable(kind: str, subject: Entity, name: str, cluster: Cluster) -> str:
+def stable_id(kind: str, subject: Entity, name: str, cluster: Cluster) -> str:
     """Return an identifier of a subject that is stable across runs and unique in its file."""
     own = kind if isinstance(subject, Cluster) and cluster.nodes else name
     place, is_node = _local_name(cluster)
@@ -37,7 +37,7 @@ def _local_name(cluster: Cluster) -> tuple[str, bool]:
     return name, any(node.name == name for node in cluster.nodes)
 
 
-def of_all(kind: str, names: Sequence[str]) -> str:
+def join_names(kind: str, names: Sequence[str]) -> str:
     """Join the names of subjects of one kind: "topics orders, payments"."""
     texts = list(dict.fromkeys(names))
     if len(texts) == 1:

@@ -66,7 +66,7 @@ class Suppressions:
         for entry in self.entries:
             if entry.accepts(selectors, subject, path):
                 self._used.add(entry)
-                wrong = self._mandatory_rule(selectors) or problem(entry.reason)
+                wrong = self._mandatory_rule(selectors) or invalid_reason(entry.reason)
                 if not wrong:
                     return entry.reason
                 self._ignore(self._configuration, entry.number, wrong)
@@ -136,7 +136,7 @@ class Suppressions:
             text = self._text_of(path) or ""
             written = comments(text) if "kafkalint:" in text else []
             self._files[path] = [
-                (comment, _misplacement(comment, path, text) or problem(comment.reason))
+                (comment, _misplacement(comment, path, text) or invalid_reason(comment.reason))
                 for comment in written
             ]
         return self._files[path]
@@ -150,7 +150,7 @@ def _misplacement(comment: Comment, path: str, text: str) -> str:
     return ""
 
 
-def problem(reason: str) -> str:
+def invalid_reason(reason: str) -> str:
     """Return why a suppression's reason is invalid (missing or expired), or "" if it is valid."""
     until = _UNTIL.search(reason)
     if not any(map(str.isalnum, _UNTIL.sub("", reason))):

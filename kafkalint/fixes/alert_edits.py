@@ -5,22 +5,22 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from kafkalint.fixes.changes import Change
-from kafkalint.fixes.source_text import Way, indent_of
-from kafkalint.fixes.written_entry import Source, places
+from kafkalint.fixes.source_text import CandidateEdit, indent_of
+from kafkalint.fixes.written_entry import Source, text_ranges
 from kafkalint.knowledge import signals
 from kafkalint.model import Cluster
 from kafkalint.syntax.template_tags import conditional_lines
 from kafkalint.syntax.text import Text
 
 
-def possible_edits(change: Change, cluster: Cluster, source: Source) -> Iterator[Way]:
+def possible_edits(change: Change, cluster: Cluster, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that insert an alert after an existing Kafka alert, the last one first."""
     on_kafka = [
         alert.anchor
         for alert in reversed(cluster.alerts)
-        if alert.system == "prometheus" and signals.is_of_kafka(alert.metric.or_else("") or "")
+        if alert.system == "prometheus" and signals.is_kafka_metric(alert.metric.or_else("") or "")
     ]
-    for place in places(on_kafka, source):
+    for place in text_ranges(on_kafka, source):
         text, lines, number = place.text, place.text.lines(), place.line
         if number + 1 in conditional_lines(Text(text.path, text.content)):
             continue  # the new one would depend on a condition of the template

@@ -8,8 +8,8 @@ from itertools import chain
 
 from kafkalint.core.values import Value
 from kafkalint.fixes.changes import Change
-from kafkalint.fixes.source_text import SourceText, Way, indent_of
-from kafkalint.fixes.written_entry import LITERAL, Place, Source, WrittenEntry, places
+from kafkalint.fixes.source_text import CandidateEdit, SourceText, indent_of
+from kafkalint.fixes.written_entry import LITERAL, Source, TextRange, WrittenEntry, text_ranges
 from kafkalint.model import Cluster, Node
 from kafkalint.readers.cloud.aws_shapes import shapes
 
@@ -31,7 +31,9 @@ _MEMBERS = {
 """Arguments that CloudFormation wraps in an object, mapped to the member with the value."""
 
 
-def possible_edits(change: Change, entity: Cluster | Node, source: Source) -> Iterator[Way]:
+def possible_edits(
+    change: Change, entity: Cluster | Node, source: Source
+) -> Iterator[CandidateEdit]:
     """Yield candidate edits that set a resource argument, best first.
 
     The key is a Terraform path such as "encryption_info.encryption_in_transit.client_broker".
@@ -40,9 +42,9 @@ def possible_edits(change: Change, entity: Cluster | Node, source: Source) -> It
     """
     if change.new is None:
         return
-    added: list[Iterator[Way]] = []
+    added: list[Iterator[CandidateEdit]] = []
     for value in _explicit_values(entity):
-        locations = list(places(value.origins, source))
+        locations = list(text_ranges(value.origins, source))
         if change.old:
             heads = (place for place in locations if place.content.startswith(change.old))
             yield from ((place.replacement(change.new, 0, len(change.old)),) for place in heads)
@@ -66,7 +68,9 @@ def _is_in_reusable_module(value: Value[object]) -> bool:
     return any(folder != folders[0] and folder.startswith(module_prefix) for folder in folders)
 
 
-def _replace_value(key: str, new: str, present: str, locations: Sequence[Place]) -> Iterator[Way]:
+def _replace_value(
+    key: str, new: str, present: str, locations: Sequence[TextRange]
+) -> Iterator[CandidateEdit]:
     """Yield edits that replace the argument's value, or that of the variable behind it."""
     found_argument = False
     for place in locations:
@@ -79,7 +83,7 @@ def _replace_value(key: str, new: str, present: str, locations: Sequence[Place])
             yield from place.with_value(entry.value, new)
 
 
-def _add_argument(key: str, new: str, locations: Sequence[Place]) -> Iterator[Way]:
+def _add_argument(key: str, new: str, locations: Sequence[TextRange]) -> Iterator[CandidateEdit]:
     for place in locations:
         entry = place.entry
         if key == _PROTECTION_KEY:
@@ -94,7 +98,7 @@ def _add_argument(key: str, new: str, locations: Sequence[Place]) -> Iterator[Wa
                 yield from place.with_entry(names[0], new)
 
 
-def _add_deletion_protection(place: Place) -> Iterator[Way]:
+def _add_deletion_protection(place: TextRange) -> Iterator[CandidateEdit]:
     text, lines = place.text, place.text.lines()
     for above in range(place.line, -1, -1):
         heading = lines[above].strip()
@@ -131,8 +135,8 @@ def _explicit_values(entity: Cluster | Node) -> Iterator[Value[object]]:
 
 
 def _add_nested_argument(
-    place: Place, is_hcl: bool, names: Sequence[str], value: str
-) -> Iterator[Way]:
+    place: TextRange, is_hcl: bool, names: Sequence[str], value: str
+) -> Iterator[CandidateEdit]:
     """Yield edits that insert the argument below its innermost existing block."""
     text, number, indent = place.text, place.line, place.before
     if indent.strip() or (is_hcl and f'dynamic "{names[0]}"' in text.content):

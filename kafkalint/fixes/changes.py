@@ -176,7 +176,9 @@ def _setting_change(process: Process, entry: Entry, cluster: Cluster) -> Iterato
     elif new is None:
         is_needed = is_set(process, key)
     else:
-        allowed = platforms.described(cluster.managed.service).keys if cluster.managed else ()
+        allowed = (
+            platforms.platform_or_empty(cluster.managed.service).keys if cluster.managed else ()
+        )
         wanted, present = kafka_settings.parse(key, Value(new)), effective(process, key)
         is_own = is_set(process, key) or present.is_default  # not set by a legacy alias
         is_same = present.is_known and wanted.is_known and present.data == wanted.data

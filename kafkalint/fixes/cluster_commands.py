@@ -17,7 +17,7 @@ from kafkalint.model.facts.storage.retention import LEGAL_NAME
 _CONFIG_OPTIONS = {"kafka-cluster.sh": "--config", "kafka-leader-election.sh": "--admin.config"}
 """Tools that took --command-config only in Kafka 4.2, and their older name for it."""
 
-MOST_SUBJECTS = 500
+MAX_SUBJECTS = 500
 """The maximum number of topics or partitions per finding that get commands."""
 
 
@@ -26,8 +26,8 @@ def solution(finding: Finding) -> Solution:
     running = finding.cluster.running
     if running is None:
         return Solution()
-    if left := finding.subjects[MOST_SUBJECTS:]:
-        first = solution(finding._replace(subjects=finding.subjects[:MOST_SUBJECTS]))
+    if left := finding.subjects[MAX_SUBJECTS:]:
+        first = solution(finding._replace(subjects=finding.subjects[:MAX_SUBJECTS]))
         return first._replace(manual=(*first.manual, f"the same for {len(left):,} others"))
     wanted = changes(finding)
     commands = dict.fromkeys(_with_connection(text, running) for text in _rule_commands(finding))

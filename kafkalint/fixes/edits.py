@@ -15,8 +15,8 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value
 from kafkalint.fixes import alert_edits, argument_edits, service_edits
 from kafkalint.fixes.changes import PARTITIONS, REPLICAS, Change, Process
-from kafkalint.fixes.source_text import Replacement, SourceText, Way, indent_of
-from kafkalint.fixes.written_entry import Place, Source, places
+from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText, indent_of
+from kafkalint.fixes.written_entry import Source, TextRange, text_ranges
 from kafkalint.knowledge.definitions import history
 from kafkalint.model import Cluster, Entity, Node, Topic
 from kafkalint.model.facts.settings.resolution import variable_of
@@ -31,7 +31,7 @@ class _Sibling(NamedTuple):
     value: Value[str]
 
 
-def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[Way]:
+def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[CandidateEdit]:
     """Yield candidate edits that apply a change to `entity`, best first."""
     if change.target == "service" and isinstance(entity, Process):
         yield from service_edits.possible_edits(change, entity, source)
@@ -46,7 +46,7 @@ def possible_edits(change: Change, entity: Entity, source: Source) -> Iterator[W
             settings |= {key: value.map(str) for key, value in counts.items()}
         written = settings.get(change.key)
         if written is not None and _is_written(written):
-            for place in places(written.origins, source):
+            for place in text_ranges(written.origins, source):
                 if change.new is None:
                     yield (_delete_lines(place),)
                 else:
@@ -61,7 +61,7 @@ def _is_written(value: Value[str]) -> bool:
     return value.provenance is Provenance.EXPLICIT and any(o.span for o in value.origins)
 
 
-def _delete_lines(place: Place) -> Replacement:
+def _delete_lines(place: TextRange) -> Replacement:
     text, first, last = place.text, place.line, place.text.line_of(max(place.start, place.end - 1))
     is_named = text.line(first).lstrip().startswith("value:") and first > 0
     if is_named and text.line(first - 1).lstrip().startswith("- name:"):  # as Kubernetes has it
@@ -71,7 +71,7 @@ def _delete_lines(place: Place) -> Replacement:
 
 def _add_setting(
     change: Change, entity: Process | Topic, settings: dict[str, Value[str]], source: Source
-) -> Iterator[Way]:
+) -> Iterator[CandidateEdit]:
     """Yield edits that add a setting next to similar ones, or as the first variable."""
     siblings = [_Sibling(key, value) for key, value in settings.items() if _is_written(value)]
     siblings.sort(key=lambda sibling: _closeness(sibling, change.key), reverse=True)
@@ -84,7 +84,7 @@ def _add_setting(
         variable = variable_of(entity, change.key)
         yield from _add_settings_block(change, entity, source)
     for key, value in siblings[:_MAX_SIBLINGS] if change.new is not None else ():
-        for place in places(value.origins[:1], source):
+        for place in text_ranges(value.origins[:1], source):
             is_conditional = _is_conditional(place.text.content[: place.start])
             written = place.entry.name if place.entry and not is_conditional else ""
             if name := _named_like(written, key, change.key, variable) if written else "":
@@ -93,9 +93,9 @@ def _add_setting(
         yield from service_edits.variable(variable, entity, new, source)
 
 
-def _add_settings_block(change: Change, node: Node, source: Source) -> Iterator[Way]:
+def _add_settings_block(change: Change, node: Node, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that create the settings block of a Strimzi resource or Helm chart."""
-    for place in places([node.settings_anchor] if node.settings_anchor else (), source):
+    for place in text_ranges([node.settings_anchor] if node.settings_anchor else (), source):
         text, number = place.text, place.line + 1
         above, below = indent_of(text.line(number - 1)), indent_of(text.line(number))
         platform, is_heading = node.cluster.platform, text.line(number - 1).strip() == "kafka:"
@@ -111,7 +111,7 @@ _CHART_HEADINGS = {"overrideConfiguration:": ": ", "extraConfig: |": "="}
 """Settings headings of bitnami/kafka (since chart 32, and before) and their separators."""
 
 
-def _block(text: SourceText, number: int, indent: str, heading: str, entry: str) -> Way:
+def _block(text: SourceText, number: int, indent: str, heading: str, entry: str) -> CandidateEdit:
     """Insert a heading and an entry as separate replacements, so edits can share the heading."""
     lines = f"{indent}{heading}", f"{indent}  {entry}"
     return tuple(text.inserted(number, [line]) for line in lines)

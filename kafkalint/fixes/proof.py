@@ -24,7 +24,7 @@ _BY_IMAGE = ("version", "image defaults", "container/image", "container/volumes_
 """Paths below a node that may change with its image."""
 
 
-def facts(clusters: Sequence[Cluster]) -> Facts:
+def flatten_model(clusters: Sequence[Cluster]) -> Facts:
     """Flatten the clusters into a map from field path to text, without source locations."""
     result: Facts = {}
     pending: list[tuple[Path, Any]] = [(("clusters",), tuple(clusters))]
@@ -76,7 +76,7 @@ _BY_PLATFORM = ("version", "image defaults", "explicit_listeners", "explicit_dir
 """Node fields that a platform derives from resource arguments."""
 
 
-class Place(NamedTuple):
+class IndexedEntity(NamedTuple):
     """An entity with its path in `facts` and the id of its cluster."""
 
     path: Path
@@ -84,11 +84,11 @@ class Place(NamedTuple):
     cluster: str
 
 
-class Places:
+class EntityIndex:
     """An index of the entities that changes can target, by anchor."""
 
     def __init__(self, clusters: Sequence[Cluster]) -> None:
-        self._by_anchor: dict[tuple[str, Origin], list[Place]] = {}
+        self._by_anchor: dict[tuple[str, Origin], list[IndexedEntity]] = {}
         for number, cluster in enumerate(clusters):
             path = ("clusters", str(number))
             self._add("alert", path, cluster, cluster)
@@ -102,10 +102,10 @@ class Places:
                         self._add("argument", (*path, field, str(index)), entity, cluster)
 
     def _add(self, kind: str, path: Path, entity: Entity, cluster: Cluster) -> None:
-        place = Place(path, entity, cluster.id)
+        place = IndexedEntity(path, entity, cluster.id)
         self._by_anchor.setdefault((kind, entity.anchor), []).append(place)
 
-    def of(self, change: Change) -> list[Place]:
+    def of(self, change: Change) -> list[IndexedEntity]:
         """Return the entities that a change affects, those of its own cluster first.
 
         One definition can belong to several clusters, such as a Compose file with alternative
@@ -123,7 +123,9 @@ class Verdict(NamedTuple):
     suspects: frozenset[Change]
 
 
-def verdict(changes: Collection[Change], places: Places, before: Facts, after: Facts) -> Verdict:
+def verdict(
+    changes: Collection[Change], places: EntityIndex, before: Facts, after: Facts
+) -> Verdict:
     """Verify that `after` differs from `before` only by `changes` and their consequences.
 
     Startup errors of images may disappear, but no new ones may appear.

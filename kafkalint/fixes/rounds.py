@@ -8,12 +8,12 @@ from typing import NamedTuple
 from kafkalint.engine.findings import Finding, Report, Severity
 from kafkalint.fixes.changes import LISTS, Change, changes
 from kafkalint.fixes.risk import Consent
-from kafkalint.fixes.solver import Solver, edited, parts
+from kafkalint.fixes.solver import Solver, apply_replacements, flatten_edits
 
 Check = Callable[[Mapping[str, bytes]], Report]
 """A function that audits the project with the given file contents substituted."""
 
-MOST_ROUNDS = 20
+MAX_ROUNDS = 20
 """The iteration limit; a custom rule could request changes forever."""
 
 _ChangeKey = tuple[str, ...]
@@ -45,7 +45,7 @@ def fix(check: Check, consent: Consent) -> Outcome:
     first = left = check(contents)
     written: dict[_ChangeKey, Severity] = {}
     edited_findings: list[Finding] = []
-    for _ in range(MOST_ROUNDS):
+    for _ in range(MAX_ROUNDS):
         changed, findings = _round(left, consent, written)
         if not changed:
             break
@@ -77,7 +77,7 @@ def _round(
     if not isinstance(solver, Solver):
         return changed, edited_findings
     for prover, group in solver.provers(findings):
-        proven = {change for finding in group for change in prover.ways_for(finding)}
+        proven = {change for finding in group for change in prover.edits_for(finding)}
         chosen = _select_changes(group)
         wanted = [change for change in chosen if change in proven]
         # Renaming variables can alter a cluster's other findings, so it comes first.
@@ -88,7 +88,12 @@ def _round(
             if change.key == "variables" or change.cluster not in renamed
         ]
         wanted = [*prover.together(wanted)]
-        changed |= edited(parts(prover.ways[change] for change in wanted), solver.source) or {}
+        changed |= (
+            apply_replacements(
+                flatten_edits(prover.ways[change] for change in wanted), solver.source
+            )
+            or {}
+        )
         if not renamed:  # Do not retry changes that failed verification.
             written |= {
                 _change_key(change): Severity.CRITICAL for change in chosen if change not in proven

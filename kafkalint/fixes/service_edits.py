@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.fixes.changes import LISTS, Change, Process
-from kafkalint.fixes.source_text import SourceText, Way, indent_of
-from kafkalint.fixes.written_entry import Place, Source, needs_quotes, places
+from kafkalint.fixes.source_text import CandidateEdit, SourceText, indent_of
+from kafkalint.fixes.written_entry import Source, TextRange, needs_quotes, text_ranges
 from kafkalint.model import Container, Mount, Port
 
 _FIELDS = {
@@ -32,7 +32,7 @@ _NEARBY = 4
 """How many lines before and after `target:` may hold the rest of the same port."""
 
 
-def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Way]:
+def possible_edits(change: Change, node: Process, source: Source) -> Iterator[CandidateEdit]:
     """Yield candidate edits for an attribute of the node's Compose service, best first."""
     container, new = node.container, change.new
     if container is None or new is None:
@@ -40,7 +40,7 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Wa
     if change.key == "ports" and change.old:
         for port in container.ports:
             if str(port.published.or_else("")) == change.old:
-                for place in places([port.origin], source):
+                for place in text_ranges([port.origin], source):
                     yield from _edit_port(port, place, new)
     elif change.key in LISTS:
         yield from _edit_list(change, node, container, new, source)
@@ -51,12 +51,12 @@ def possible_edits(change: Change, node: Process, source: Source) -> Iterator[Wa
     else:
         value = _current_value(container, change.key)
         if value.is_absent or value.is_default:
-            yield from added(node, change.key, quoted(new), source)
+            yield from add_service_key(node, change.key, quoted(new), source)
         else:
             yield from _replace_value(value, new, source)
 
 
-def _edit_port(port: Port, place: Place, new: str) -> Iterator[Way]:
+def _edit_port(port: Port, place: TextRange, new: str) -> Iterator[CandidateEdit]:
     """Yield edits that set a port's host address (if `new` is one) or its container port."""
     text, target = place.text, str(port.target.or_else("?"))
     match = None if port.long_syntax else _SHORT_PORT.match(place.content)
@@ -70,7 +70,7 @@ def _edit_port(port: Port, place: Place, new: str) -> Iterator[Way]:
     elif port.long_syntax:
         nearby = max(0, place.line - _NEARBY), place.line + _NEARBY
         for host_ip in _HOST_IP.finditer(text.content, *map(text.start_of, nearby)):
-            yield (Place(text, host_ip.start(1), host_ip.end(1)).replacement(new),)
+            yield (TextRange(text, host_ip.start(1), host_ip.end(1)).replacement(new),)
         yield from place.with_entry("host_ip", new)
 
 
@@ -86,8 +86,8 @@ def _current_value(container: Container, key: str) -> Value[object]:
     return value if isinstance(value, Value) else absent()
 
 
-def _replace_value(value: Value[object], new: str, source: Source) -> Iterator[Way]:
-    for place in places(value.origins, source):
+def _replace_value(value: Value[object], new: str, source: Source) -> Iterator[CandidateEdit]:
+    for place in text_ranges(value.origins, source):
         if isinstance(value.data, str):
             yield from place.with_value(value.data, new)
         literal = place.entry.value if place.entry is not None else "$"
@@ -98,18 +98,20 @@ def _replace_value(value: Value[object], new: str, source: Source) -> Iterator[W
             yield from place.with_value(literal, new)
 
 
-def _rename_variable(old: str, container: Container, new: str, source: Source) -> Iterator[Way]:
+def _rename_variable(
+    old: str, container: Container, new: str, source: Source
+) -> Iterator[CandidateEdit]:
     """Yield edits that rename a variable; in Kubernetes the name is above the value."""
     for value in (var.value for var in container.variables if var.name == old):
-        for place in places(value.origins, source):
+        for place in text_ranges(value.origins, source):
             above = place.text.start_of(max(0, place.line - 1))
             at = place.text.content.find(old, place.start, place.end)
             at = at if at >= 0 else place.text.content.rfind(old, above, place.start)
             if at >= 0:
-                yield (Place(place.text, at, at + len(old)).replacement(new),)
+                yield (TextRange(place.text, at, at + len(old)).replacement(new),)
 
 
-def variable(name: str, node: Process, new: str, source: Source) -> Iterator[Way]:
+def variable(name: str, node: Process, new: str, source: Source) -> Iterator[CandidateEdit]:
     """Yield edits that change or append an environment variable of the node's container."""
     variables = node.container.variables if node.container else ()
     written = [var for var in variables if var.value.origins]
@@ -117,22 +119,22 @@ def variable(name: str, node: Process, new: str, source: Source) -> Iterator[Way
     for value in existing:
         yield from _replace_value(value, new, source)
     for last in reversed([] if existing else written):
-        for place in places(last.value.origins[:1], source):
+        for place in text_ranges(last.value.origins[:1], source):
             yield from place.with_entry(name, new)
     if not written:
-        yield from added(node, "environment", [f"  {name}: {quoted(new)}"], source)
+        yield from add_service_key(node, "environment", [f"  {name}: {quoted(new)}"], source)
 
 
 def _edit_list(
     change: Change, node: Process, container: Container, new: str, source: Source
-) -> Iterator[Way]:
+) -> Iterator[CandidateEdit]:
     """Yield edits that replace or append elements of `volumes` or `ports`."""
     members: Sequence[Mount | Port] = (
         container.mounts if change.key == "volumes" else container.ports
     )
     elements = [f"- {quoted(element)}" for element in new.splitlines()]
     for member in reversed(members):
-        for place in places([member.origin], source):
+        for place in text_ranges([member.origin], source):
             text = place.text
             if change.old:
                 if str(member.target.or_else("")) == change.old:
@@ -145,7 +147,9 @@ def _edit_list(
                 lines = text.inserted(place.line + 1, [indent + element for element in elements])
                 yield (lines, *_declare_volumes(new, text))
     if not change.old and not members:
-        for way in added(node, change.key, [f"  {element}" for element in elements], source):
+        for way in add_service_key(
+            node, change.key, [f"  {element}" for element in elements], source
+        ):
             declaring = source(way[0].path)
             yield (*way, *(_declare_volumes(new, declaring) if declaring else ()))
 
@@ -155,7 +159,7 @@ def _is_mounted_at(member: Mount | Port, new: str) -> bool:
     return isinstance(member, Mount) and member.target.or_else("") == new.rpartition(":")[2]
 
 
-def _declare_volumes(mounts: str, text: SourceText) -> Way:
+def _declare_volumes(mounts: str, text: SourceText) -> CandidateEdit:
     """Return the edits that add missing top-level declarations of named volumes."""
     named = (_NAMED_VOLUME.match(mount) for mount in mounts.splitlines())
     names = [match[1] for match in named if match is not None]
@@ -166,7 +170,7 @@ def _declare_volumes(mounts: str, text: SourceText) -> Way:
             at = text.start_of(number) + opening.end()
             new = ", ".join(f"{name}: {{}}" for name in names if f"{name}:" not in line)
             comma = "" if line[opening.end() :].startswith("}") else ", "
-            return (Place(text, at, at).replacement(new + comma),) if new else ()
+            return (TextRange(text, at, at).replacement(new + comma),) if new else ()
     heading = next((n for n, line in enumerate(lines) if _VOLUMES.fullmatch(line)), None)
     if heading is None:
         last = len(lines) - (not lines[-1])
@@ -179,18 +183,20 @@ def _declare_volumes(mounts: str, text: SourceText) -> Way:
     return tuple(text.inserted(heading + 1, [line]) for line in missing)
 
 
-def added(node: Process, key: str, value: str | Sequence[str], source: Source) -> Iterator[Way]:
+def add_service_key(
+    node: Process, key: str, value: str | Sequence[str], source: Source
+) -> Iterator[CandidateEdit]:
     """Yield edits that add a key to a Compose service, with a scalar or the lines of a block.
 
     The key goes after `image`, which several services may share, or else at the top.
     """
     lines = [f"{key}: {value}"] if isinstance(value, str) else [f"{key}:", *value]
     image = node.container.image if node.container else None
-    for place in places(image.reference.origins if image else (), source):
+    for place in text_ranges(image.reference.origins if image else (), source):
         if place.entry is not None and place.entry.name == "image" and not place.before.strip():
             indented = [place.before + line for line in lines]
             yield (place.text.inserted(place.line + 1, indented),)
-    for place in places([node.anchor], source):
+    for place in text_ranges([node.anchor], source):
         text, written = place.text, place.text.lines()
         below = range(place.line + 1, len(written))
         number = next((n for n in below if written[n].strip(" ")[:1] not in ("", "#")), place.line)

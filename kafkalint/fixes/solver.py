@@ -13,7 +13,7 @@ from kafkalint.core.errors import InputError, KafkalintError
 from kafkalint.engine.findings import Finding, Solution
 from kafkalint.fixes import cluster_commands, edits, proof
 from kafkalint.fixes.changes import Change, changes
-from kafkalint.fixes.source_text import Replacement, SourceText, Way
+from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText
 from kafkalint.fixes.source_text import edits as edits_of
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
@@ -21,10 +21,10 @@ from kafkalint.model.facts import once
 Read = Callable[[Sequence[str], Mapping[str, bytes]], Sequence[Cluster]]
 """A function that loads clusters from paths, with some file contents substituted."""
 
-Plan = Mapping[Change, Way]
+Plan = Mapping[Change, CandidateEdit]
 """The edit chosen for each change."""
 
-MOST_READS = 150
+MAX_RELOADS = 150
 """The maximum number of reloads per file group; remaining changes become manual steps."""
 MAX_RELOAD_BYTES = 2_000_000
 """The reload budget of one report, after which fixes are shown as text; `fix` has no limit."""
@@ -84,7 +84,7 @@ class Solver:
         if len(findings) == 1 or first.fix_template.is_text or first.cluster.running:
             return [*dict.fromkeys(map(self.solve, findings))]
         prover = self._prover_of(first)
-        ways = prover.ways_for(*findings)
+        ways = prover.edits_for(*findings)
         is_proven = prover.were_proven_at_once(ways) or prover.proves(ways)
         return [self._solution(findings) if is_proven else self.solve(first)]
 
@@ -103,10 +103,10 @@ class Solver:
             # Taking a secret out of a command can take a quotation mark with it.
             whole = [line for line in by_command.commands if self._hide("", line) == line]
             return Solution(commands=tuple(whole), manual=self._redact("", by_command.manual))
-        ways = self._prover_of(finding).ways_for(*findings)
+        ways = self._prover_of(finding).edits_for(*findings)
         shown = [
             edit._replace(old=self._redact(path, edit.old), new=self._redact(path, edit.new))
-            for path, group in sorted(_by_path(parts(ways.values())).items())
+            for path, group in sorted(_by_path(flatten_edits(ways.values())).items())
             if (source := self.source(path)) is not None
             for edit in edits_of(source, group)
         ]
@@ -211,7 +211,7 @@ class EditProver:
     """A verifier of edits to one file group that batches them to minimize reloads."""
 
     def __init__(self, solver: Solver, paths: Sequence[str]) -> None:
-        self.ways: dict[Change, Way] = {}
+        self.ways: dict[Change, CandidateEdit] = {}
         self._solver = solver
         self._paths = paths
         self._reads = 0
@@ -230,8 +230,8 @@ class EditProver:
         if not wanted or self._solver.is_spent:
             return
         clusters = self._solver.read(self._paths, {})
-        self._places = proof.Places(clusters)
-        self._before = proof.facts(clusters)
+        self._places = proof.EntityIndex(clusters)
+        self._before = proof.flatten_model(clusters)
         groups: dict[tuple[object, ...], list[Change]] = {}
         for change in wanted:
             if self._places.of(change):
@@ -239,7 +239,7 @@ class EditProver:
                 groups.setdefault(what, []).append(change)
         self._try([self._task(group) for group in groups.values()])
 
-    def ways_for(self, *findings: Finding) -> Mapping[Change, Way]:
+    def edits_for(self, *findings: Finding) -> Mapping[Change, CandidateEdit]:
         """Return the verified edits by change, omitting findings that are only partly covered.
 
         A partial fix is harmful: it could remove a setting without its replacement, move data
@@ -266,7 +266,7 @@ class EditProver:
         plans = [dict(zip(wanted, ways, strict=True)) for ways in (*shared, *apart)]
         return _Task(wanted, [plan for n, plan in enumerate(plans) if plan not in plans[:n]])
 
-    def _ways_of(self, change: Change) -> list[Way]:
+    def _ways_of(self, change: Change) -> list[CandidateEdit]:
         entity = self._places.of(change)[0].entity
         ways = edits.possible_edits(change, entity, self._solver.source)
         return list(dict.fromkeys(islice(ways, _MAX_CANDIDATES)))
@@ -302,7 +302,12 @@ class EditProver:
         self, tasks: Sequence[_Task], beside: Sequence[_Task] = ()
     ) -> Sequence[_Task]:
         """Return the tasks whose edits do not conflict with earlier ones, without reloading."""
-        if edited(parts(_best_plan([*beside, *tasks]).values()), self._solver.source) is not None:
+        if (
+            apply_replacements(
+                flatten_edits(_best_plan([*beside, *tasks]).values()), self._solver.source
+            )
+            is not None
+        ):
             return tasks
         middle = len(tasks) // 2
         first = self._non_conflicting(tasks[:middle], beside) if middle else ()
@@ -316,14 +321,18 @@ class EditProver:
         if plan in self._proven:
             return True
         is_futile = self._wasted_bytes > MAX_WASTED_BYTES and not self._solver.is_unlimited
-        if self._reads >= MOST_READS or self._solver.is_spent or is_futile:
+        if self._reads >= MAX_RELOADS or self._solver.is_spent or is_futile:
             return False
-        contents = edited(parts(plan.values()), self._solver.source)
+        contents = apply_replacements(flatten_edits(plan.values()), self._solver.source)
         if contents is None:
             return False
         self._reads += bool(contents)
         begun = self._solver.bytes_read
-        after = proof.facts(self._solver.read(self._paths, contents)) if contents else self._before
+        after = (
+            proof.flatten_model(self._solver.read(self._paths, contents))
+            if contents
+            else self._before
+        )
         is_proven, self._suspects = proof.verdict(plan, self._places, self._before, after)
         self._proven += [plan] if is_proven else []
         self._wasted_bytes += 0 if is_proven else self._solver.bytes_read - begun
@@ -350,7 +359,7 @@ def _split_files(cluster: Cluster) -> tuple[tuple[str, ...], frozenset[str]]:
     return tuple(path for path in cluster.files if path not in shared), shared
 
 
-def parts(ways: Iterable[Way]) -> list[Replacement]:
+def flatten_edits(ways: Iterable[CandidateEdit]) -> list[Replacement]:
     """Flatten edits into distinct replacements.
 
     The first replacement of every edit comes first, so that a new mount at the end of a file
@@ -361,7 +370,7 @@ def parts(ways: Iterable[Way]) -> list[Replacement]:
     return list(dict.fromkeys([*first, *(part for way in ways for part in way)]))
 
 
-def edited(
+def apply_replacements(
     replacements: Iterable[Replacement], source: Callable[[str], SourceText | None]
 ) -> dict[str, bytes] | None:
     """Apply replacements and return the contents by path, or None on a conflict."""

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.engine.findings import Edit
-from kafkalint.syntax.text import MARKED, Lines, Text, split_lines
+from kafkalint.syntax.text import BYTE_ORDER_MARKS, Lines, Text, split_lines
 
 _KEY = regex(r"""["']?([\w.\-/]+)["']?\s*(?::(?=\s|\Z)|=(?!=))""")
 _GENERATED = regex(r"""\A\s*+\{(?:[^\n]*+\s*+\Z|\s*+"format_version")|\bmac"?[:=] ?"?ENC\[""")
@@ -28,7 +28,7 @@ class Replacement(NamedTuple):
     text: str
 
 
-Way = tuple[Replacement, ...]
+CandidateEdit = tuple[Replacement, ...]
 """The replacements that together apply one change."""
 
 
@@ -38,7 +38,8 @@ class SourceText:
     def __init__(self, path: str, data: bytes) -> None:
         self.path = path
         self._mark, self._encoding = next(
-            ((mark, encoding) for mark, encoding in MARKED if data.startswith(mark)), (b"", "utf-8")
+            ((mark, encoding) for mark, encoding in BYTE_ORDER_MARKS if data.startswith(mark)),
+            (b"", "utf-8"),
         )
         try:
             self.content = data[len(self._mark) :].decode(self._encoding)

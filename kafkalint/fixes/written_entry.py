@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.fixes.source_text import Replacement, SourceText, Way
+from kafkalint.fixes.source_text import CandidateEdit, Replacement, SourceText
 
 Source = Callable[[str], SourceText | None]
 """A function that returns a file's text, or None if the file cannot be edited."""
@@ -60,7 +60,7 @@ def needs_quotes(value: str) -> bool:
     return _NEEDS_QUOTES.match(value) is not None
 
 
-class Place(NamedTuple):
+class TextRange(NamedTuple):
     """The character range from `start` up to `end` of a file."""
 
     text: SourceText
@@ -103,7 +103,7 @@ class Place(NamedTuple):
         value = value[1:-1] if quote else value
         return WrittenEntry(around, opening, name, separator, quote, value)
 
-    def with_value(self, old: str, new: str) -> Iterator[Way]:
+    def with_value(self, old: str, new: str) -> Iterator[CandidateEdit]:
         """Yield edits that change the value from `old` to `new`, most likely first.
 
         If the source contains a variable, only the differing parts are replaced, which preserves
@@ -118,7 +118,7 @@ class Place(NamedTuple):
                     for at, (part, other) in zip(offsets, parts, strict=True)
                 )
 
-    def with_entry(self, name: str, value: str) -> Iterator[Way]:
+    def with_entry(self, name: str, value: str) -> Iterator[CandidateEdit]:
         """Yield edits that add an entry after this one, in the same style."""
         entry, text, number, before = self.entry, self.text, self.line, self.before
         if entry is None:
@@ -136,7 +136,7 @@ class Place(NamedTuple):
                 between = f",\n{before}" if is_alone else ", "
                 yield (Replacement(text.path, self.end, self.end, f"{between}{written}"),)
 
-    def _add_env_item(self, name: str, value: str) -> Iterator[Way]:
+    def _add_env_item(self, name: str, value: str) -> Iterator[CandidateEdit]:
         """Yield an edit that adds a Kubernetes `name:`/`value:` list item."""
         text, number = self.text, self.line
         dash, _, rest = text.line(number).partition("- ")
@@ -157,12 +157,12 @@ class Place(NamedTuple):
         return column if column > 0 and is_shared else 0
 
 
-def places(origins: Iterable[Origin], source: Source) -> Iterator[Place]:
+def text_ranges(origins: Iterable[Origin], source: Source) -> Iterator[TextRange]:
     """Yield the character ranges of the origins that are in editable files."""
     for origin in origins:
         text = source(origin.path)
         if text is not None and origin.span is not None:
-            yield Place(text, *text.offsets(origin.span))
+            yield TextRange(text, *text.offsets(origin.span))
 
 
 def _changed_parts(old: str, new: str) -> list[tuple[str, str]]:

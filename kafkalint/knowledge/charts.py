@@ -127,7 +127,7 @@ def is_foreign(keys: Iterable[str]) -> bool:
     return not set(keys).isdisjoint(_data(BITNAMI)["others"])
 
 
-def of_keys(keys: Iterable[str]) -> Chart | None:
+def infer_from_keys(keys: Iterable[str]) -> Chart | None:
     """Infer the version range of bitnami/kafka from value keys, or return None."""
     oldest: Version = (_FIRST,)
     newest: Version = (_LAST,)
@@ -147,12 +147,12 @@ def _before(version: Version) -> Version:
 def generations() -> Mapping[str, tuple[tuple[Version, Version], frozenset[str]]]:
     """Return the version range and identifying values of each bitnami/kafka generation."""
     return {
-        name: ((parts(first), parts(last)), frozenset(marks))
-        for name, (first, last, marks) in _data(BITNAMI)["generations"].items()
+        name: ((parts(first), parts(last)), frozenset(identifying_paths))
+        for name, (first, last, identifying_paths) in _data(BITNAMI)["generations"].items()
     }
 
 
-def marks(name: str) -> frozenset[str]:
+def identifying_paths(name: str) -> frozenset[str]:
     """Return the value paths that identify a chart."""
     if name == BITNAMI:
         return frozenset[str]().union(*(paths for _, paths in generations().values()))

@@ -55,10 +55,10 @@ def _client_errors(settings: Settings, clients: tuple[str, ...]) -> Iterator[Sta
     known = {k: v for k, v in settings.items() if v.data and not placeholder(str(v.data))}
     for key, value in known.items():
         faults = [
-            validation.fault(key, str(value.data).strip(), version, client)
+            validation.rejection_of(key, str(value.data).strip(), version, client)
             for client in clients
             for version in (versions.OLDEST, versions.NEWEST)
-            if key not in _UNCHECKED_KEYS and validation.is_particular(key, version, client)
+            if key not in _UNCHECKED_KEYS and validation.is_restricted(key, version, client)
         ]
         if faults and all(faults):
             definitions = filter(

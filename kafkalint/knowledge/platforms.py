@@ -55,7 +55,7 @@ class Platform(NamedTuple):
     topic_ranges: Mapping[str, tuple[int | None, int | None]] = _NOTHING  # least, greatest
 
 
-def described(name: str) -> Platform:
+def platform_or_empty(name: str) -> Platform:
     """Return a platform's data, or an empty record if the platform is unknown."""
     return platform(name) or Platform(name, "", "", ())
 
@@ -64,7 +64,7 @@ def described(name: str) -> Platform:
 def platform(name: str) -> Platform | None:
     """Load the data of a platform such as "msk", or return None if it is unknown."""
     try:
-        loaded = package_data.described(Platform, "platforms", name)
+        loaded = package_data.load_record(Platform, "platforms", name)
     except FileNotFoundError:
         return None
     dimensions = {

@@ -53,7 +53,7 @@ def known_vulnerabilities() -> tuple[Defect, ...]:
     return _defects("vulnerabilities")
 
 
-def known_faults() -> tuple[Defect, ...]:
+def known_bugs() -> tuple[Defect, ...]:
     """Return the known bugs that lose data or stop clients, newest first."""
     return _defects("faults")
 
@@ -78,6 +78,6 @@ def fixed_in(version: str, defects: tuple[Defect, ...]) -> str:
     current = numbers(version)
     later = {text for defect in defects for text in defect.fixed if numbers(text) > current}
     for text in sorted(later, key=numbers):
-        if not any(defect.affects(text) for defect in (*known_vulnerabilities(), *known_faults())):
+        if not any(defect.affects(text) for defect in (*known_vulnerabilities(), *known_bugs())):
             return text
     return ""

@@ -133,7 +133,7 @@ def exporter_of(metric: str) -> str:
     return str(_family(metric).get("name", ""))
 
 
-def is_of_kafka(metric: str) -> bool:
+def is_kafka_metric(metric: str) -> bool:
     """Return whether a metric is a Kafka metric, not a host metric, of a known exporter."""
     return is_about_kafka(metric) and bool(exporter_of(metric))
 

@@ -47,7 +47,7 @@ def possible_releases(api: str, kafka: str = "") -> tuple[str, ...]:
     )
 
 
-def is_kraft_by_itself(release: str) -> bool:
+def defaults_to_kraft(release: str) -> bool:
     """Return whether a release uses KRaft and node pools without annotations."""
     return _numbers(release) >= (0, 48)
 
@@ -57,7 +57,7 @@ def is_without_zookeeper(release: str) -> bool:
     return _numbers(release) >= (0, 46)
 
 
-def is_refused_version(kafka: str, candidates: Collection[str]) -> bool:
+def is_unsupported_version(kafka: str, candidates: Collection[str]) -> bool:
     """Return whether all candidate operator releases reject a Kafka version.
 
     False for vendor versions ("3.9.0.1.4") and versions outside the data, because an operator patch
@@ -103,7 +103,7 @@ def replacement(key: str) -> str:
     return fields[max(matching, key=len)] if matching else ""
 
 
-def is_refused_port(port: int) -> bool:
+def is_reserved_port(port: int) -> bool:
     """Return whether the operator reserves a port."""
     return port < _data()["lowest_port"] or port in _data()["reserved_ports"]
 

@@ -31,7 +31,7 @@ class Address(NamedTuple):
         return placeholder(self.host) is None
 
 
-def places(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
+def match_origins(value: Value[str], match: Match[str], group: str | int) -> tuple[Origin, ...]:
     """Return the origins of a match in `value`, narrowed to its line in a multi-line value."""
     above = match.string[: match.start(group)].count("\n")
     first, span = value.origins[0], value.origins[0].span
@@ -74,7 +74,7 @@ def _host(text: str) -> str:
     return host if "{" in host else host.lower()
 
 
-def mentioned(text: str) -> Iterator[Address]:
+def find_addresses(text: str) -> Iterator[Address]:
     """Yield every "host:port" address in `text`."""
     if ":" not in text:
         return

@@ -168,7 +168,9 @@ class Cluster(Entity):
     unknown_alerts_reason: str = "these files define no alerts"
     scrape_targets: tuple[ScrapeTarget, ...] = ()
     consumer_groups: tuple[ConsumerGroup, ...] = ()
-    sought: tuple[Value[str], ...] = ()  # bootstrap addresses of clients on other hosts
+    client_bootstrap_addresses: tuple[
+        Value[str], ...
+    ] = ()  # bootstrap addresses of clients on other hosts
     managed: Managed | None = None  # set for a managed cloud service
     ingress: tuple[Ingress, ...] = ()  # the firewall rules of its hosts
     mirrors: tuple[Mirror, ...] = ()  # flows from other clusters in these files

@@ -13,7 +13,7 @@ _PROTOCOL = "security.protocol"
 _INTERNAL_TOPICS = ("config.storage", "offset.storage", "status.storage")
 
 
-def with_defaults_of_connect(settings: dict[str, Value[str]], anchor: Origin) -> None:
+def add_worker_defaults(settings: dict[str, Value[str]], anchor: Origin) -> None:
     """Add the default replication factors of a Connect worker where they are not set."""
     written = settings.get(f"{_INTERNAL_TOPICS[0]}.topic", absent())
     origins = written.origins or (anchor,)
@@ -22,7 +22,7 @@ def with_defaults_of_connect(settings: dict[str, Value[str]], anchor: Origin) ->
         settings.setdefault(f"{topic}.replication.factor", default)
 
 
-def with_protocols_of_connectors(settings: dict[str, Value[str]]) -> None:
+def add_connector_protocols(settings: dict[str, Value[str]]) -> None:
     """Default a worker's producers and consumers to PLAINTEXT; they do not inherit its protocol."""
     origins = settings.get(_PROTOCOL, absent()).origins
     default = Value("PLAINTEXT", origins, Provenance.KAFKA, f"Kafka defaults to {_PROTOCOL}")

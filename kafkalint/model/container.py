@@ -95,7 +95,7 @@ class Container(Record):
     virtual_names: frozenset[str] = frozenset()
     """Lower-case names that resolve to a service's virtual IP, which it cannot bind."""
     other_hosts: tuple[str, ...] = ()  # names that it alone resolves: extra_hosts, links
-    sent_home: dict[str, Value[str]] = field(default_factory=dict)
+    loopback_aliases: dict[str, Value[str]] = field(default_factory=dict)
     """Names that `extra_hosts` gives to a loopback address, and so to the container itself."""
     resolves: frozenset[str] | None = None  # all names in its networks; None if unknown
     service_ports: dict[str, Value[tuple[int, ...]]] = field(default_factory=dict)

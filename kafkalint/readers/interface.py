@@ -95,7 +95,7 @@ class Workspace(Protocol):
         """Return the paths of the Terraform .tfvars files supplied with --var-file."""
 
 
-def readable(workspace: Workspace, path: str) -> Text | None:
+def read_or_none(workspace: Workspace, path: str) -> Text | None:
     """Return the text at `path`, or None if the file is missing or unreadable."""
     try:
         return workspace.read(path)
@@ -114,7 +114,7 @@ class Reading(Record):
     clusters: list[Cluster] = field(default_factory=list)
     alerts: list[Alert] = field(default_factory=list)
     scrape_targets: list[ScrapeTarget] = field(default_factory=list)
-    sought: list[Value[str]] = field(default_factory=list)
+    client_bootstrap_addresses: list[Value[str]] = field(default_factory=list)
     notices: list[Notice] = field(default_factory=list)
     consumed: set[str] = field(default_factory=set)
 
@@ -123,7 +123,7 @@ class Reading(Record):
         self.clusters.extend(other.clusters)
         self.alerts.extend(other.alerts)
         self.scrape_targets.extend(other.scrape_targets)
-        self.sought.extend(other.sought)
+        self.client_bootstrap_addresses.extend(other.client_bootstrap_addresses)
         self.notices.extend(other.notices)
         self.consumed.update(other.consumed)
 

@@ -79,7 +79,7 @@ def members(cluster: Cluster) -> list[str]:
     if zookeepers := roles.zookeepers(cluster):  # one file can describe all servers
         votes = quorum.quorum(cluster)
         listed = votes.size.or_else(0) if votes is not None and votes.kind == "zookeeper" else 0
-        counts["ZooKeeper server"] = max(listed, roles.described(zookeepers))
+        counts["ZooKeeper server"] = max(listed, roles.described_process_count(zookeepers))
     return [plural(count, role) for role, count in counts.items() if count]
 
 

@@ -51,13 +51,13 @@ class Entry:
         """The title of the cause or the rule, in the language of the report."""
         if self.cause is None:
             return self.lead.problem.title
-        return _language.of(self.cause.id).get("title", self.cause.title)
+        return _language.cause_texts(self.cause.id).get("title", self.cause.title)
 
     @property
     def advice(self) -> str:
         """The first step of the fix as one whole sentence; "" if the fix has none."""
         if self.cause is not None:
-            return _language.of(self.cause.id).get("fix", self.cause.fix)
+            return _language.cause_texts(self.cause.id).get("fix", self.cause.fix)
         is_code, lines = next(parts(self.lead.fix), (True, []))
         sentence = "" if is_code else first_sentence(lines[0])
         return "" if sentence.endswith(":") else sentence
@@ -111,7 +111,7 @@ def _entry(findings: Sequence[Finding], cause: Cause | None) -> Entry:
     return Entry(tuple(ordered), (cause or ordered[0]).impact, cause if is_shared else None)
 
 
-def alike(findings: Iterable[Finding]) -> list[list[Finding]]:
+def group_by_message(findings: Iterable[Finding]) -> list[list[Finding]]:
     """Return the findings grouped by their message, ignoring the names and numbers in it."""
     groups: dict[tuple[Severity, str, str | None], list[Finding]] = {}
     for finding in findings:
@@ -160,7 +160,7 @@ def safe_command(finding: Finding) -> str:
     return commands[0] if is_plain else ""
 
 
-def written(finding: Finding) -> list[str]:
+def added_assignments(finding: Finding) -> list[str]:
     """Return the new lines that set something, of the edits that fix the finding."""
     new = (line for edit in finding.solution.edits for line in edit.new if line not in edit.old)
     return [line.strip() for line in new if _SETS.search(line)]

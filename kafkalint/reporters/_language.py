@@ -55,7 +55,7 @@ _translation = cache(_Translation)
 _active: _Translation | None = None
 
 
-def of_environment() -> str:
+def locale_language() -> str:
     """Return the locale's language if it is supported, otherwise "en"."""
     names = (os.environ.get(name) for name in ("LC_ALL", "LC_MESSAGES", "LANG"))
     localized_text = next(filter(None, names), "")[:2]
@@ -63,7 +63,7 @@ def of_environment() -> str:
 
 
 @contextmanager
-def spoken(name: str) -> Iterator[None]:
+def use_language(name: str) -> Iterator[None]:
     """Set the report language within the context."""
     global _active
     before, _active = _active, None if name == "en" else _translation(name)
@@ -83,7 +83,7 @@ def say(text: str) -> str:
     return text if _active is None else _active.say(text)
 
 
-def of(name: str) -> Mapping[str, str]:
+def cause_texts(name: str) -> Mapping[str, str]:
     """Return the `title` and `fix` of a cause in the user's language; {} in English."""
     return {} if _active is None else _active.of.get(name, {})
 

@@ -21,7 +21,7 @@ from kafkalint.knowledge import jaas
 from kafkalint.knowledge.secrets import lines as secret_lines
 from kafkalint.knowledge.secrets.detection import (
     CREDENTIALS,
-    OF_URL,
+    URL_PASSWORD,
     is_distinct,
     is_sensitive,
     random_words,
@@ -76,7 +76,7 @@ class Redaction:
     ) -> None:
         self._content = content
         url_passwords = {
-            password for text in contents if "@" in text for password in OF_URL.findall(text)
+            password for text in contents if "@" in text for password in URL_PASSWORD.findall(text)
         }
         passwords = "|".join(
             re.escape(text) for text in url_passwords if not _REFERENCE.match(text)
@@ -376,7 +376,7 @@ def without_credentials(text: str) -> str:
     return Redaction((), {}).line("", text)
 
 
-def shown_error(error: Exception) -> str:
+def redact_error(error: Exception) -> str:
     """Format an error with secrets redacted from its message and source excerpt."""
     text = _EXCERPT.sub(lambda match: without_credentials(match[0]), str(error))
     return Redaction((), {}).hide(_without_random(text, _SHORTEST_KEY))

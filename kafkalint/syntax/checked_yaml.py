@@ -33,7 +33,7 @@ _MESSAGES = {
 }
 
 
-def whole(path: str, content: str) -> Mapping:
+def load_mapping(path: str, content: str) -> Mapping:
     """Parse a file without validation. Raises FileError unless it is one YAML mapping."""
     value = tree_node.plain(_root(path, content))
     if not isinstance(value, dict):
@@ -54,7 +54,7 @@ def validate(path: str, content: str, schema_name: str) -> Mapping:
     """
     from jsonschema import Draft202012Validator
 
-    values = whole(path, content)
+    values = load_mapping(path, content)
     for repeated in _duplicate_keys(_root(path, content)):
         name = str(repeated[-1])
         raise error(path, content, repeated, f"key '{name}' is set twice", -len(name))
@@ -154,6 +154,6 @@ def _position(node: Node | None, where: Path, offset: int) -> tuple[int, int]:
             return place[:2]
     if offset < 0 or not isinstance(node, Scalar):
         return place[:2]
-    text = node.read_on()  # positions are approximate in folded or escaped scalars
+    text = node.embedded_text()  # positions are approximate in folded or escaped scalars
     before = node.text[:offset].split("\n")
     return text.span(len(before), len(before[-1]) + 1, len(before), len(before[-1]) + 1)[:2]

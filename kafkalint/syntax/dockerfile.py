@@ -18,7 +18,7 @@ from typing import NamedTuple
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
 from kafkalint.syntax.properties import Property, check_entries
-from kafkalint.syntax.text import Lines, Text, check_size, too_much
+from kafkalint.syntax.text import Lines, Text, check_size, limit_error
 
 MAX_CHARACTERS = 1_000_000
 MAX_EXPANSION = 4_000_000  # characters that all variables of a file may become
@@ -195,7 +195,7 @@ class _Reader:
             self.left -= len(value)
             if self.left < 0:
                 message = f"variables that expand to over {MAX_EXPANSION:,} characters"
-                raise too_much(self.text, message)
+                raise limit_error(self.text, message)
             return value
 
         return _PART.sub(part, word.replace(_FILLER, ""))
@@ -231,7 +231,7 @@ class _Reader:
         self.stages.setdefault(str(self.number), self.last)
         self.number += 1
         if self.number > MAX_STAGES:
-            raise too_much(self.text, f"more than {MAX_STAGES} stages", base.line)
+            raise limit_error(self.text, f"more than {MAX_STAGES} stages", base.line)
 
     def _arg(self, rest: _Word) -> None:
         known = self.last.variables if self.last else self.arguments

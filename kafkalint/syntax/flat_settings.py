@@ -33,10 +33,10 @@ def read(text: Text, name: str) -> list[dict[str, Value[str]]]:
 
 
 def _values(root: Node) -> dict[str, Value[str]]:
-    return {name: Value(scalar.text, (scalar.origin,)) for name, scalar in below(root)}
+    return {name: Value(scalar.text, (scalar.origin,)) for name, scalar in flatten(root)}
 
 
-def below(node: Node, name: str = "") -> Iterator[tuple[str, Scalar]]:
+def flatten(node: Node, name: str = "") -> Iterator[tuple[str, Scalar]]:
     """Yield each scalar below a node with its dotted path."""
     parts: Iterable[tuple[str, Node]] = ()
     if isinstance(node, Scalar):
@@ -46,4 +46,4 @@ def below(node: Node, name: str = "") -> Iterator[tuple[str, Scalar]]:
     elif isinstance(node, Sequence):
         parts = ((str(number), item) for number, item in enumerate(node))
     for key, value in parts:
-        yield from below(value, f"{name}.{key}" if name else key)
+        yield from flatten(value, f"{name}.{key}" if name else key)

@@ -12,7 +12,7 @@ from json.decoder import scanstring  # type: ignore[attr-defined]
 
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
-from kafkalint.syntax.text import Lines, Text, check_size, too_much
+from kafkalint.syntax.text import Lines, Text, check_size, limit_error
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Offset, Scalar, Sequence
 
 MAX_DEPTH = 200
@@ -50,11 +50,11 @@ class _Reader:
         character = self.character()
         self.values += 1
         if self.values > MAX_VALUES:
-            raise too_much(self.text, f"more than {MAX_VALUES:,} values", *self.place())
+            raise limit_error(self.text, f"more than {MAX_VALUES:,} values", *self.place())
         if character in ("{", "["):
             if depth == MAX_DEPTH:
                 message = f"nested more than {MAX_DEPTH} levels deep"
-                raise too_much(self.text, message, *self.place())
+                raise limit_error(self.text, message, *self.place())
             return self.collection(Mapping if character == "{" else Sequence, depth + 1)
         if character == '"':
             return self.string()

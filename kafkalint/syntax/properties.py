@@ -11,7 +11,7 @@ from typing import NamedTuple
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.syntax.text import Lines, Text, check_size, too_much
+from kafkalint.syntax.text import Lines, Text, check_size, limit_error
 
 MAX_CHARACTERS = 1_000_000
 MAX_ENTRIES = 50_000
@@ -57,7 +57,7 @@ def read(text: Text) -> list[Property]:
     """
     from javaproperties import InvalidUEscapeError, KeyValue, parse  # imports urllib: only here
 
-    check_mark(text)
+    check_byte_order_mark(text)
     _check(text)
     content = text.content
     lines = Lines(text)
@@ -74,7 +74,7 @@ def read(text: Text) -> list[Property]:
     return entries
 
 
-def check_mark(text: Text) -> None:
+def check_byte_order_mark(text: Text) -> None:
     """Raise SyntaxProblem if a byte order mark makes Java lose settings.
 
     `Properties.load` takes each byte for a character (Kafka 4.1, `Utils.loadProps`).
@@ -92,7 +92,7 @@ def check_mark(text: Text) -> None:
 def check_entries(text: Text, number: int) -> None:
     """Raise LimitExceeded if `number` exceeds MAX_ENTRIES."""
     if number > MAX_ENTRIES:
-        raise too_much(text, f"more than {MAX_ENTRIES:,} entries")
+        raise limit_error(text, f"more than {MAX_ENTRIES:,} entries")
 
 
 def _check(text: Text) -> None:
@@ -107,7 +107,7 @@ def _check(text: Text) -> None:
         behind = match.end()
         if copied > MAX_COPIED:
             line, _, _, _ = Lines(text).span(behind, behind)
-            raise too_much(text, "a value that continues over too many lines", line)
+            raise limit_error(text, "a value that continues over too many lines", line)
 
 
 def _located(lines: Lines, key: str, value: str, source: str, offset: int) -> Property:

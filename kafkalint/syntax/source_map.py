@@ -50,7 +50,7 @@ class Marks:
             self._places.append(place)
         return self._marks[place]
 
-    def read(self, marked: str) -> tuple[str, Places]:
+    def read(self, marked: str) -> tuple[str, SourceMap]:
         """Split rendered text into plain text and its source map."""
         pieces: list[str] = []
         indexes: list[int] = []
@@ -63,7 +63,7 @@ class Marks:
             indexes.append(length)
             places.append(self._places[ord(match[0]) - _FIRST])
         text = "".join((*pieces, marked[position:]))
-        return text, Places(text, indexes, places)
+        return text, SourceMap(text, indexes, places)
 
 
 def without_marks(text: str) -> str:
@@ -71,7 +71,7 @@ def without_marks(text: str) -> str:
     return text if text.isascii() else _MARKS.sub("", text)
 
 
-def without_space_behind(text: str) -> str:
+def rstrip_marked(text: str) -> str:
     """Strip trailing whitespace and source marks."""
     end = len(text)
     while end and (text[end - 1].isspace() or ord(text[end - 1]) >= _FIRST):
@@ -79,7 +79,7 @@ def without_space_behind(text: str) -> str:
     return text[:end]
 
 
-class Places:
+class SourceMap:
     """A source map from rendered text to origins, with 1-based lines and columns."""
 
     def __init__(self, text: str, indexes: list[int], places: list[_Place]) -> None:

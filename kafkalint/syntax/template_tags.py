@@ -58,7 +58,7 @@ class Tag(NamedTuple):
         return _OUTPUT.match(self.source) is not None
 
 
-def literal_lines(text: Text) -> Text:
+def mask_tags(text: Text) -> Text:
     """Blank or mask all template tags, preserving positions.
 
     Both branches of a condition remain (see `conditional_lines`). Raises LimitExceeded for more
@@ -112,7 +112,7 @@ def _blank_tags(content: str, tags: list[Tag]) -> str:
     return _replace_tags(lambda tag: _NON_SPACE.sub(" ", tag.source), content, tags)
 
 
-def closed(content: str, opener: re.Pattern[str]) -> Iterator[Tag]:
+def closed_tags(content: str, opener: re.Pattern[str]) -> Iterator[Tag]:
     """Yield the tags that start with `opener`, skipping unclosed ones."""
     unclosed: set[str] = set()
     index = 0
@@ -129,7 +129,7 @@ def closed(content: str, opener: re.Pattern[str]) -> Iterator[Tag]:
 
 def _tags(content: str) -> list[Tag]:
     words = [Tag(*match.span(), match[0]) for match in _WORD.finditer(content)]
-    return _without_overlap(sorted([*closed(content, _OPENER), *words]))
+    return _without_overlap(sorted([*closed_tags(content, _OPENER), *words]))
 
 
 def _without_overlap(tags: list[Tag]) -> list[Tag]:

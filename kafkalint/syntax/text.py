@@ -10,12 +10,12 @@ from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.syntax.escapes import unescaped
-from kafkalint.syntax.source_map import Places
+from kafkalint.syntax.source_map import SourceMap
 
 MAX_BYTES = 10_000_000
 MAX_LINES = 1_000_000  # a line break may be two of them
 
-MARKED = (
+BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
     (codecs.BOM_UTF32_LE, "utf-32-le"),
     (codecs.BOM_UTF32_BE, "utf-32-be"),
@@ -47,7 +47,7 @@ class Text(NamedTuple):
     indent: int = 0
     within: Span | None = None
     masked: bool = False
-    places: Places | None = None
+    places: SourceMap | None = None
     mark: str = ""
 
     @property
@@ -89,7 +89,7 @@ class Lines:
     def __init__(self, text: Text) -> None:
         content = text.content
         if content.count("\n") + content.count("\r") > MAX_LINES:
-            raise too_much(text, f"more than {MAX_LINES:,} lines")
+            raise limit_error(text, f"more than {MAX_LINES:,} lines")
         self.text = text
         self.starts = [0, *(match.end() for match in _BREAK.finditer(content))]
 
@@ -115,7 +115,7 @@ def decode(path: str, data: bytes, limit: int = MAX_BYTES) -> Text:
     """
     if len(data) > limit:
         raise _too_large(path, len(data), limit)
-    for mark, encoding in MARKED:
+    for mark, encoding in BYTE_ORDER_MARKS:
         if data.startswith(mark):
             if encoding != "utf-8" and _ASCII_LINE.search(data):
                 raise UnreadableError(
@@ -160,7 +160,7 @@ def check_size(text: Text, limit: int = MAX_BYTES) -> None:
         raise _too_large(text.path, len(text.content), limit)
 
 
-def too_much(text: Text, message: str, line: int = 0, column: int = 0) -> LimitExceeded:
+def limit_error(text: Text, message: str, line: int = 0, column: int = 0) -> LimitExceeded:
     """Build a LimitExceeded error at a position in the text's file."""
     return LimitExceeded(
         message,

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple, Protocol
 
 from kafkalint.core.values import Origin, Span
-from kafkalint.syntax.source_map import Places
+from kafkalint.syntax.source_map import SourceMap
 from kafkalint.syntax.text import Lines, Text
 
 
@@ -66,7 +66,7 @@ class Content(NamedTuple):
 
     line: int
     indent: int
-    places: Places | None = None
+    places: SourceMap | None = None
 
 
 class Node:
@@ -174,7 +174,7 @@ class Scalar(Node):
         self.style = style  # "" plain, "'" or '"' quoted, "|" literal, ">" folded
         self.content: Content | None = None
 
-    def read_on(self) -> Text:
+    def embedded_text(self) -> Text:
         """Return the scalar's text for parsing as an embedded document.
 
         Positions are exact for literal blocks and for single lines without escapes. Otherwise every

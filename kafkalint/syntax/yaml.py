@@ -29,7 +29,7 @@ from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Span
 from kafkalint.syntax.template_tags import unmask
-from kafkalint.syntax.text import Text, check_size, too_much
+from kafkalint.syntax.text import Text, check_size, limit_error
 from kafkalint.syntax.tree_node import Content, Entry, Mapping, Mark, Node, Point, Scalar, Sequence
 from kafkalint.syntax.yaml_anchors import Anchors, Merge
 from kafkalint.syntax.yaml_errors import hidden_line, problem
@@ -82,7 +82,7 @@ def read(text: Text) -> list[Document]:
             # libyaml scans up to 1,024 characters ahead of its events, and refuses 1,000 open
             # brackets there before the builder has seen 200 of them.
             line, column, _, _ = text.span(*(mark.line + 1, mark.column + 1) * 2)
-            raise too_much(text, _TOO_DEEP, line, column) from None
+            raise limit_error(text, _TOO_DEEP, line, column) from None
         raise problem(text, content, error) from None
 
 
@@ -376,7 +376,7 @@ class _Builder:
     def limit(self, what: str, event: Any) -> LimitExceeded:
         """Build a LimitExceeded error at an event."""
         line, column, _, _ = self.place(event).span or (0, 0, 0, 0)
-        return too_much(self.text, what, line, column)
+        return limit_error(self.text, what, line, column)
 
 
 def _append(sequence: Sequence, node: Node, via: tuple[Origin, ...]) -> Sequence:

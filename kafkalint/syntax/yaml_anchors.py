@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.core.values import Origin
-from kafkalint.syntax.text import Text, too_much
+from kafkalint.syntax.text import Text, limit_error
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
 MAX_EXPANSION = 4_000_000  # characters that all aliases together stand for
@@ -135,7 +135,7 @@ class Anchors:
                 )
 
     def _limit_error(self, what: str, place: Origin) -> LimitExceeded:
-        return too_much(self.text, what, place.line, place.span.column if place.span else 0)
+        return limit_error(self.text, what, place.line, place.span.column if place.span else 0)
 
     def _alias_error(self, place: Origin, message: str) -> SyntaxProblem:
         return SyntaxProblem(

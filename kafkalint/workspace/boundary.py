@@ -108,7 +108,7 @@ class Boundary:
             self.refuse_private(path, _NEWLY_LINKED if self._has_new_link else _UNTRACKED)
         return disk.content(path)
 
-    def content_for_others(self, path: str) -> bytes:
+    def referenced_content(self, path: str) -> bytes:
         """Read a file that another file refers to, refusing files private to the CI job."""
         content = self.content(path)
         self.refuse_private(path)
@@ -118,13 +118,13 @@ class Boundary:
         """Raise UnreadableError if the file is private to the CI job."""
         if group := self.trust_group(path):
             is_repository = group not in (_UNTRACKED, path)
-            is_withdrawn = is_repository and self.tracked.has_other_sources(group, self.base)
+            is_withdrawn = is_repository and self.tracked.gitmodules_changed(group, self.base)
             self._refuse(path, _OTHER_SOURCES if is_withdrawn else reason)
 
     def refuse_changed(self, path: str) -> None:
         """Raise UnreadableError if the file may have changed since the trusted revision."""
         real = os.path.relpath(self._real_path(path))
-        names = {os.path.relpath(name) for name in (path, real, *disk.links_on_the_way(path))}
+        names = {os.path.relpath(name) for name in (path, real, *disk.links_in_path(path))}
         changes = self.tracked.changes(self.base)
         is_changed = changes is None or not names.isdisjoint(changes)
         if is_changed and self.tracked.holds(self._real_path(path)):
@@ -148,14 +148,14 @@ class Boundary:
         if not self.base or self._is_fetched(path):
             return ""
         real = self._real_path(path)
-        if self.is_hidden(path) or (real in self._files and not self.tracked.holds_content(real)):
+        if self.is_hidden(path) or (real in self._files and not self.tracked.matches_index(real)):
             return _UNTRACKED
         innermost = repository = disk.repository(os.path.dirname(real))
         while repository and os.path.join(repository, "") not in self._areas:
-            if not self.tracked.holds_submodule(repository, self.base):
+            if not self.tracked.is_trusted_submodule(repository, self.base):
                 return repository
             repository = disk.repository(os.path.dirname(repository))
-        is_overwritten = innermost and not self.tracked.holds_content(real)
+        is_overwritten = innermost and not self.tracked.matches_index(real)
         return path if is_overwritten and not self._is_filled_in(real) else ""
 
     def is_hidden(self, path: str) -> bool:
@@ -242,7 +242,7 @@ class Boundary:
 
     def _committed_link(self, path: str) -> str:
         """Return the first link in `path` that Git tracks or may track, or ""."""
-        links = disk.links_on_the_way(path)
+        links = disk.links_in_path(path)
         return next((link for link in links if self.tracked.holds(link) is not False), "")
 
 

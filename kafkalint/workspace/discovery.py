@@ -17,7 +17,7 @@ from kafkalint.core.visible import visible
 from kafkalint.syntax.text import MAX_BYTES
 from kafkalint.workspace import disk, exclusion
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.disk import is_binary, say
+from kafkalint.workspace.disk import error_message, is_binary
 from kafkalint.workspace.exclusion import Excluded
 from kafkalint.workspace.walk import Purpose, Walk, no_purpose
 from kafkalint.workspace.workspace import as_utf8, report_path
@@ -145,8 +145,8 @@ def is_read_by_name(path: str) -> bool:
 
 def _is_broker(path: str) -> bool:
     """Return whether a file that is too large to be read may describe a broker."""
-    is_written_for_one = path.endswith(".properties") or disk.holds(path, _BROKER_SETTINGS)
-    return is_written_for_one or (is_read_by_name(path) and disk.holds(path, _KAFKA))
+    is_written_for_one = path.endswith(".properties") or disk.file_matches(path, _BROKER_SETTINGS)
+    return is_written_for_one or (is_read_by_name(path) and disk.file_matches(path, _KAFKA))
 
 
 class _Search:
@@ -178,8 +178,8 @@ class _Search:
     def add_contents(self) -> None:
         """Add the files whose contents are in memory."""
         for path, content in self.contents.items():
-            if len(content) > (limit := disk.largest(content)):
-                self._notify("unreadable", path, disk.too_large(len(content), limit))
+            if len(content) > (limit := disk.size_limit(content)):
+                self._notify("unreadable", path, disk.size_error(len(content), limit))
                 continue
             self.take(path, content)
             self.named_files.setdefault(path)
@@ -198,7 +198,7 @@ class _Search:
                 f"{visible(path)} {what}", remedy="check the spelling and the current folder"
             ) from None
         except OSError as error:
-            self._notify("unreadable", shown, f"cannot be read: {say(error)}")
+            self._notify("unreadable", shown, f"cannot be read: {error_message(error)}")
             return
         if self.excluded.ignores(f"{shown}/" if is_folder else shown):
             self._notify("skipped", shown, "named, but excluded")
@@ -317,7 +317,7 @@ class _Search:
         self.packed_charts += map(visible, packed)
         for path, error in walk.closed:
             kind = "unreadable" if path == folder or looks_like_kafka(path) else "skipped"
-            self._notify(kind, path, f"folder cannot be read: {say(error)}")
+            self._notify(kind, path, f"folder cannot be read: {error_message(error)}")
 
     def _read(self, path: str, is_named: bool = False) -> bool:
         """Read a file and return whether it was claimed; add a notice if it is unreadable."""
@@ -340,7 +340,7 @@ class _Search:
         except InputError as problem:
             is_large = isinstance(problem, LimitExceeded)
             is_kafka = is_named or looks_like_kafka(path) or (is_large and _is_broker(path))
-            if is_kafka or not is_large or disk.holds(path, _KAFKA):
+            if is_kafka or not is_large or disk.file_matches(path, _KAFKA):
                 self._notify("unreadable" if is_kafka else "skipped", path, problem.message)
         except OSError:
             pass  # gone since its folder was listed

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.syntax.text import MAX_BYTES
 
-MAX_RECORD = 256_000_000
+MAX_PLAN_BYTES = 256_000_000
 """The size limit in bytes for Terraform plans and Pulumi state, which can be very large."""
 
 _LONGEST_MATCH = 100
@@ -50,11 +50,11 @@ def content(path: str) -> bytes:
     except OSError as error:
         if error.errno == errno.ENAMETOOLONG:
             raise FileNotFoundError(str(error)) from None
-        raise UnreadableError(f"cannot be read: {say(error)}", path=path) from None
+        raise UnreadableError(f"cannot be read: {error_message(error)}", path=path) from None
     try:
         return _read_regular(descriptor, path)
     except OSError as error:
-        raise UnreadableError(f"cannot be read: {say(error)}", path=path) from None
+        raise UnreadableError(f"cannot be read: {error_message(error)}", path=path) from None
     finally:
         os.close(descriptor)
 
@@ -64,17 +64,17 @@ def _read_regular(descriptor: int, path: str) -> bytes:
     if not stat.S_ISREG(status.st_mode):
         raise UnreadableError("is not a regular file; pipe its content to - instead", path=path)
     if status.st_size > MAX_BYTES:
-        limit = largest(os.read(descriptor, 512))
+        limit = size_limit(os.read(descriptor, 512))
         os.lseek(descriptor, 0, os.SEEK_SET)
         if status.st_size > limit:
-            raise LimitExceeded(too_large(status.st_size, limit), path=path)
+            raise LimitExceeded(size_error(status.st_size, limit), path=path)
     held = os.read(descriptor, status.st_size + 1)
     while len(held) < status.st_size and (more := os.read(descriptor, MAX_BYTES)):
         held += more
     return held
 
 
-def holds(path: str, pattern: re.Pattern[bytes]) -> bool:
+def file_matches(path: str, pattern: re.Pattern[bytes]) -> bool:
     """Return whether a lowercased text file of any size matches; False if it is unreadable."""
     tail = b"\n"
     try:
@@ -125,7 +125,7 @@ def exists(path: str) -> bool:
     return os.path.lexists(path)
 
 
-def links_on_the_way(path: str) -> list[str]:
+def links_in_path(path: str) -> list[str]:
     """Return the absolute paths of the links among `path` and its parents, outermost first."""
     way, links = os.path.join(os.getcwd(), path), []
     while os.path.dirname(way) != way:
@@ -167,7 +167,7 @@ def write(path: str, text: str, mode: int = 0o666) -> None:
     are not followed. Raises OSError.
     """
     here = os.path.join(os.getcwd(), "")
-    for link in links_on_the_way(path):
+    for link in links_in_path(path):
         folder = os.path.join(real_path(os.path.dirname(link)), "")
         if repository(folder) or (folder.startswith(here) and os.path.dirname(here) != here):
             raise OSError(errno.ELOOP, "a link in the repository points outside it")
@@ -231,19 +231,19 @@ def repository(folder: str) -> str:
     return folder
 
 
-def largest(head: bytes) -> int:
+def size_limit(head: bytes) -> int:
     """Return the size limit in bytes for a file that starts with `head`."""
     start = head[:512]
     is_record = start.lstrip()[:1] == b"{" and any(mark in start for mark in _RECORDS)
-    return MAX_RECORD if is_record else MAX_BYTES
+    return MAX_PLAN_BYTES if is_record else MAX_BYTES
 
 
-def too_large(size: int, limit: int = MAX_BYTES) -> str:
+def size_error(size: int, limit: int = MAX_BYTES) -> str:
     """Return the error message for a file of `size` bytes that exceeds `limit`."""
     return f"{size / 1e6:,.1f} MB; files up to {limit // 1_000_000} MB are read"
 
 
-def say(error: OSError) -> str:
+def error_message(error: OSError) -> str:
     """Return the system's message for an error in lower case, such as "permission denied"."""
     return (error.strerror or str(error)).lower()
 

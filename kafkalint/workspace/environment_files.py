@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from kafkalint.core.regex import regex
 
-NAMES = ("prod", "production")
+PRODUCTION_NAMES = ("prod", "production")
 """The words for production proper, which excludes staging."""
-PRODUCTION = frozenset({*NAMES, "staging"})
+PRODUCTION = frozenset({*PRODUCTION_NAMES, "staging"})
 DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
     "demo demos poc playground quickstart tutorial tutorials".split()
@@ -31,7 +31,7 @@ _OWNERS = (".tf", "/Chart.yaml")
 """Files that make a directory a module or chart of its own."""
 
 
-def telling_word(path: str) -> str:
+def environment_word(path: str) -> str:
     """Return the last word of `path` that names an environment, or "".
 
     Directories above the working directory are ignored: they only locate the checkout.
@@ -42,12 +42,12 @@ def telling_word(path: str) -> str:
     return next((word for word in words if word.lower() in DEVELOPMENT | PRODUCTION), "")
 
 
-def alternatives(
+def candidate_files(
     folder: str, listed: Callable[[str], Sequence[str]], owners: tuple[str, ...] = _OWNERS
 ) -> Iterator[str]:
     """Yield the files in `folder` and in its usual subdirectories for per-environment values."""
     for group in _FOLDERS:
-        for own in ("", *NAMES):
+        for own in ("", *PRODUCTION_NAMES):
             within = posixpath.join(folder, group, own).rstrip("/")
             paths = listed(within)
             if within == folder or not any(path.endswith(owners) for path in paths):
@@ -58,9 +58,9 @@ def chart_values(folder: str, listed: Callable[[str], Sequence[str]]) -> list[st
     """Return the production values files of the Helm chart in `folder`."""
     paths = (
         path
-        for path in alternatives(folder, listed, owners=())
+        for path in candidate_files(folder, listed, owners=())
         if path.endswith((".yaml", ".yml"))
-        and ("values" in posixpath.relpath(path, folder or ".") or _stem(path) in NAMES)
+        and ("values" in posixpath.relpath(path, folder or ".") or _stem(path) in PRODUCTION_NAMES)
     )
     return for_production(paths, folder)
 
@@ -71,16 +71,16 @@ def _stem(path: str) -> str:
 
 def for_production(paths: Iterable[str], folder: str) -> list[str]:
     """Return the paths that are named for production, relative to `folder`."""
-    return [path for path, word in _words(paths, folder).items() if word in NAMES]
+    return [path for path, word in _words(paths, folder).items() if word in PRODUCTION_NAMES]
 
 
 def may_be_for_production(paths: Iterable[str]) -> bool:
     """Return whether any file is named for production or for no environment."""
     names = (posixpath.basename(path) for path in paths)
-    return any(telling_word(name).lower() in ("", *NAMES) for name in names)
+    return any(environment_word(name).lower() in ("", *PRODUCTION_NAMES) for name in names)
 
 
-def for_any(paths: Iterable[str], folder: str) -> list[str]:
+def without_environment(paths: Iterable[str], folder: str) -> list[str]:
     """Return the paths that name no environment, relative to `folder`."""
     return [path for path, word in _words(paths, folder).items() if not word]
 
@@ -88,4 +88,4 @@ def for_any(paths: Iterable[str], folder: str) -> list[str]:
 def _words(paths: Iterable[str], folder: str) -> dict[str, str]:
     """Map each path to the environment word in its part below `folder`."""
     start = posixpath.join(folder, "")
-    return {path: telling_word(path.removeprefix(start)).lower() for path in paths}
+    return {path: environment_word(path.removeprefix(start)).lower() for path in paths}

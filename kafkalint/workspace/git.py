@@ -66,7 +66,7 @@ class TrackedFiles:
             return None
         return name in ids or _next(self._names[repository], f"{name}/").startswith(f"{name}/")
 
-    def holds_content(self, path: str) -> bool:
+    def matches_index(self, path: str) -> bool:
         """Return whether a file equals its version in the index, ignoring line endings."""
         repository, name = _locate(path)
         known = (self._ids_in(repository) or {}).get(name, "")
@@ -86,7 +86,7 @@ class TrackedFiles:
             self._linked[repository] = tuple(map(_target, filter(disk.is_link, paths)))
         return os.path.join(path, "").startswith(self._linked[repository])
 
-    def holds_submodule(self, folder: str, base: str) -> bool:
+    def is_trusted_submodule(self, folder: str, base: str) -> bool:
         """Return whether `folder` is a trusted submodule at the commit that its parent tracks.
 
         It must be a submodule with the same URL in `base`: a pull request can declare any clone
@@ -95,17 +95,19 @@ class TrackedFiles:
         if folder not in self._submodules:
             repository, name = _locate(folder)
             head = (_run(folder, "rev-parse", "HEAD") or b"").decode().strip()
-            revision = base if name_of(repository) == "." else "HEAD"  # of an enclosing submodule
+            revision = (
+                base if path_in_repository(repository) == "." else "HEAD"
+            )  # of an enclosing submodule
             listed = _run(repository, "ls-tree", "--end-of-options", revision, f"./{name}") or b""
             is_tracked = bool(head) and (self._ids_in(repository) or {}).get(name) == head
             self._submodules[folder] = is_tracked and listed.startswith(_SUBMODULE)
-        return self._submodules[folder] and not self.has_other_sources(folder, base)
+        return self._submodules[folder] and not self.gitmodules_changed(folder, base)
 
-    def has_other_sources(self, folder: str, base: str) -> bool:
+    def gitmodules_changed(self, folder: str, base: str) -> bool:
         """Return whether `folder` is in this repository and .gitmodules changed since `base`."""
         changes = self.changes(base)
         sources = os.path.relpath(os.path.join(_root(), _GITMODULES))
-        return name_of(folder) is not None and (changes is None or sources in changes)
+        return path_in_repository(folder) is not None and (changes is None or sources in changes)
 
     def _ids_in(self, repository: str) -> dict[str, str] | None:
         if repository not in self._ids:
@@ -177,7 +179,7 @@ def committed(revision: str, path: str) -> bytes | None:
     request can change. Links are resolved as of `revision`.
     """
     path = os.path.abspath(path)
-    root, name = disk.repository("."), name_of(path)
+    root, name = disk.repository("."), path_in_repository(path)
     if name is None:
         root, name = os.path.split(path)
         name = f"./{name}"
@@ -189,7 +191,7 @@ def committed(revision: str, path: str) -> bytes | None:
     return content[:-1] if _BLOB.fullmatch(head) else None
 
 
-def name_of(path: str) -> str | None:
+def path_in_repository(path: str) -> str | None:
     """Return `path` relative to the working directory's repository, or None if it is outside.
 
     Links inside the repository are not resolved, because a pull request can change them.
@@ -245,7 +247,7 @@ def commit(revision: str) -> str:
     return (commit_id or b"").decode().strip()
 
 
-def branch_point(revision: str) -> str:
+def merge_base(revision: str) -> str:
     """Return the merge base of HEAD and `revision`, or "" if the revision is missing.
 
     Falls back to `revision` itself in a shallow checkout and if there are several merge bases.
@@ -254,7 +256,7 @@ def branch_point(revision: str) -> str:
     return points.decode().strip() if len(points.split()) == 1 else commit(revision)
 
 
-def missing(revision: str) -> str:
+def missing_revision_message(revision: str) -> str:
     """Return the message that explains how to fetch a missing revision."""
     return (
         f"commit {revision} is not in this checkout: set `fetch-depth: 0` for actions/checkout, "
@@ -263,7 +265,7 @@ def missing(revision: str) -> str:
 
 
 @contextmanager
-def tree(revision: str) -> Iterator[str]:
+def temporary_checkout(revision: str) -> Iterator[str]:
     """Check out `revision` into a temporary repository and yield its path, or "" on failure."""
     import tempfile
 
@@ -275,7 +277,7 @@ def tree(revision: str) -> Iterator[str]:
 
 def folder_in(tree: str, folder: str) -> str:
     """Return the path of `folder` in the checkout `tree`, or `folder` if it is missing there."""
-    name = name_of(folder)
+    name = path_in_repository(folder)
     earlier = os.path.join(tree, name or "")
     is_there = name is not None and os.path.isdir(earlier) and os.listdir(earlier)  # no submodule
     return earlier if is_there else folder

@@ -133,7 +133,7 @@ class Files:
         walk = Walk(report_path(folder or "."), Excluded(), self._boundary, gitignore=False)
         return [step.path for step in walk if not self.is_hidden(step.path)]
 
-    def chart_around(self, path: str) -> str | None:
+    def enclosing_chart(self, path: str) -> str | None:
         """Return the directory of the outermost Helm chart that contains a file, or None."""
         folder, chart = os.path.dirname(path), None
         while True:
@@ -252,7 +252,7 @@ class Files:
         try:
             content = self._contents.get(path)
             if content is None:
-                content = self._boundary.content_for_others(path)
+                content = self._boundary.referenced_content(path)
             if os.path.basename(path) == "modules.json":
                 content = _ADDRESS_OF_MODULE.sub(b'"Source":""', content)
             return _decode(path, content)
@@ -280,6 +280,6 @@ def as_utf8(content: bytes) -> bytes:
 
 def _decode(path: str, content: bytes) -> Text | InputError:
     try:
-        return decode(path, content, disk.largest(content))
+        return decode(path, content, disk.size_limit(content))
     except InputError as problem:
         return problem

@@ -18,7 +18,7 @@ from kafkalint.model.facts.health import (
     running_cluster,
 )
 from kafkalint.model.facts.listeners import probes
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 
 HERE = Origin("", None, "x")
 
@@ -276,7 +276,7 @@ class TestWork:
         [(0, "0 bytes"), (1023, "1023 bytes"), (1536, "1.5 KiB"), (5 * 1024**4, "5.0 TiB")],
     )
     def test_sizes_are_human_readable(self, size: int, text: str) -> None:
-        assert shown_bytes(size) == text
+        assert format_bytes(size) == text
 
 
 @pytest.mark.parametrize(

@@ -61,7 +61,7 @@ def test_documented_example_has_every_key(checkout: Path) -> None:
     example = document.partition("```yaml\n")[2].partition("```")[0]
     values = checked_yaml.validate("", example, "config")
     assert [*values] == [*checked_yaml.schema("config")["properties"]]
-    Configuration("", str(checkout), example, values).judge_by(catalogue.built_in())
+    Configuration("", str(checkout), example, values).configure_rules(catalogue.built_in())
 
 
 class TestPlace:

@@ -347,7 +347,9 @@ def test_definitions_avoid_kafka_range_notation() -> None:
         for key in settings.keys(scope):
             for version in settings.history(key, scope):
                 said = settings.definition(key, version, scope)
-                assert said is None or "..." not in wording.takes(said), wording.takes(said)
+                assert said is None or "..." not in wording.describe_type(said), (
+                    wording.describe_type(said)
+                )
 
 
 def test_units() -> None:

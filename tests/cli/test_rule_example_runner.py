@@ -53,7 +53,7 @@ def folder(tmp_path: Path) -> str:
 
 @pytest.fixture
 def rule(folder: str) -> Rule:
-    (rule,) = catalogue.user_rules(folder, {})
+    (rule,) = catalogue.custom_rules(folder, {})
     return rule
 
 

@@ -89,13 +89,13 @@ class TestUserRules:
         save(tmp_path / "house")
         save(tmp_path / "house" / "names")
         (tmp_path / "house" / "topic-unnamed.yaml").unlink()
-        (rule,) = catalogue.user_rules(str(tmp_path / "house"), {})
+        (rule,) = catalogue.custom_rules(str(tmp_path / "house"), {})
         assert rule.group == "names"
 
     def test_key_order_is_irrelevant(self, tmp_path: Path) -> None:
         lines = RULE.replace("severity: {production: low, test: low, development: off}\n", "")
         late = lines + "severity: {production: high, test: low, development: off}\n"
-        (rule,) = catalogue.user_rules(save(tmp_path / "house", late), {})
+        (rule,) = catalogue.custom_rules(save(tmp_path / "house", late), {})
         assert rule.severity["production"] is Severity.HIGH
 
     def test_a_folder_that_is_not_there(self, tmp_path: Path) -> None:
@@ -215,6 +215,6 @@ def test_a_mangled_rule_is_a_mistake_and_never_a_crash(data: st.DataObject) -> N
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "topic-unnamed.yaml").write_text(text, encoding="utf-8")
         with contextlib.suppress(FileError):
-            for rule in catalogue.user_rules(folder, {}):
+            for rule in catalogue.custom_rules(folder, {}):
                 assert rule.examples
                 assert rule.problem().fixes

@@ -68,8 +68,8 @@ def cluster(*topics: Topic, nodes: tuple[Node, ...] = ()) -> Cluster:
 
 def judge(
     *rules: Rule, of: Cluster, environment: str = "production", texts: dict[str, str] | None = None
-) -> evaluation.Judgement:
-    return evaluation.judge([of], rules, environment, Suppressions((texts or {}).get))
+) -> evaluation.Evaluation:
+    return evaluation.evaluate([of], rules, environment, Suppressions((texts or {}).get))
 
 
 ORDERS = cluster(topic("orders", written(3, 5)))
@@ -411,19 +411,19 @@ def test_environment_and_cluster_are_bound() -> None:
 
 def test_location_shared_by_clusters_produces_one_finding() -> None:
     base, overlay = cluster(topic("orders", written(3, 5))), cluster(topic("orders", written(3, 5)))
-    judgement = evaluation.judge([base, overlay], [rule()], "production")
+    judgement = evaluation.evaluate([base, overlay], [rule()], "production")
     (finding,) = judgement.findings
     assert finding.clusters == (base, overlay)
 
 
 def test_the_other_environment_is_counted_without_its_findings() -> None:
     """These rules are high in production and off in development."""
-    judgement = evaluation.judge([ORDERS], [rule()], AUTO)
+    judgement = evaluation.evaluate([ORDERS], [rule()], AUTO)
     chosen = judgement.environments[id(ORDERS)]
     assert (chosen.name, chosen.other) == ("production", "development")
     path = "examples/compose.yml"
     development = replace(ORDERS, id=f"{path}#kafka", files=(path,))
-    judgement = evaluation.judge([development], [rule()], AUTO)
+    judgement = evaluation.evaluate([development], [rule()], AUTO)
     chosen = judgement.environments[id(development)]
     assert (chosen.name, chosen.other) == ("development", "production")
     assert chosen.other_counts == {Severity.HIGH: 1}

@@ -121,7 +121,9 @@ def test_every_code_of_kafka_is_explained_once() -> None:
     codes = json.loads(read_data("schemas", "data", "kafka", "error_codes.json"))
     explained = [
         code
-        for entry in rule_file.ours(read_data("schemas", "data", "errors.yaml").decode()).values()
+        for entry in rule_file.parse_packaged(
+            read_data("schemas", "data", "errors.yaml").decode()
+        ).values()
         for code in rule_file.texts(entry, "codes")
     ]
     assert sorted(explained) == sorted(codes)
@@ -129,7 +131,7 @@ def test_every_code_of_kafka_is_explained_once() -> None:
 
 def test_every_phrase_leads_to_its_error() -> None:
     """Otherwise an entry that stands before it explains such texts, and the phrase is of no use."""
-    written = rule_file.ours(read_data("schemas", "data", "errors.yaml").decode())
+    written = rule_file.parse_packaged(read_data("schemas", "data", "errors.yaml").decode())
     for title, entry in written.items():
         for phrase in (*rule_file.texts(entry, "kafka"), *rule_file.texts(entry, "others")):
             assert first_title(phrase.replace("*", " x ")) == title, phrase

@@ -18,7 +18,7 @@ from kafkalint.cli.pipeline import audit
 from kafkalint.core import shell_words
 from kafkalint.core.record import replace
 from kafkalint.engine.findings import Report, Solution
-from kafkalint.fixes.cluster_commands import MOST_SUBJECTS
+from kafkalint.fixes.cluster_commands import MAX_SUBJECTS
 from kafkalint.readers.live import model, snapshot, snapshot_files
 from kafkalint.reporters.text.paint import Paint
 
@@ -378,14 +378,14 @@ def test_commands_for_very_many_topics_are_counted() -> None:
     partition = {"id": 0, "leader": 1, "replicas": [1, 2, 3], "isr": [1, 2, 3]}
     topics = [
         {"name": f"orders-{number}", "partitions": [partition], "configs": own}
-        for number in range(MOST_SUBJECTS + 7)
+        for number in range(MAX_SUBJECTS + 7)
     ]
 
     (solution,) = solved(
         "min-isr-too-low", brokers=[broker(1), broker(2), broker(3)], topics=topics
     )
 
-    assert len(solution.commands) == MOST_SUBJECTS
+    assert len(solution.commands) == MAX_SUBJECTS
     assert solution.manual == ("the same for 7 others",)
 
 

@@ -39,7 +39,9 @@ def differences(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> set[Drift]
     monkeypatch.chdir(folder)
     snapshot = looking.take(cluster.settings)
     options = audit.Options(select=("drift",), exclude=("data/",))
-    report = audit.audit_against(model.cluster(snapshot), notices.of(snapshot), ["."], options)
+    report = audit.audit_against(
+        model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
+    )
     return {
         Drift(finding.rule.id, finding.subject, finding.locations[0].line)
         for finding in report.active
@@ -92,7 +94,9 @@ def test_brokers_are_held_against_the_resources_of_an_operator(
     Path("kafka.yaml").write_text(STRIMZI)
     snapshot = looking.take(cluster.settings)
     options = audit.Options(select=("drift",))
-    report = audit.audit_against(model.cluster(snapshot), notices.of(snapshot), ["."], options)
+    report = audit.audit_against(
+        model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
+    )
     assert {(f.rule.id, f.locations[0].line, f.message) for f in report.active} == {
         (
             "change-never-applied",
@@ -137,7 +141,9 @@ def test_topics_are_held_against_those_that_files_declare(
     Path("topics.tf").write_text(TOPICS)
     snapshot = looking.take(cluster.settings)
     options = audit.Options(select=("drift",))
-    report = audit.audit_against(model.cluster(snapshot), notices.of(snapshot), ["."], options)
+    report = audit.audit_against(
+        model.cluster(snapshot), notices.snapshot_notices(snapshot), ["."], options
+    )
     assert {(f.rule.id, f.subject, f.locations[0].line) for f in report.active} == {
         ("change-never-applied", "difference partitions of topic orders", 4),
         ("only-in-the-files", "difference topic returns", 7),

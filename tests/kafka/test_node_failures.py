@@ -367,7 +367,9 @@ class TestEachTopic:
             for key, replicas in story.placement.items()
             if key[0] == name
         )
-        assert most == failure_formulas.worst_zone(rf, list(zone_sizes(model).data.values()))
+        assert most == failure_formulas.max_replicas_per_zone(
+            rf, list(zone_sizes(model).data.values())
+        )
 
     def test_before(self, story: Story, model: Model, name: str) -> None:
         assert failure_outcomes.is_writable(topic_of(model, name)).data

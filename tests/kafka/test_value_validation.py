@@ -79,7 +79,7 @@ def test_a_value_alone(inquiry: Inquiry, say: Say) -> None:
     asked = [*alone(release)]
     refusals = inquiry.refusals(case for _, case in asked)
     for (key, case), refusal in zip(asked, refusals, strict=True):
-        claimed = str(validation.fault(key, case.settings[key], release.minor) or "")
+        claimed = str(validation.rejection_of(key, case.settings[key], release.minor) or "")
         if refusal and not claimed:
             claimed = inquiry.claim(case)
         if refusal and not claimed and any(re.match(words, refusal) for words, _ in LIMITS):

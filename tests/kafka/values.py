@@ -14,7 +14,7 @@ from kafkalint.model.facts.settings.conflicts import _CHECKS
 COMBINATIONS = 200
 START = PLAIN["combined"]
 
-_MADE = frozenset({"process.roles", "node.id", "broker.id"}) | validation.OF_OTHERS
+_MADE = frozenset({"process.roles", "node.id", "broker.id"}) | validation.SEPARATELY_CHECKED_KEYS
 """What makes the node the one that is asked, and what other tests vary."""
 
 _WHOLE = (

@@ -40,8 +40,8 @@ from kafkalint.knowledge.definitions import corrections, validation
     ],
 )
 def test_suggests_intended_value(key: str, text: str, meant: str) -> None:
-    assert corrections.meaning(key, text, "4.1") == meant
-    assert not meant or validation.fault(key, meant, "4.1") is None
+    assert corrections.suggest_value(key, text, "4.1") == meant
+    assert not meant or validation.rejection_of(key, meant, "4.1") is None
 
 
 def test_a_comment_behind_a_value() -> None:
@@ -58,5 +58,5 @@ KEYS = ("num.partitions", "log.retention.ms", "log.segment.bytes", "ssl.client.a
     st.text(max_size=90) | st.from_regex(r"[0-9._, ]{1,30} ?[a-zA-Z#;]{0,3}", fullmatch=True),
 )
 def test_any_text_gives_a_value_that_kafka_takes_or_none(key: str, text: str) -> None:
-    meant = corrections.meaning(key, text, "4.1")
-    assert not meant or validation.fault(key, meant, "4.1") is None
+    meant = corrections.suggest_value(key, text, "4.1")
+    assert not meant or validation.rejection_of(key, meant, "4.1") is None

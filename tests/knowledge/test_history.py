@@ -29,8 +29,8 @@ def test_current_setting_has_no_history_entry() -> None:
 
 def test_settings_removed_before_oldest_known_version() -> None:
     assert history.removed_in("log.cleanup.interval.mins") == "0.8.1"
-    assert history.is_ancient("log.cleanup.interval.mins")
-    assert not history.is_ancient("advertised.host.name")
+    assert history.predates_data("log.cleanup.interval.mins")
+    assert not history.predates_data("advertised.host.name")
 
 
 def test_deprecation_is_of_kafkas_documentation_or_of_its_upgrade_notes() -> None:

@@ -79,11 +79,15 @@ def test_settings_of_other_programs() -> None:
     [("kafka", "kafka", 0), ("kafka", "kakfa", 1), ("kafka", "kafkas", 1), ("kafka", "fka", 2)],
 )
 def test_edit_distance(one: str, other: str, far: int) -> None:
-    assert unknown_keys.distance(one, other, 2) == unknown_keys.distance(other, one, 2) == far
+    assert (
+        unknown_keys.edit_distance(one, other, 2)
+        == unknown_keys.edit_distance(other, one, 2)
+        == far
+    )
 
 
 def test_words_too_far_apart_are_not_measured() -> None:
-    assert unknown_keys.distance("kafka", "zookeeper", 2) == 3
+    assert unknown_keys.edit_distance("kafka", "zookeeper", 2) == 3
 
 
 @given(st.text(alphabet=st.characters(categories=("L", "N", "P", "Z")), max_size=60))

@@ -43,7 +43,7 @@ from kafkalint.knowledge.definitions import validation
 def test_kafka_refuses_it(
     key: str, text: str, version: str, code: str, expected: tuple[str, ...]
 ) -> None:
-    assert validation.fault(key, text, version) == (code, expected)
+    assert validation.rejection_of(key, text, version) == (code, expected)
 
 
 @pytest.mark.parametrize(
@@ -66,11 +66,11 @@ def test_kafka_refuses_it(
     ],
 )
 def test_kafka_takes_it(key: str, text: str, version: str) -> None:
-    assert validation.fault(key, text, version) is None
+    assert validation.rejection_of(key, text, version) is None
 
 
 def test_detects_free_text_settings() -> None:
-    assert validation.is_particular("num.partitions", "4.1")
-    assert validation.is_particular("log.cleanup.policy", "4.1")
-    assert not validation.is_particular("broker.rack", "4.1")
-    assert not validation.is_particular("log.message.format.version", "4.1")
+    assert validation.is_restricted("num.partitions", "4.1")
+    assert validation.is_restricted("log.cleanup.policy", "4.1")
+    assert not validation.is_restricted("broker.rack", "4.1")
+    assert not validation.is_restricted("log.message.format.version", "4.1")

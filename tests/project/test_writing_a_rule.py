@@ -30,7 +30,7 @@ def folder(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def rule(folder: Path) -> Rule:
-    (rule,) = catalogue.user_rules(str(folder), {})
+    (rule,) = catalogue.custom_rules(str(folder), {})
     return rule
 
 

@@ -59,4 +59,6 @@ def snapshot() -> Snapshot:
 
 def report() -> Report:
     taken = snapshot()
-    return audit.audit_clusters([model.cluster(taken)], notices.of(taken), audit.Options())
+    return audit.audit_clusters(
+        [model.cluster(taken)], notices.snapshot_notices(taken), audit.Options()
+    )

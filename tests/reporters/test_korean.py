@@ -59,7 +59,7 @@ def test_every_phrase_is_still_written_somewhere() -> None:
 @pytest.mark.parametrize("phrase", PHRASES)
 def test_phrases_are_not_duplicated(phrase: str) -> None:
     english = phrase.replace("{}", "x")
-    with _language.spoken("ko"):
+    with _language.use_language("ko"):
         korean = _language.say(english)
         assert korean != english
         assert _language.say(korean) == korean

@@ -27,7 +27,7 @@ from kafkalint.knowledge.secrets.detection import (
     without_secret,
 )
 from kafkalint.reporters import Style
-from kafkalint.reporters.redaction import Redaction, shown_error, without_credentials
+from kafkalint.reporters.redaction import Redaction, redact_error, without_credentials
 from kafkalint.workspace.workspace import Files
 
 pytestmark = pytest.mark.conformance
@@ -1014,7 +1014,7 @@ def test_secret_that_became_a_part_of_another_value_is_hidden(tree: Tree, line: 
 
 def test_error_does_not_echo_key_given_as_path() -> None:
     key = b64encode(random.Random(1).randbytes(900)).decode()
-    assert key[40:60] not in shown_error(UsageError(f"ssl.key.location: {key}: no such file"))
+    assert key[40:60] not in redact_error(UsageError(f"ssl.key.location: {key}: no such file"))
 
 
 def test_end_of_a_password_is_not_named_as_a_variable(tree: Tree) -> None:

@@ -95,7 +95,7 @@ def test_yaml_inside_yaml_lies_inside_the_text(content: str) -> None:
 
 def _read_on(scalar: Scalar) -> list[Node]:
     try:
-        return [n for document in yaml.read(scalar.read_on()) for n in nodes(document.root)]
+        return [n for document in yaml.read(scalar.embedded_text()) for n in nodes(document.root)]
     except InputError:
         return []
 
@@ -104,9 +104,9 @@ def _read_on(scalar: Scalar) -> list[Node]:
 @settings(max_examples=300)
 def test_templates_lie_inside_the_text(content: str) -> None:
     def around(text: Text) -> object:
-        return yaml.read(template_tags.literal_lines(text))
+        return yaml.read(template_tags.mask_tags(text))
 
-    assert len(template_tags.literal_lines(Text("file", content)).content) == len(content)
+    assert len(template_tags.mask_tags(Text("file", content)).content) == len(content)
     lines = template_tags.conditional_lines(Text("file", content))
     assert all(1 <= line <= content.count("\n") + 1 for line in lines)
     for document in read(around, content) or ():  # type: ignore[attr-defined]
@@ -180,4 +180,4 @@ def test_no_run_of_one_character_is_slow_or_fatal(character: str) -> None:
         read(reader, content)
         read(reader, f"FROM a\nENV A={content}\n")
     placeholders.placeholder(content)
-    template_tags.literal_lines(Text("file", content))
+    template_tags.mask_tags(Text("file", content))

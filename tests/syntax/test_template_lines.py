@@ -9,7 +9,7 @@ from spans import cut
 from kafkalint.core.errors import LimitExceeded, SyntaxProblem
 from kafkalint.syntax import yaml
 from kafkalint.syntax.placeholders import placeholder
-from kafkalint.syntax.template_tags import conditional_lines, literal_lines
+from kafkalint.syntax.template_tags import conditional_lines, mask_tags
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
 
@@ -38,7 +38,7 @@ spec:
 
 
 def read(content: str) -> Mapping:
-    (document,) = yaml.read(literal_lines(Text("t.yml", content)))
+    (document,) = yaml.read(mask_tags(Text("t.yml", content)))
     assert isinstance(document.root, Mapping)
     return document.root
 
@@ -70,7 +70,7 @@ def test_locations_are_preserved() -> None:
     assert cut(HELM, metadata.entries["name"].origin) == (
         'name: {{ include "kafka.name" . }}-broker'
     )
-    assert len(literal_lines(Text("t.yml", HELM)).content) == len(HELM)
+    assert len(mask_tags(Text("t.yml", HELM)).content) == len(HELM)
 
 
 def test_a_value_that_depends_on_a_condition_is_a_placeholder() -> None:
@@ -105,7 +105,7 @@ def test_the_common_template_languages_are_read_around(
 
 
 def test_a_tag_that_never_ends_is_text() -> None:
-    assert literal_lines(Text("t.yml", "a: '{{ b'\n")).content == "a: '{{ b'\n"
+    assert mask_tags(Text("t.yml", "a: '{{ b'\n")).content == "a: '{{ b'\n"
 
 
 def test_conditional_lines_are_marked() -> None:
@@ -121,4 +121,4 @@ def test_both_branches_of_a_condition_count() -> None:
 
 def test_a_template_of_any_size_is_not_taken() -> None:
     with pytest.raises(LimitExceeded, match="read up to 1 MB"):
-        literal_lines(Text("t.yml", "{{ x }}\n" * 200_000))
+        mask_tags(Text("t.yml", "{{ x }}\n" * 200_000))

@@ -147,7 +147,7 @@ def test_the_text_of_a_literal_block_can_be_read_on_at_its_true_places() -> None
     scalar = entry(LITERAL, "data", "server.properties").value
     assert isinstance(scalar, Scalar)
 
-    entries = properties.read(scalar.read_on())
+    entries = properties.read(scalar.embedded_text())
 
     assert [cut(LITERAL, item.origin) for item in entries] == [
         "broker.id=1",
@@ -163,7 +163,7 @@ def test_every_header_of_a_literal_block_is_understood(header: str) -> None:
     scalar = entry(content, "data", "script").value
     assert isinstance(scalar, Scalar)
 
-    entries = properties.read(scalar.read_on())
+    entries = properties.read(scalar.embedded_text())
 
     assert [cut(content, item.origin) for item in entries] == ["first=1", "second=2"]
 
@@ -174,7 +174,7 @@ def test_text_on_one_line_can_be_read_on_at_its_true_place(written: str) -> None
     scalar = entry(content, "arguments").value
     assert isinstance(scalar, Scalar)
 
-    (item,) = properties.read(scalar.read_on())
+    (item,) = properties.read(scalar.embedded_text())
 
     assert cut(content, item.value_origin) == "1"
 
@@ -185,7 +185,7 @@ def test_text_that_was_folded_or_escaped_is_read_on_at_the_place_of_it_all(writt
     scalar = entry(content, "arguments").value
     assert isinstance(scalar, Scalar)
 
-    for item in properties.read(scalar.read_on()):
+    for item in properties.read(scalar.embedded_text()):
         assert cut(content, item.origin) == written.rstrip()
 
 
@@ -194,7 +194,7 @@ def test_yaml_inside_yaml_is_placed_in_the_file() -> None:
     outer = entry(content, "data", "values.yml").value
     assert isinstance(outer, Scalar)
 
-    (document,) = yaml.read(outer.read_on())
+    (document,) = yaml.read(outer.embedded_text())
 
     assert isinstance(document.root, Mapping)
     items = document.root.sequence("a")
@@ -204,7 +204,7 @@ def test_yaml_inside_yaml_is_placed_in_the_file() -> None:
     inner = item.scalar("x")
     assert inner is not None
     assert cut(content, inner.span) == "|\n          k=v"
-    assert cut(content, properties.read(inner.read_on())[0].origin) == "k=v"
+    assert cut(content, properties.read(inner.embedded_text())[0].origin) == "k=v"
     flow = document.root.get("b")
     assert flow is not None
     assert cut(content, flow.span) == "[1,\n      2]"

@@ -44,7 +44,7 @@ def test_link_leads_where_the_revision_has_it(repository: Path) -> None:
 
     assert git.committed("HEAD", "infra/server.properties") == b"node.id=1\n"
     assert git.committed("HEAD", "broker/server.properties") == b"node.id=1\n"
-    with git.tree("HEAD") as root:
+    with git.temporary_checkout("HEAD") as root:
         assert git.folder_in(root, "infra") == f"{root}/infra"
 
 

@@ -193,10 +193,10 @@ def test_a_word_is_found_across_blocks_and_in_any_case(here: Path) -> None:
     (here / "large.json").write_bytes(b" " * (2**20 - 2) + b"KAfka" + b" " * 2**20)
     word = re.compile(b"kafka")
 
-    assert disk.holds("large.json", word)
+    assert disk.file_matches("large.json", word)
     (here / "other.json").write_bytes(b" " * 2**21)
-    assert not disk.holds("other.json", word)
-    assert not disk.holds("missing.json", word)
+    assert not disk.file_matches("other.json", word)
+    assert not disk.file_matches("missing.json", word)
 
 
 def _refuse(*arguments: object, **options: object) -> int:

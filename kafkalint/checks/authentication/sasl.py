@@ -15,9 +15,9 @@ from kafkalint.model import Listener, Node
 from kafkalint.model.facts.authentication.sasl import (
     CONTROLLER_MECHANISM,
     INTER_BROKER_MECHANISM,
-    KNOWN,
+    KNOWN_MECHANISMS,
     jaas_file,
-    login,
+    login_modules,
     mechanisms,
 )
 from kafkalint.model.facts.nodes import runs
@@ -75,7 +75,9 @@ def _misspelt_mechanisms(listener: Listener) -> Problems:
     enabled = mechanisms(listener)
     for name in enabled.or_else(()):
         # Names unlike those of Kafka may belong to a plugin.
-        if name not in KNOWN and (name.upper() in KNOWN or name.upper().startswith(_FAMILIES)):
+        if name not in KNOWN_MECHANISMS and (
+            name.upper() in KNOWN_MECHANISMS or name.upper().startswith(_FAMILIES)
+        ):
             yield _mismatch("mechanism-unknown", enabled.origins, listener, name, name)
 
 
@@ -112,7 +114,7 @@ def _missing_jaas(listener: Listener) -> Problems:
         yield _mismatch("jaas-mechanism-differs", origins, listener, configured)
         return
     for mechanism in enabled.need():
-        modules = login(listener, mechanism)
+        modules = login_modules(listener, mechanism)
         if modules.is_absent and (sections := tuple(jaas.sections(file.or_else("") or ""))):
             yield Problem("jaas-section-missing", all_origins([file, enabled]), sections=sections)
         elif modules.is_absent:
@@ -132,14 +134,17 @@ def _missing_jaas(listener: Listener) -> Problems:
 
 def _mechanism_of_password(listener: Listener) -> str:
     """Return PLAIN if only GSSAPI is enabled but its JAAS entry is for PLAIN, else ""."""
-    modules = () if _own_logins(listener) else login(listener, "GSSAPI").or_else(None) or ()
+    modules = () if _own_logins(listener) else login_modules(listener, "GSSAPI").or_else(None) or ()
     is_plain = {module.short for module in modules} == {"PlainLoginModule"}
     return "PLAIN" if is_plain and mechanisms(listener).or_else(()) == ("GSSAPI",) else ""
 
 
 def _own_logins(listener: Listener) -> dict[str, Value[str]]:
     """Return the listener's `sasl.jaas.config` settings by mechanism."""
-    keys = {name: f"{listener.prefix}{name.lower()}.sasl.jaas.config" for name in sorted(KNOWN)}
+    keys = {
+        name: f"{listener.prefix}{name.lower()}.sasl.jaas.config"
+        for name in sorted(KNOWN_MECHANISMS)
+    }
     settings = listener.node.settings
     return {name: settings[key] for name, key in keys.items() if key in settings}
 

@@ -12,7 +12,7 @@ from kafkalint.model.facts.authentication.sasl import (
     HANDLER,
     INTER_BROKER_MECHANISM,
     lists_users_in_jaas,
-    login,
+    login_modules,
     mechanisms,
     rejected_user,
 )
@@ -97,7 +97,7 @@ def plain_users(listener: Listener) -> Problems:
     """Yield the brokers and clients that the listener's list of PLAIN users rejects."""
     if effective_for(listener, HANDLER, "PLAIN").get():
         return
-    modules = login(listener, "PLAIN")
+    modules = login_modules(listener, "PLAIN")
     if (
         mechanisms(listener).or_else(()) == ("PLAIN",)
         and modules.is_known
@@ -124,7 +124,7 @@ def _broker_user(listener: Listener, modules: Value[tuple[LoginModule, ...]]) ->
 
 def _client_users(node: Node) -> Problems:
     servers = [
-        login(listener, "PLAIN")
+        login_modules(listener, "PLAIN")
         for listener in listeners(node)
         if str(listener.protocol.or_else("SASL")).startswith("SASL")
         and "PLAIN" in mechanisms(listener).or_else(("PLAIN",))

@@ -10,11 +10,11 @@ from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import once
 from kafkalint.model.facts.authorization import (
     ANONYMOUS,
-    MOST_SUPER_USERS,
+    MAX_SUPER_USERS,
     authorizer,
     broker_principal,
     controller_principal,
-    separated,
+    split_principals,
     super_users,
 )
 from kafkalint.model.facts.listeners.resolution import listeners
@@ -33,14 +33,14 @@ def super_user_list(node: Node) -> Problems:
             by_code.setdefault(code, []).append(user)
     for code, entries in by_code.items():
         yield Problem(code, users.origins, entries=tuple(entries))
-    if len(users.data) > MOST_SUPER_USERS:
-        yield Problem("too-many", users.origins, count=len(users.data), limit=MOST_SUPER_USERS)
+    if len(users.data) > MAX_SUPER_USERS:
+        yield Problem("too-many", users.origins, count=len(users.data), limit=MAX_SUPER_USERS)
 
 
 def _entry_code(user: str, uses_subjects: bool) -> str | None:
     if ":" not in user:
         return "type-missing"
-    if len(separated(user)) > 1:
+    if len(split_principals(user)) > 1:
         return "comma-separated"
     if user == ANONYMOUS:
         return "anonymous"

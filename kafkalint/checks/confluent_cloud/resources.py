@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed import of
+from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Credential, Grant
 
 _ADMIN_ROLE = regex(r"(?:Organization|Environment|CloudCluster)Admin")
@@ -16,7 +16,11 @@ _MANAGERS = regex(r"(?i)admin|manager|terraform|deploy|\bci\b|provision|automati
 @check
 def cluster_type(cluster: Cluster) -> Problems:
     """Yield a problem for a Basic cluster, or a multi-zone Dedicated cluster with one CKU."""
-    tier, units, zones = of(cluster).tier, of(cluster).capacity, of(cluster).zones
+    tier, units, zones = (
+        managed_settings(cluster).tier,
+        managed_settings(cluster).capacity,
+        managed_settings(cluster).zones,
+    )
     if not tier.is_known:
         yield unknown(tier.reason or "its type is not known", *tier.origins)
     elif tier.data == "basic":

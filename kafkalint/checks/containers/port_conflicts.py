@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Origin
 from kafkalint.model import Cluster, Container, Node, RelatedService
-from kafkalint.model.facts.containers.service_ports import listening_ports, usual_port
+from kafkalint.model.facts.containers.service_ports import default_port, listening_ports
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.zookeeper import admin_port
@@ -99,7 +99,7 @@ def _of_application(member: RelatedService, container: Container) -> Iterator[_N
         port = whole_number(str(variable.value.or_else("")))
         if port is not None:
             yield _Need(member, port, "", variable.value.origins)
-    for port in () if written else (listening_ports(member) or {usual_port(member)}):
+    for port in () if written else (listening_ports(member) or {default_port(member)}):
         if port is not None:
             yield _Need(member, port, "", container.network_mode.origins)
 

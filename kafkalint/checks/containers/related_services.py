@@ -11,7 +11,7 @@ from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.connect_workers import unprefixed_client_settings
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.topics.resolution import agreed
+from kafkalint.model.facts.topics.resolution import common_broker_value
 from kafkalint.syntax.numbers import whole_number
 
 _CONFLUENT_CONNECT = ("cp-kafka-connect", "cp-server-connect")
@@ -147,7 +147,7 @@ def _transaction_timeout(service: RelatedService) -> Problems:
     timeout = whole_number(str(value.or_else("") or ""))
     if timeout is None or not brokers(service.cluster):
         return
-    maximum = agreed(service.cluster, "transaction.max.timeout.ms")
+    maximum = common_broker_value(service.cluster, "transaction.max.timeout.ms")
     if timeout > maximum.or_else(timeout):
         yield Problem(
             "transaction-timeout-long",

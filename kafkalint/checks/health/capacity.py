@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import all_origins
 from kafkalint.model import Node
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.disk_capacity import (
     disk_bytes,
     longest_retention,
@@ -22,11 +22,11 @@ def disk_capacity(node: Node) -> Problems:
     disk, needed = disk_bytes(node), needed_bytes(node)
     if disk.need() >= needed.need():
         return
-    origins, size = all_origins([disk, needed]), disk.map(shown_bytes)
+    origins, size = all_origins([disk, needed]), disk.map(format_bytes)
     if needed.data <= retained_bytes(node).or_else(0):
-        yield Problem("size-limits-too-high", origins, disk=size, needed=needed.map(shown_bytes))
+        yield Problem("size-limits-too-high", origins, disk=size, needed=needed.map(format_bytes))
     else:
         age = longest_retention(node)
         hours = age.map(lambda millis: f"{round(millis / _HOUR_MS, 2):.10g}")
-        rate = shown_bytes(disk.data * 1000 // age.data)
+        rate = format_bytes(disk.data * 1000 // age.data)
         yield Problem("no-size-limit", origins, disk=size, hours=hours, rate=rate)

@@ -22,7 +22,7 @@ def invalid_listeners(listeners: Sequence[StrimziListener]) -> Problems:
         name, port = listener.name.or_else("?"), listener.port
         if listener.name.is_known and not strimzi_operator.LISTENER_NAME.fullmatch(name):
             yield Problem("listener-name-invalid", listener.name.origins, name)
-        if port.is_known and strimzi_operator.is_refused_port(port.data):
+        if port.is_known and strimzi_operator.is_reserved_port(port.data):
             yield Problem("listener-port-reserved", port.origins, name, port=port)
         yield from _missing_tls(listener, name)
         if listener.kind.is_known:

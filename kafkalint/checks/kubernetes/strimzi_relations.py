@@ -16,7 +16,12 @@ from kafkalint.model.kubernetes.strimzi import (
     StrimziResource,
     UnownedResource,
 )
-from kafkalint.model.kubernetes.strimzi_index import CLOSE, CLUSTER_LABEL, distance, share_namespace
+from kafkalint.model.kubernetes.strimzi_index import (
+    CLUSTER_LABEL,
+    NEARBY_DISTANCE,
+    distance,
+    share_namespace,
+)
 from kafkalint.syntax import flat_settings
 from kafkalint.syntax.placeholders import placeholder
 
@@ -99,7 +104,7 @@ def _unowned(resource: UnownedResource) -> Problems:
 def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Problems:
     operator = _OPERATORS.get(resource.manifest.kind)
     # A distant resource may be for a cluster of the same name that is defined elsewhere.
-    if operator is None or distance(resource.manifest, cluster.resource) > CLOSE:
+    if operator is None or distance(resource.manifest, cluster.resource) > NEARBY_DISTANCE:
         return
     if cluster.spec.get("entityOperator", operator).is_absent:
         yield Problem("entity-operator-missing", [resource.anchor], operator=operator)
@@ -143,7 +148,7 @@ def _config_providers(connector: StrimziConnector) -> Problems:
     worker = connector.worker
     providers = root(worker).get("spec", "config", "config.providers").text()
     names = providers.or_else("").replace(" ", "").split(",")
-    for _, scalar in flat_settings.below(connector.manifest.root):
+    for _, scalar in flat_settings.flatten(connector.manifest.root):
         for name in _PROVIDER_REFERENCE.findall(scalar.text):
             if providers.is_unknown:
                 yield providers

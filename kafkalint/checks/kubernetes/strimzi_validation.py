@@ -59,7 +59,7 @@ def _kafka_version(resource: StrimziWorkload, version: Value[str]) -> Problems:
     api = resource.manifest.version
     serving = strimzi_operator.possible_releases(api)
     installed = [release for release in resource.operators if release in serving]
-    if not strimzi_operator.is_refused_version(version.or_else(""), installed or serving):
+    if not strimzi_operator.is_unsupported_version(version.or_else(""), installed or serving):
         return
     if installed:
         origins = (*version.origins, *(resource.operators[release] for release in installed))
@@ -106,7 +106,7 @@ def _kraft(cluster: DescribedKafka) -> Problems:
         yield Problem("metadata-version-too-old", metadata.origins, version=metadata)
     # KRaft is opt-in up to Strimzi 0.47 (KafkaAssemblyOperator.reconcile).
     releases = cluster.releases if version.is_known else ()
-    is_opt_in = releases and not any(map(strimzi_operator.is_kraft_by_itself, releases))
+    is_opt_in = releases and not any(map(strimzi_operator.defaults_to_kraft, releases))
     missing = tuple(key for key in (KRAFT, NODE_POOLS) if _is_disabled(cluster, key))
     if is_opt_in and missing and cluster.spec.get("zookeeper").is_absent:
         origins = [root(cluster.resource).place]

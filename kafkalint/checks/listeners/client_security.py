@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent, all_origins
 from kafkalint.knowledge import jaas
 from kafkalint.model import Container, Listener, RelatedService
 from kafkalint.model.addresses import servers
-from kafkalint.model.facts.authentication.sasl import login, mechanisms, rejected_user
+from kafkalint.model.facts.authentication.sasl import login_modules, mechanisms, rejected_user
 from kafkalint.syntax.placeholders import placeholder
 
 _OF_MSK = regex(r"\.kafka(?:-serverless)?\.[a-z0-9-]+\.amazonaws\.com")
@@ -48,7 +48,7 @@ def rejected_authentication(
             offered=offered.data,
         )
     elif used.data == "PLAIN" and written and written.is_known:
-        accepted, modules = login(listener, "PLAIN"), jaas.modules(written.data)
+        accepted, modules = login_modules(listener, "PLAIN"), jaas.modules(written.data)
         if accepted.or_else(()) and (rejected := rejected_user(modules, accepted.data)):
             yield Problem(
                 "credentials-rejected",

@@ -18,15 +18,15 @@ from kafkalint.checks.listeners.client_security import (
 )
 from kafkalint.checks.listeners.precedence import first_per_item
 from kafkalint.checks.listeners.service_urls import address_problem, service_urls
-from kafkalint.core.hosts import DOCKER_HOST, is_loopback, misspelt
+from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.values import Provenance, Value, all_origins, known, unknown
 from kafkalint.model import Container, Listener, Node, RelatedService, Variable, client_security
-from kafkalint.model.addresses import Address, places, servers
+from kafkalint.model.addresses import Address, match_origins, servers
 from kafkalint.model.connect_workers import unsecured_connectors
 from kafkalint.model.facts.listeners.advertised_addresses import redirects_containers
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners, is_overridable
 from kafkalint.model.facts.listeners.client_connections import (
-    broker_called,
+    broker_by_host,
     broker_on_host_port,
     container_names,
     listeners_at,
@@ -81,7 +81,7 @@ def _has_known_network(client: RelatedService, container: Container) -> bool:
 def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterator[Problem]:
     for name, value, match, listed in named_addresses(container):
         variable, written, addresses = Variable(name, value), match["servers"], servers(listed)[0]
-        homes = [container.sent_home.get(address.host) for address in addresses]
+        homes = [container.loopback_aliases.get(address.host) for address in addresses]
         defects = [service_defect(address, container) for address in addresses]
         is_described = client.cluster.nodes or all(
             is_loopback(address.host) for address in addresses
@@ -127,7 +127,7 @@ def _docker_connection(
     failures = [result for result in results if isinstance(result, Problem)]
     if len(failures) == len(results):
         origins = (
-            *places(value, match, "servers"),
+            *match_origins(value, match, "servers"),
             *(origin for failure in failures for origin in failure.origins),
         )
         working = next(_working_addresses(client, addresses[0], protocol), "")
@@ -152,7 +152,7 @@ def _connect(address: Address, client: RelatedService, protocol: Value[str]) -> 
         if is_loopback(host) and not is_on_host and (node or not cluster.nodes):
             return Problem("localhost")
     else:
-        node, port = broker_called(host, cluster), whole_number(address.port)
+        node, port = broker_by_host(host, cluster), whole_number(address.port)
         if node is None:
             return _missing_broker(host, client)
         if is_on_host:
@@ -177,7 +177,7 @@ def _missing_broker(host: str, client: RelatedService) -> _Connection:
     if any(node.software == "zookeeper" and host in container_names(node) for node in nodes):
         return Problem("wrong-service", actual="ZooKeeper")
     names = [name for node in nodes if node.container for name in node.container.names]
-    if misspelt(host, names) or (names and _is_unknown_to(client, host)):
+    if intended_name(host, names) or (names and _is_unknown_to(client, host)):
         return Problem("host-unknown")
     return unknown(f"{host} is not described here")
 

@@ -10,7 +10,11 @@ from kafkalint.core.values import Origin, absent, all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.model.facts.listeners.controllers import ADVERTISED, rejected_wildcards
-from kafkalint.model.facts.listeners.resolution import endpoints, hidden_part, listeners_setting
+from kafkalint.model.facts.listeners.resolution import (
+    endpoints,
+    listeners_setting,
+    unresolved_entry,
+)
 from kafkalint.model.facts.nodes import is_kraft, roles
 from kafkalint.model.facts.settings.resolution import effective
 from kafkalint.syntax.placeholders import placeholder
@@ -40,7 +44,7 @@ def controller_listeners(node: Node) -> Problems:
                 if migrating.is_unknown
                 else Problem("controller-names-with-zookeeper", names.origins)
             )
-    elif hidden_part(bound.data) or any(map(placeholder, opened)):
+    elif unresolved_entry(bound.data) or any(map(placeholder, opened)):
         yield unknown("part of listeners has no value in these files", *bound.origins)
     elif not listed:
         yield Problem("controller-names-missing", roles(node).origins)

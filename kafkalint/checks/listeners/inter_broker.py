@@ -21,10 +21,10 @@ from kafkalint.model.facts.listeners.repairs import written_text
 from kafkalint.model.facts.listeners.resolution import (
     controller_listener_names,
     endpoints,
-    hidden_part,
     inter_broker_listener,
     listeners,
     listeners_setting,
+    unresolved_entry,
 )
 from kafkalint.model.facts.listeners.security_protocols import PROTOCOLS, protocol_map
 from kafkalint.model.facts.nodes import broker_count, is_broker, is_kraft, runs
@@ -103,7 +103,7 @@ def _not_advertised(node: Node) -> Problems:
     ]
     if chosen.data in names:
         return
-    if hidden_part(advertised.data) or any(map(placeholder, names)):
+    if unresolved_entry(advertised.data) or any(map(placeholder, names)):
         yield unknown("part of the listeners has no value in these files", *advertised.origins)
     elif names and chosen.is_default:
         yield Problem("name-missing", advertised.origins, name=chosen.data, key=key)

@@ -17,7 +17,7 @@ from kafkalint.model.facts.listeners.advertised_ports import (
     is_overridable,
 )
 from kafkalint.model.facts.listeners.published_ports import exposure
-from kafkalint.model.facts.listeners.resolution import hidden_part, listeners
+from kafkalint.model.facts.listeners.resolution import listeners, unresolved_entry
 from kafkalint.model.facts.nodes import brokers, runs
 
 _DOCKER_BRIDGE = "172.17.0.1"  # of every Docker host
@@ -48,7 +48,7 @@ def local_addresses(node: Node) -> Problems:
 
 def _possible_remote_address(node: Node) -> Value[str] | None:
     advertised, written = advertised_listeners(node), node.settings.get("advertised.listeners")
-    is_complete = written is not None and written.is_known and not hidden_part(written.data)
+    is_complete = written is not None and written.is_known and not unresolved_entry(written.data)
     for listener in advertised if is_complete else listeners(node):
         if listener.advertised_host.is_unknown and not listener.is_controller.or_else(False):
             return listener.advertised_host

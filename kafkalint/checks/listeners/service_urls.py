@@ -12,12 +12,12 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, absent, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.model import Container, RelatedService, Variable
-from kafkalint.model.addresses import places
+from kafkalint.model.addresses import match_origins
 from kafkalint.model.facts.containers.service_ports import (
     INTERFACES,
-    answers_on,
+    default_port,
     listening_ports,
-    usual_port,
+    service_listens_on,
 )
 from kafkalint.model.facts.listeners.client_connections import container_names
 from kafkalint.model.facts.listeners.published_ports import has_own_network, is_on_host_network
@@ -92,10 +92,12 @@ def service_urls(client: RelatedService, container: Container) -> Iterator[Probl
         for other in others:
             if cause := _unreachable_service(url, other, container, len(others) == 1):
                 assert isinstance(other.container, Container)
-                port = next(iter(listening_ports(other) or {usual_port(other)}))
+                port = next(iter(listening_ports(other) or {default_port(other)}))
                 scheme = url["scheme"] or ("" if _has_scheme(url) else "http://")
                 working = f"{scheme}{other.container.names[0]}:{port}"
-                cause = Problem(cause.code, (*places(variable.value, url, "host"), *cause.origins))
+                cause = Problem(
+                    cause.code, (*match_origins(variable.value, url, "host"), *cause.origins)
+                )
                 yield address_problem(cause, variable, url[0], working, other.name)
 
 
@@ -119,7 +121,9 @@ def _wrong_services(client: RelatedService, container: Container) -> Iterator[Pr
         ]
         if reached and role not in reached and all(other in apis for other in reached):
             cause = Problem(
-                "wrong-service", places(variable.value, url, "host"), actual=apis[reached[0]][0]
+                "wrong-service",
+                match_origins(variable.value, url, "host"),
+                actual=apis[reached[0]][0],
             )
             yield address_problem(cause, variable, url[0], server=apis[role][0])
 
@@ -156,7 +160,7 @@ def _ignored_variables(client: RelatedService, container: Container) -> Iterator
     if client.role == "ksqldb" and not any(name.startswith(_EMBEDDED) for name in names):
         for other in client.cluster.related_services:
             if expected := missing.pop(other.role, ""):
-                url = f"http://{other.name}:{usual_port(other)}"
+                url = f"http://{other.name}:{default_port(other)}"
                 yield Problem(
                     "variable-missing", (), expected, other=other, variable=expected, repaired=url
                 )
@@ -194,13 +198,13 @@ def _unreachable_service(
         return None
     if is_loopback(host):
         published = {mapping.published.or_else(None) for mapping in container.ports}
-        return Problem("localhost") if port in published or port == usual_port(other) else None
+        return Problem("localhost") if port in published or port == default_port(other) else None
     if host not in map(str.lower, container.names):
         may_resolve = "." in host or host in (*client.other_hosts, *(client.resolves or [host]))
         return Problem("host-unknown") if is_only_one and not may_resolve else None
     if not _has_scheme(url) and other.role == "schema-registry":
         return Problem("scheme-missing")
-    is_open = answers_on(other, port)
+    is_open = service_listens_on(other, port)
     if is_open.or_else(True):
         return None
     return Problem(
@@ -214,15 +218,17 @@ def _is_at(host: str, port: int, other: RelatedService, client: Container) -> bo
     if not isinstance(container, Container):
         return False
     if has_own_network(client) and host in map(str.lower, container.names):
-        return bool(answers_on(other, port).or_else(False))
+        return bool(service_listens_on(other, port).or_else(False))
     if (has_own_network(client) and is_loopback(host)) or not (
         is_loopback(host) or host[0].isdecimal()
     ):
         return False
     if is_on_host_network(container):
-        return bool(answers_on(other, port).or_else(False))
+        return bool(service_listens_on(other, port).or_else(False))
     ports = (mapping for mapping in container.ports if mapping.published.or_else(0) == port)
-    return any(answers_on(other, mapping.target.or_else(0)).or_else(False) for mapping in ports)
+    return any(
+        service_listens_on(other, mapping.target.or_else(0)).or_else(False) for mapping in ports
+    )
 
 
 def _named_brokers(container: Container) -> Iterator[tuple[Variable, str, Match[str]]]:

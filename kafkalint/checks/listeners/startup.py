@@ -17,7 +17,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, all_origins, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
-from kafkalint.model.facts.listeners.bound_addresses import is_foreign
+from kafkalint.model.facts.listeners.bound_addresses import binds_foreign_address
 from kafkalint.model.facts.listeners.controllers import ADVERTISED, advertised_setting
 from kafkalint.model.facts.listeners.protocol_entries import listener_lists, mapped_names
 from kafkalint.model.facts.listeners.published_ports import has_own_network
@@ -25,9 +25,9 @@ from kafkalint.model.facts.listeners.resolution import (
     Endpoint,
     controller_listener_names,
     endpoints,
-    hidden_part,
     inter_broker_listener,
     listeners_setting,
+    unresolved_entry,
 )
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
 from kafkalint.model.facts.nodes import is_broker, is_kraft, runs
@@ -124,7 +124,7 @@ def _duplicate_ports(node: Node) -> Problems:
     if not bound.is_known:
         yield bound
         return
-    if unresolved := hidden_part(bound.data):
+    if unresolved := unresolved_entry(bound.data):
         yield unknown(f"{unresolved} in listeners has no value in these files", *bound.origins)
         return
     by_port: dict[str, dict[str, Endpoint]] = {}
@@ -161,7 +161,7 @@ def _invalid_protocols(node: Node) -> Problems:
 def _foreign_addresses(node: Node) -> Problems:
     bound = node.settings.get("listeners", absent())
     for point in endpoints(bound.or_else("")) if has_own_network(node.container) else ():
-        if is_foreign(node, point):
+        if binds_foreign_address(node, point):
             yield Problem("address-not-local", bound.origins, point.name, host=point.host)
 
 
@@ -187,7 +187,7 @@ def _unopened_listeners(node: Node) -> Problems:
             continue
         if bound.is_default and node.container is None:
             yield unknown("listeners may be set in another file", *advertised.origins)
-        elif hidden_part(bound.data) or any(map(placeholder, names)):
+        elif unresolved_entry(bound.data) or any(map(placeholder, names)):
             yield unknown("part of listeners has no value in these files", *bound.origins)
         else:
             yield Problem(

@@ -45,7 +45,7 @@ def _prometheus_metric(alert: Alert) -> Problems:
         yield Problem("label-unknown", origins, label=label)
     if alert.reported_as.is_known:
         yield Problem("metric-renamed", origins)
-    if not kafka_signals.is_of_kafka(metric) or alert.is_shared or not alert.cluster.nodes:
+    if not kafka_signals.is_kafka_metric(metric) or alert.is_shared or not alert.cluster.nodes:
         return
     exporter = kafka_signals.exporter_of(metric)
     if exporter == "jmx":

@@ -11,7 +11,7 @@ from kafkalint.model.facts import managed
 @check
 def log_retention(node: Node) -> Problems:
     """Yield a problem if logs are discarded or grow without a limit."""
-    container, delivered = node.container, managed.of(node.cluster).logs_delivered
+    container, delivered = node.container, managed.managed_settings(node.cluster).logs_delivered
     if not delivered.is_absent:
         if not delivered.need():
             yield Problem("delivery-disabled", delivered.origins, delivered=delivered)

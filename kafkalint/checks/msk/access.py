@@ -9,7 +9,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import all_origins, unknown
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed import of
+from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Credential, Grant
 
 _ACTIONS = {
@@ -101,7 +101,7 @@ def permissions(cluster: Cluster) -> Problems:
 
 
 def _iam_policies(cluster: Cluster) -> Iterator[Grant]:
-    return (grant for grant in of(cluster).grants if grant.kind == "iam-policy")
+    return (grant for grant in managed_settings(cluster).grants if grant.kind == "iam-policy")
 
 
 def _allows(patterns: Sequence[str], action: str) -> bool:

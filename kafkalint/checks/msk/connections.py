@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent, any_of
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed import of
+from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Connector
 
 _PRIVATE_PORTS = range(9092, 9099)
@@ -20,7 +20,7 @@ def ports(cluster: Cluster) -> Problems:
     """Yield the served ports that are closed although security groups open other Kafka ports."""
     if not _opens(cluster, *_PRIVATE_PORTS):
         return
-    managed = of(cluster)
+    managed = managed_settings(cluster)
     origins = managed.open_ports.origins
     private, public = _served(cluster, _PRIVATE_PORTS), _served(cluster, _PUBLIC_PORTS)
     if private and not _opens(cluster, *private):
@@ -41,7 +41,7 @@ def ports(cluster: Cluster) -> Problems:
 
 
 def _opens(cluster: Cluster, *numbers: int) -> bool:
-    ranges = of(cluster).open_ports.or_else(())
+    ranges = managed_settings(cluster).open_ports.or_else(())
     return any(first <= port <= last for port in numbers for first, last in ranges)
 
 
@@ -58,7 +58,7 @@ def _served(cluster: Cluster, candidates: range) -> tuple[int, ...]:
 @check
 def bootstrap_address(cluster: Cluster) -> Problems:
     """Yield a problem if the only bootstrap attribute that the stack reads is empty."""
-    managed = of(cluster)
+    managed = managed_settings(cluster)
     if len(managed.bootstrap_references) != 1:
         return  # Modules commonly export all of them.
     [(attribute, origins)] = managed.bootstrap_references.items()

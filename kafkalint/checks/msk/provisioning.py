@@ -8,7 +8,7 @@ from kafkalint.core.values import Value, all_origins
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.model import Cluster
-from kafkalint.model.facts.managed import of, platform_of
+from kafkalint.model.facts.managed import managed_settings, platform_of
 from kafkalint.model.facts.msk import has_authentication
 from kafkalint.model.facts.nodes import brokers
 
@@ -29,7 +29,7 @@ _INVALID_CHARACTERS = regex(r"[^A-Za-z0-9-]+")
 @check
 def broker_distribution(cluster: Cluster) -> Problems:
     """Yield a problem unless the brokers divide evenly among two or more subnets."""
-    count, zones = of(cluster).brokers, of(cluster).zones
+    count, zones = managed_settings(cluster).brokers, managed_settings(cluster).zones
     if zones.is_unknown and count.or_else(1) % (2 * 3) == 0:
         return  # It fits every number of zones that MSK allows.
     if zones.or_else(2) < 2:
@@ -47,8 +47,8 @@ def _uneven_brokers(count: Value[int], zones: int) -> Problem:
 def names(cluster: Cluster) -> Problems:
     """Yield the invalid names of a cluster and its configuration."""
     for code, name in (
-        ("cluster-name", of(cluster).name),
-        ("configuration-name", of(cluster).configuration_name),
+        ("cluster-name", managed_settings(cluster).name),
+        ("configuration-name", managed_settings(cluster).configuration_name),
     ):
         if name.is_known and not _VALID_NAME.fullmatch(name.data):
             # Redaction would not recognise a secret after its characters have been replaced.
@@ -60,7 +60,7 @@ def names(cluster: Cluster) -> Problems:
 @check
 def offering(cluster: Cluster) -> Problems:
     """Yield the instance type, release and storage options that MSK does not offer."""
-    managed = of(cluster)
+    managed = managed_settings(cluster)
     instance, size, throughput = managed.tier, managed.storage_size, managed.storage_throughput
     if instance.is_known and (
         not instance.data.startswith(("kafka.", "express."))
@@ -82,7 +82,7 @@ def offering(cluster: Cluster) -> Problems:
 
 
 def _tiered_storage(cluster: Cluster) -> Problems:
-    tiered, instance = of(cluster).tiered_storage, of(cluster).tier
+    tiered, instance = managed_settings(cluster).tiered_storage, managed_settings(cluster).tier
     if ".t3." in instance.or_else(""):
         yield Problem("tiered-storage-instance", all_origins((tiered, instance)), instance=instance)
     for node in brokers(cluster)[:1]:
@@ -104,7 +104,7 @@ def _nearest_release(wanted: str) -> str:
 @check
 def express_arguments(cluster: Cluster) -> Problems:
     """Yield the arguments and settings that Express brokers do not support."""
-    managed, platform = of(cluster), platform_of(cluster)
+    managed, platform = managed_settings(cluster), platform_of(cluster)
     if managed.zones.or_else(platform.zones) != platform.zones:
         yield Problem("subnet-count", managed.zones.origins, count=managed.zones.data)
     if platform.zones and managed.brokers.or_else(0) % platform.zones:
@@ -129,8 +129,8 @@ def required_encryption(cluster: Cluster) -> Problems:
         for listener in node.explicit_listeners or ():
             if not listener.is_client.or_else(True) and listener.protocol.or_else("SSL") != "SSL":
                 disabled["in-cluster-unencrypted"] = listener.protocol
-    if of(cluster).client_encryption.or_else("") == "PLAINTEXT":
-        disabled["clients-unencrypted"] = of(cluster).client_encryption
+    if managed_settings(cluster).client_encryption.or_else("") == "PLAINTEXT":
+        disabled["clients-unencrypted"] = managed_settings(cluster).client_encryption
     authentication = has_authentication(cluster)
     for code, encryption in disabled.items():
         if authentication.need():

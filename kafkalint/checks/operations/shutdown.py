@@ -9,7 +9,7 @@ from kafkalint.knowledge import versions
 from kafkalint.model import Node, RelatedService
 from kafkalint.model.facts.operations.shutdown import kill_directive, stop_seconds
 from kafkalint.model.facts.settings.resolution import effective
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.disk_capacity import disk_bytes
 
 _LEAST, _LEAST_OF_LARGE = 30, 600
@@ -40,7 +40,7 @@ def shutdown(node: Node) -> Problems:
     if seconds.need() < _LEAST:
         yield Problem("grace-period-short", seconds.origins, seconds=seconds)
     elif size >= _LARGE and seconds.data < _LEAST_OF_LARGE:
-        yield Problem("large-disks", seconds.origins, seconds=seconds, disks=shown_bytes(size))
+        yield Problem("large-disks", seconds.origins, seconds=seconds, disks=format_bytes(size))
 
 
 @check

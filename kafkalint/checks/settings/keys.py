@@ -7,7 +7,7 @@ from kafkalint.knowledge.definitions import history, unknown_keys
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
 from kafkalint.model.facts.msk import is_rejected_by_msk
-from kafkalint.model.facts.nodes import agree, is_kraft, possible_versions
+from kafkalint.model.facts.nodes import combine_version_results, is_kraft, possible_versions
 from kafkalint.model.facts.settings.ignored_keys import (
     OPTION,
     broker_key,
@@ -18,10 +18,10 @@ from kafkalint.model.facts.settings.ignored_keys import (
 )
 from kafkalint.model.facts.settings.resolution import is_set
 from kafkalint.model.facts.settings.validity import (
-    came_later,
-    is_from,
+    is_at_least,
+    is_msk_node,
     is_of_confluent,
-    is_of_msk,
+    is_too_new,
     successor,
     version_origins,
 )
@@ -61,20 +61,20 @@ def missing_in_version(setting: Setting) -> Problems:
     """Yield why the node's version lacks the key. An unknown version is assumed to be recent."""
     key, node = setting.name, setting.node
     since, removed = kafka_settings.since(key), history.removed_in(key)
-    exists = kafka_settings.exists_in_any_version(key) or history.is_ancient(key)
+    exists = kafka_settings.exists_in_any_version(key) or history.predates_data(key)
     if not (exists and (since or removed)) or _is_exempt(setting):
         return
     lacking = [
         version if kafka_settings.definition(key, version) is None else ""
         for version in possible_versions(node)
-        if not since or came_later(setting) or is_from(version, since)
+        if not since or is_too_new(setting) or is_at_least(version, since)
     ]
-    if not (version := agree(lacking, node).at(version_origins(setting)).need()):
+    if not (version := combine_version_results(lacking, node).at(version_origins(setting)).need()):
         return
-    if came_later(setting):
+    if is_too_new(setting):
         yield _outdated("too-new", setting, version=version, since=since)
     else:
-        release = removed if removed and is_from(version, removed) else version
+        release = removed if removed and is_at_least(version, removed) else version
         yield _outdated(
             "replaced" if successor_keys(setting) else "removed", setting, version=release
         )
@@ -86,7 +86,7 @@ def _is_exempt(setting: Setting) -> bool:
         key in ELSEWHERE
         # Other rules report a node that needs ZooKeeper, and keys that MSK rejects.
         or (key.startswith("zookeeper.") and not is_kraft(node).or_else(False))
-        or (is_of_msk(node) and is_rejected_by_msk(setting))
+        or (is_msk_node(node) and is_rejected_by_msk(setting))
         # Cluster Linking encrypts with it.
         or (key.startswith("password.encoder.") and is_of_confluent(node))
     )
@@ -97,10 +97,10 @@ def deprecated_key(setting: Setting) -> Problems:
     """Yield a problem if the key is deprecated, unless it is known to be removed already."""
     possible = possible_versions(setting.node)
     since, removed = history.deprecated_in(setting.name), history.removed_in(setting.name)
-    if not since or (removed and is_from(possible[0], removed)):
+    if not since or (removed and is_at_least(possible[0], removed)):
         return
-    verdicts = [since if is_from(version, since) else "" for version in possible]
-    if agree(verdicts, setting.node).at(version_origins(setting)).need():
+    verdicts = [since if is_at_least(version, since) else "" for version in possible]
+    if combine_version_results(verdicts, setting.node).at(version_origins(setting)).need():
         code = "superseded" if successor_keys(setting) else "obsolete"
         yield _outdated(code, setting, since=since, removed=removed)
 

@@ -9,9 +9,9 @@ from kafkalint.knowledge.definitions import corrections, validation
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Setting
 from kafkalint.model.facts.listeners.resolution import listeners
-from kafkalint.model.facts.nodes import agree, possible_versions
+from kafkalint.model.facts.nodes import combine_version_results, possible_versions
 from kafkalint.model.facts.settings.conflicts import conflict
-from kafkalint.model.facts.settings.validity import address_typo, is_from, version_origins
+from kafkalint.model.facts.settings.validity import address_typo, is_at_least, version_origins
 from kafkalint.syntax.placeholders import placeholder
 
 _TOKEN = regex(r"[A-Z][A-Z0-9]+(?:_[A-Z0-9]+)*")
@@ -27,7 +27,7 @@ def invalid_value(setting: Setting) -> Problems:
     key, value = setting.name, setting.value
     open_part = placeholder(value.or_else(""))
     if not value.is_known or open_part:
-        if any(validation.is_particular(key, one) for one in possible_versions(setting.node)):
+        if any(validation.is_restricted(key, one) for one in possible_versions(setting.node)):
             part = "a part of it" if value.sensitive else open_part
             yield unknown(value.reason or f"{part} has no value in these files", *value.origins)
     elif _is_read(setting):
@@ -47,13 +47,17 @@ def _literal_value(setting: Setting, text: str) -> Problems:
         yield _rejected(setting, validation.Rejection(code), intended)
         return
     since = kafka_settings.since(key)
-    recent = [version for version in possible if not since or is_from(version, since)] or possible
-    rejections = [validation.fault(key, text, version) for version in recent]
-    verdict = agree([rejection.code if rejection else "" for rejection in rejections], setting.node)
+    recent = [
+        version for version in possible if not since or is_at_least(version, since)
+    ] or possible
+    rejections = [validation.rejection_of(key, text, version) for version in recent]
+    verdict = combine_version_results(
+        [rejection.code if rejection else "" for rejection in rejections], setting.node
+    )
     if verdict.is_unknown:
         yield verdict.at(version_origins(setting))
     elif rejection := rejections[-1]:
-        intended = corrections.meaning(key, text, possible[-1])
+        intended = corrections.suggest_value(key, text, possible[-1])
         if intended and corrections.is_commented(text):
             rejection = validation.Rejection("trailing-comment")
         yield _rejected(setting, rejection, intended)

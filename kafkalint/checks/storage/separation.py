@@ -8,7 +8,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import absent
 from kafkalint.knowledge import versions
 from kafkalint.model import Cluster
-from kafkalint.model.facts.storage.data_locations import DataLocation, data_places
+from kafkalint.model.facts.storage.data_locations import DataLocation, broker_ids_by_location
 
 _CHECKS_CLUSTER_ID = "3.9"
 """The first Kafka whose kafka-storage.sh refuses a formatted directory of another cluster."""
@@ -20,7 +20,7 @@ def separation(head: Cluster) -> Problems:
     base = head.earlier
     if base is None or ("namespace" in head.metadata) != ("namespace" in base.metadata):
         return
-    old, new = data_places(base), data_places(head)
+    old, new = broker_ids_by_location(base), broker_ids_by_location(head)
     common = dict(_common(old, new))
     if old and new and not common:
         before, after = next(iter(old)), next(iter(new))
@@ -51,8 +51,8 @@ def _changed_ids(
     base: Cluster, head: Cluster, common: dict[DataLocation, DataLocation]
 ) -> Problems:
     for old, new in common.items():
-        owner = data_places(head)[new]
-        before, after = data_places(base)[old].or_else(""), owner.or_else("")
+        owner = broker_ids_by_location(head)[new]
+        before, after = broker_ids_by_location(base)[old].or_else(""), owner.or_else("")
         if before.isdecimal() and after.isdecimal() and before != after:
             yield Problem("node-id-changed", owner.origins, before, after=after, location=new.label)
     before, after = _cluster_id(base), _cluster_id(head)

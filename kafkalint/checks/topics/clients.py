@@ -6,7 +6,7 @@ from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, all_origins
 from kafkalint.model import Cluster, Mirror, RelatedService
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.topics.record_sizes import RecordFlow, largest
 
 _KEEPS_NAMES = "IdentityReplicationPolicy"
@@ -24,7 +24,7 @@ def low_quotas(cluster: Cluster) -> Problems:
         if rate.is_unknown:
             yield rate
         elif rate.or_else(_BATCH) < _BATCH:
-            yield Problem("quota-low", rate.origins, name, rate=shown_bytes(int(rate.data)))
+            yield Problem("quota-low", rate.origins, name, rate=format_bytes(int(rate.data)))
 
 
 @check
@@ -37,7 +37,7 @@ def record_sizes(flow: RecordFlow) -> Problems:
         elif limit.data < size:
             own = () if limit.is_default else limit.origins
             origins = (*own, *largest(flow).origins, *flow.sent.origins)
-            yield Problem(code, origins, sent=shown_bytes(size), limit=limit.map(shown_bytes))
+            yield Problem(code, origins, sent=format_bytes(size), limit=limit.map(format_bytes))
 
 
 @check

@@ -68,14 +68,14 @@ def _setting(key: str, value: Value[str], possible: tuple[str, ...]) -> Problems
         yield unknown("the result depends on the Kafka version, which is not known", *value.origins)
     elif problems[-1]:
         yield problems[-1]
-    elif not value.is_known and validation.is_particular(key, possible[-1], "topic"):
+    elif not value.is_known and validation.is_restricted(key, possible[-1], "topic"):
         yield value
 
 
 def _in_version(key: str, value: Value[str], version: str) -> Problem | None:
     if kafka_settings.definition(key, version, "topic") is None:
         return Problem("key-unsupported", value.origins, key, version=version)
-    if value.is_known and (rejection := validation.fault(key, value.data, version, "topic")):
+    if value.is_known and (rejection := validation.rejection_of(key, value.data, version, "topic")):
         return Problem(rejection.code, value.origins, key, value=value, expected=rejection.expected)
     return None
 

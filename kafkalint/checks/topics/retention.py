@@ -5,16 +5,16 @@ from __future__ import annotations
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.core.values import Value, all_origins
 from kafkalint.model import Topic
-from kafkalint.model.facts.storage.amounts import shown_bytes, shown_time
+from kafkalint.model.facts.storage.amounts import format_bytes, format_duration
 from kafkalint.model.facts.storage.retention import (
     cleanup_policy,
+    explicit_origins,
     retention_bytes,
     retention_ms,
     segment_ms,
-    written,
 )
 from kafkalint.model.facts.topics.application_state import CONNECT, state_program
-from kafkalint.model.facts.topics.resolution import agreed, topic_setting
+from kafkalint.model.facts.topics.resolution import common_broker_value, topic_setting
 
 _CHECK = "log.retention.check.interval.ms"
 _SMALLEST_SEGMENT = 1 << 20  # LogConfig refuses smaller ones since 4.1
@@ -32,20 +32,20 @@ def delayed_deletion(topic: Topic) -> Problems:
     policy, age, size = cleanup_policy(topic), retention_ms(topic), retention_bytes(topic)
     if policy.is_known and "delete" not in policy.data:
         return
-    interval = agreed(topic.cluster, _CHECK)
+    interval = common_broker_value(topic.cluster, _CHECK)
     roll, segment = segment_ms(topic), topic_setting(topic, "segment.bytes")
     if _is_above(interval, age):
         yield Problem(
             "check-interval-long",
-            (*age.origins, *written(interval)),
-            interval=shown_time(interval.data),
+            (*age.origins, *explicit_origins(interval)),
+            interval=format_duration(interval.data),
         )
     if _is_above(segment.map(lambda bytes_: bytes_ + 1), size):
         yield Problem(
             "segment-large",
-            (*size.origins, *written(segment)),
-            limit=shown_bytes(size.data),
-            segment=shown_bytes(segment.data),
+            (*size.origins, *explicit_origins(segment)),
+            limit=format_bytes(size.data),
+            segment=format_bytes(segment.data),
             advised=max(_SMALLEST_SEGMENT, size.data // 4),
             is_minor=segment.data == size.data,
         )
@@ -53,8 +53,8 @@ def delayed_deletion(topic: Topic) -> Problems:
     if is_chosen and _is_above(roll, age):
         yield Problem(
             "segment-long",
-            (*written(roll), *age.origins),
-            segment=shown_time(roll.data),
+            (*explicit_origins(roll), *age.origins),
+            segment=format_duration(roll.data),
             advised=age.data // 4,
             is_minor=roll.is_default,
         )

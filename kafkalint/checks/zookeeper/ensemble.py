@@ -12,7 +12,7 @@ from kafkalint.core.values import Value, all_origins
 from kafkalint.model import Cluster, Image, Node
 from kafkalint.model.addresses import servers
 from kafkalint.model.facts import once
-from kafkalint.model.facts.listeners.bound_addresses import is_balanced
+from kafkalint.model.facts.listeners.bound_addresses import is_virtual_host
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.nodes import brokers, zookeepers
 from kafkalint.model.facts.quorum import SERVER, may_list_servers, node_id
@@ -161,7 +161,7 @@ def _is_elsewhere(server: str, node: Node) -> bool:
         host = server.partition(":")[0].strip().lower()
         near = container.resolves if _PLAIN_NAME.fullmatch(host) else None
         is_lost = near is not None and host not in (*near, *container.other_hosts)
-        return is_balanced(node, host) or is_lost
+        return is_virtual_host(node, host) or is_lost
     if is_loopback(address[0]):
         return False
     return has_own_network(container) and address[0] not in ("0.0.0.0", *container.names)

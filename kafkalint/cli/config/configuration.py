@@ -19,7 +19,7 @@ from kafkalint.engine.findings import FOR_PRODUCTION, Environment
 from kafkalint.engine.suppression import Entry
 from kafkalint.workspace import disk
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.environment_files import PRODUCTION, telling_word
+from kafkalint.workspace.environment_files import PRODUCTION, environment_word
 from kafkalint.workspace.exclusion import PathPatterns
 
 if TYPE_CHECKING:
@@ -185,9 +185,9 @@ class Configuration(Record):
     def is_for_production(self, path: str) -> bool:
         """Return whether a path is production, by configuration or else by its name."""
         name = self.environment_name(path)
-        return name in FOR_PRODUCTION if name else telling_word(path).lower() in PRODUCTION
+        return name in FOR_PRODUCTION if name else environment_word(path).lower() in PRODUCTION
 
-    def judge_by(self, rules: Sequence[Rule]) -> None:
+    def configure_rules(self, rules: Sequence[Rule]) -> None:
         """Give `rules` the severities of the file. Raises FileError for an unknown rule."""
         keys = ("select", "ignore", "severity", "mandatory")
         used = [name for key in keys for name in self.values.get(key, ())]
@@ -195,14 +195,14 @@ class Configuration(Record):
         for key in keys:
             for at, name in enumerate(names := self.values.get(key, ())):
                 if name not in known:
-                    problem = catalogue.no_such(name, known)
+                    problem = catalogue.unknown_selector(name, known)
                     message = f"{problem.message}; {problem.remedy}"
                     if isinstance(names, dict):
                         raise self.error((key, name), message, name)
                     raise self.error((key, at), message)
         for index, entry in enumerate(self.suppressions):
             if entry.rule not in known:
-                problem = catalogue.no_such(entry.rule, known)
+                problem = catalogue.unknown_selector(entry.rule, known)
                 where = ("suppress", index, "rule")
                 raise self.error(where, f"{problem.message}; {problem.remedy}")
         for rule in rules:
@@ -300,7 +300,7 @@ def _content(path: str, top: str) -> bytes:
     try:
         return Boundary([top]).content(path)
     except (InputError, OSError) as problem:
-        reason = problem.message if isinstance(problem, InputError) else disk.say(problem)
+        reason = problem.message if isinstance(problem, InputError) else disk.error_message(problem)
         raise UsageError(reason, path=_relative_path(path)) from None
 
 

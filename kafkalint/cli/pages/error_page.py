@@ -13,7 +13,7 @@ from kafkalint.engine.known_errors import KnownError, PossibleCause, Text
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.reporters import _language
-from kafkalint.reporters._entries import entries, safe_command, written
+from kafkalint.reporters._entries import added_assignments, entries, safe_command
 from kafkalint.reporters._language import plural, say
 from kafkalint.reporters._locations import location
 from kafkalint.reporters.redaction import without_credentials
@@ -122,7 +122,7 @@ def _finding_lines(findings: Sequence[Finding], paint: Paint) -> Iterator[str]:
         origins = (other for member in entry.findings for other in member.locations)
         if related := _language.listed((location(o) for o in origins if o != origin), 3):
             yield from paint.wrap(paint.text(say(f"see also {related}"), "dim"), 4, 6)
-        new_lines = written(finding)
+        new_lines = added_assignments(finding)
         if 0 < len(new_lines) <= _MOST_LINES:
             yield from (f"    → {visible(line)}" for line in new_lines)
         elif command := safe_command(finding):

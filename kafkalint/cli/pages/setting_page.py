@@ -10,7 +10,7 @@ from kafkalint.engine.rule import Rule
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import history, settings, zookeeper
 from kafkalint.knowledge.definitions.settings import Definition
-from kafkalint.knowledge.definitions.unknown_keys import may_be_of_a_listener
+from kafkalint.knowledge.definitions.unknown_keys import is_per_listener
 from kafkalint.knowledge.images import defaults as image_defaults
 from kafkalint.knowledge.images.defaults import ImageDefault
 from kafkalint.reporters.text.paint import Paint
@@ -48,7 +48,7 @@ def _aspects(key: str, version: str) -> list[Aspect]:
         aspect = _aspect(key, version or versions.NEWEST, scope)
         definition = aspect.definition
         same = (
-            wording.takes(definition),
+            wording.describe_type(definition),
             wording.default(definition),
             definition.deprecated,
             aspect.version,
@@ -106,7 +106,9 @@ def _status(aspect: Aspect, wanted: str) -> Iterator[tuple[str, str]]:
 
 def is_known(key: str) -> bool:
     """Return whether there is a page about `key`."""
-    return bool(settings.readers(key)) or key in zookeeper.known_keys() or history.is_ancient(key)
+    return (
+        bool(settings.readers(key)) or key in zookeeper.known_keys() or history.predates_data(key)
+    )
 
 
 def names() -> list[str]:
@@ -167,7 +169,7 @@ def _prefixed(key: str, base: str) -> str:
     if key.startswith(_LISTENER):
         listener, *mechanism = key[len(_LISTENER) : -len(base) - 1].split(".", 1)
         whom = f"the listener {listener.upper()}"
-        if not may_be_of_a_listener(base):
+        if not is_per_listener(base):
             return f"Kafka ignores {base} with a listener prefix."
         if mechanism:
             return f"This is {base} for {mechanism[0].upper()} logins on {whom}."
@@ -192,7 +194,7 @@ def _definition(aspect: Aspect, wanted: str, paint: Paint, alone: bool) -> Itera
         for line in paint.wrap(aspect.readers[0].upper() + aspect.readers[1:], 0):
             yield paint(line, "bold")
     rows = [
-        ("type", wording.takes(definition)),
+        ("type", wording.describe_type(definition)),
         ("default", _default(aspect)),
         ("importance", definition.importance),
     ]

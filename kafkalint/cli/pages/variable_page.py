@@ -18,14 +18,14 @@ _VARIABLE = regex("[A-Z][A-Z0-9]*(_[A-Za-z0-9]+|_)*_[A-Za-z0-9_]*")
 _ROLES = ("broker", "zookeeper")
 
 
-def looks_like_one(name: str) -> bool:
+def looks_like_variable(name: str) -> bool:
     """Return whether `name` has the form of an environment variable."""
     return bool(_VARIABLE.fullmatch(name))
 
 
 def is_known(name: str) -> bool:
     """Return whether any image maps the variable to a setting or uses it internally."""
-    return looks_like_one(name) and bool(keys(name, "") or _internal_users(name))
+    return looks_like_variable(name) and bool(keys(name, "") or _internal_users(name))
 
 
 def _internal_users(name: str) -> list[Family]:

@@ -62,7 +62,7 @@ def _size(number: int) -> str:
     return ""
 
 
-def takes(definition: Definition) -> str:
+def describe_type(definition: Definition) -> str:
     """Describe a setting's type and valid values, such as "int, 1 or more"."""
     values = _values(definition)
     if not values:
@@ -117,7 +117,7 @@ def _words(definition: Definition) -> dict[str, str]:
     """Return the attributes to compare, ignoring defaults that only track the release."""
     is_own = bool(_VERSION.fullmatch(definition.default or ""))
     return {
-        "": definition.type if is_own else takes(definition),
+        "": definition.type if is_own else describe_type(definition),
         "default": "its own version" if is_own else default(definition),
         "changes apply": update(definition),
         "importance": definition.importance,

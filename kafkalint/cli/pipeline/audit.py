@@ -20,7 +20,7 @@ from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.fixes.solver import Read, Solver
 from kafkalint.model import Cluster
-from kafkalint.readers.assembly.named_files import shown_unless
+from kafkalint.readers.assembly.named_files import context_file_filter
 from kafkalint.reporters.redaction import Redaction
 from kafkalint.workspace.workspace import Files, report_path
 
@@ -72,7 +72,7 @@ def audit_paths(
     `rules` defaults to `load_rules(options)`. Raises UsageError for missing paths and invalid
     rules; unreadable files become notices in the report.
     """
-    with no_collection():
+    with gc_disabled():
         rules = rules or load_rules(options)
         clusters, notices, files = read_clusters(paths, options)
         return _report(rules, clusters, notices, options, files, _reader(paths, options, files))
@@ -93,7 +93,7 @@ def _reader(paths: Sequence[str], options: Options, files: Files) -> Read:
             {report_path(options.stdin_filename): STANDARD_INPUT} if stdin is not None else {}
         )
         named = [stdin_paths.get(name, name) for name in names or paths]
-        with no_collection():
+        with gc_disabled():
             return read_clusters(named, changed, files.tracked)[0]
 
     return read
@@ -104,10 +104,10 @@ def load_rules(options: Options) -> Sequence[Rule]:
     from kafkalint.workspace import git
 
     folders, revision = options.rules_dirs, options.suppressions_from
-    with git.tree(revision) if folders and revision else nullcontext("") as root:
+    with git.temporary_checkout(revision) if folders and revision else nullcontext("") as root:
         if root:  # a pull request cannot weaken a rule that it breaks
             folders = tuple(git.folder_in(root, folder) for folder in folders)
-        chosen = (options.select, options.ignore, options.configuration.judge_by)
+        chosen = (options.select, options.ignore, options.configuration.configure_rules)
         return catalogue.load(folders, *chosen, base=revision)
 
 
@@ -121,7 +121,7 @@ def audit_clusters(
 
     `rules` defaults to `load_rules(options)`. Raises UsageError for invalid rules.
     """
-    with no_collection():
+    with gc_disabled():
         rules = rules or load_rules(options)
         files = Files(options.variables, {}, options.var_files)
         return _report(rules, options.configuration.applied_to(clusters), notices, options, files)
@@ -140,12 +140,12 @@ def audit_against(
     """
     from kafkalint.readers.assembly import live_matching
 
-    with no_collection():
+    with gc_disabled():
         rules = rules or load_rules(options)
         clusters, file_notices, files = read_clusters(paths, options)
         all_notices = [*notices, *file_notices]
         with crashes.contained(all_notices, "comparing the cluster with the files"):
-            running = replace(running, described=live_matching.described(clusters, running))
+            running = replace(running, described=live_matching.matching_cluster(clusters, running))
             all_notices.append(_drift_notice(running))
         configured = options.configuration.applied_to([running])
         return _report(rules, configured, all_notices, options, files)
@@ -190,8 +190,8 @@ def _report(
         configuration.suppressions if options.suppressions else (),
         configuration.path,
     )
-    is_shown = shown_unless(files.beside)
-    judgement = evaluation.judge(
+    is_shown = context_file_filter(files.beside)
+    judgement = evaluation.evaluate(
         clusters,
         rules,
         options.environment,
@@ -245,7 +245,7 @@ def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
 
 
 def _decided(
-    rules: Iterable[Rule], judgement: evaluation.Judgement, options: Options
+    rules: Iterable[Rule], judgement: evaluation.Evaluation, options: Options
 ) -> frozenset[str]:
     """Return the rules and groups that were evaluated without any undecided check."""
     environments = {env.name for env in judgement.environments.values()} or {options.environment}
@@ -263,7 +263,7 @@ def _decided(
 
 
 @contextmanager
-def no_collection() -> Iterator[None]:
+def gc_disabled() -> Iterator[None]:
     """Disable the cyclic garbage collector, which would rescan the growing syntax trees."""
     was_enabled = gc.isenabled()
     gc.disable()

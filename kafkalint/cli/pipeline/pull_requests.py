@@ -71,17 +71,17 @@ class PullRequest:
 
     def mark_old_findings(self, report: Report, revision: str) -> Report:
         """Return the report with the findings of the merge base with `revision` marked as old."""
-        commit = git.branch_point(revision)
+        commit = git.merge_base(revision)
         comparison = self._compare(report, revision, commit)
         if self._report(commit) is None:
             report = _with_missing_base(report, revision, "all findings count as new")
         implied = (finding for finding in comparison.base.implied if finding.suppressed is None)
         is_old = comparison.matcher((*comparison.base.active, *implied))
-        return baseline.without(report, is_old, f"older than {comparison.revision}")
+        return baseline.mark_known(report, is_old, f"older than {comparison.revision}")
 
     def guard_coverage(self, report: Report, revision: str) -> Report:
         """Return the report, made incomplete if less of production is checked than in the base."""
-        comparison = self._compare(report, revision, git.branch_point(revision))
+        comparison = self._compare(report, revision, git.merge_base(revision))
         suffix = f" (nor is it read in {comparison.revision})"
         notices = [
             notice._replace(kind="compared", message=notice.message + suffix)
@@ -90,20 +90,20 @@ class PullRequest:
             for notice in report.notices
         ]
         notices += comparison.lost_coverage()
-        return replace(report, notices=notices, is_emptied=bool(comparison.base.clusters))
+        return replace(report, notices=notices, base_has_clusters=bool(comparison.base.clusters))
 
     def add_data_findings(self, report: Report, revision: str) -> Report:
         """Return the report with findings for changes that separate clusters from their data."""
         rules = [rule for rule in load_rules(self._options) if rule.id == _DATA_RULE]
         if not rules:
             return report
-        comparison = self._compare(report, revision, git.branch_point(revision))
+        comparison = self._compare(report, revision, git.merge_base(revision))
         boundary = Boundary(base=revision)
         originals = {
             replace(head, earlier=base, moved=tuple(_moved_addresses(head, boundary))): head
             for head, base in comparison.redeployments()
         }
-        result = evaluation.judge(
+        result = evaluation.evaluate(
             originals, rules, AUTO, configured=lambda copy: report.environment_of(originals[copy])
         )
         findings = (
@@ -122,7 +122,7 @@ class PullRequest:
     def _report(self, commit: str) -> Report | None:
         """Return the report of a commit, or None if the checkout does not contain the commit."""
         if commit not in self._reports:
-            with git.tree(commit) as root:
+            with git.temporary_checkout(commit) as root:
                 self._reports[commit] = self._audit(root) if root else None
         return self._reports[commit]
 
@@ -134,7 +134,9 @@ class PullRequest:
         repository = disk.real_path(disk.repository(cwd) or cwd)
 
         def relative(path: str) -> str:
-            name = git.name_of(path)  # does not follow the repository's links, which may be new
+            name = git.path_in_repository(
+                path
+            )  # does not follow the repository's links, which may be new
             return os.path.relpath(Path(repository, name) if name else disk.real_path(path), cwd)
 
         names = [options.stdin_filename if path == STANDARD_INPUT else path for path in self._paths]
@@ -149,7 +151,7 @@ class PullRequest:
             if not paths:
                 return _EMPTY_REPORT
             base_var_files = [
-                in_base if disk.exists(in_base) and git.name_of(in_base) else in_head
+                in_base if disk.exists(in_base) and git.path_in_repository(in_base) else in_head
                 for in_base, in_head in var_files
                 if disk.exists(in_base) or not tracked.holds(in_head)
             ]
@@ -166,7 +168,9 @@ class PullRequest:
 def _with_missing_base(report: Report, revision: str, consequence: str) -> Report:
     if any(notice.kind == "base" for notice in report.notices):
         return report
-    notice = Notice("base", "", 0, f"{consequence}, because {git.missing(revision)}")
+    notice = Notice(
+        "base", "", 0, f"{consequence}, because {git.missing_revision_message(revision)}"
+    )
     return replace(report, notices=[*report.notices, notice])
 
 
@@ -176,5 +180,5 @@ def _moved_addresses(cluster: Cluster, boundary: Boundary) -> Iterator[str]:
         for path in boundary.files_in(folder):
             if path.endswith(".tf"):
                 with suppress(InputError, OSError):
-                    content = boundary.content_for_others(path)
+                    content = boundary.referenced_content(path)
                     yield from _MOVED_BLOCK.findall(content.decode("utf-8", "replace"))

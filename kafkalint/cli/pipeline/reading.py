@@ -27,7 +27,7 @@ from kafkalint.syntax.escapes import unescaped
 from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.environment_files import DEVELOPMENT, telling_word
+from kafkalint.workspace.environment_files import DEVELOPMENT, environment_word
 from kafkalint.workspace.exclusion import Excluded, skips_folder
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files
@@ -110,7 +110,9 @@ def read_clusters(
     )
     assembled = _with_observers(assembled, readings, options)
     judged = readings.judged(configuration.applied_to(assembled))
-    clusters = tuple(named_files.in_short(cluster, discovered.named_files) for cluster in judged)
+    clusters = tuple(
+        named_files.collapse_sample_cluster(cluster, discovered.named_files) for cluster in judged
+    )
     with crashes.contained(notices, "choosing the environments of mounted files"):
         mounted = _mounted_elsewhere(claimed.get(brokers.NAME, ()), judged, options)
         options = replace(options, standalone=options.standalone | mounted)
@@ -206,9 +208,13 @@ class _Readings:
             [target for reading in readings for target in reading.scrape_targets],
         )
 
-    def sought(self) -> list[Value[str]]:
+    def client_bootstrap_addresses(self) -> list[Value[str]]:
         """Return the bootstrap addresses that client programs use."""
-        return [address for reading in self.readings.values() for address in reading.sought]
+        return [
+            address
+            for reading in self.readings.values()
+            for address in reading.client_bootstrap_addresses
+        ]
 
     def judged(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
         """Return the clusters that use a file selected on the command line."""
@@ -272,7 +278,7 @@ class _Readings:
 
 def _environment_by_name(path: str) -> str:
     """Return "production", "development" or "", according to the words in a path."""
-    word = telling_word(path).lower()
+    word = environment_word(path).lower()
     return word and ("development" if word in DEVELOPMENT else "production")
 
 
@@ -340,9 +346,9 @@ def _with_observers(
     if alerts or targets:
         from kafkalint.readers.assembly import monitoring as watched
 
-        with_alerts = watched.watched(assembled, alerts, configuration.alerts)
-        assembled = watched.scraped(with_alerts, targets, configuration.alerts)
-    if addresses := readings.sought():
+        with_alerts = watched.attach_alerts(assembled, alerts, configuration.alerts)
+        assembled = watched.attach_scrape_targets(with_alerts, targets, configuration.alerts)
+    if addresses := readings.client_bootstrap_addresses():
         from kafkalint.readers.assembly import client_addresses
 
         assembled = client_addresses.connect(assembled, addresses)

@@ -49,7 +49,7 @@ def _matches(text: str, pattern: str) -> Any:
     from kafkalint.core import bounded_patterns
 
     try:
-        admitted = bounded_patterns.admit(pattern)
+        admitted = bounded_patterns.compile_bounded(pattern)
     except bounded_patterns.PatternError as error:
         return unknown(str(error))
     if len(text) > admitted.longest:

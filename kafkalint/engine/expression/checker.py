@@ -34,7 +34,11 @@ def scope(kind: str, variable: str) -> Scope | None:
         return None
     from kafkalint.model import Cluster
 
-    return {variable: subject, "cluster": expression_types.of_thing(Cluster), "environment": STRING}
+    return {
+        variable: subject,
+        "cluster": expression_types.entity_type(Cluster),
+        "environment": STRING,
+    }
 
 
 def check(tree: syntax.Tree, names: Scope, wanted: str = "any") -> Type:
@@ -220,7 +224,7 @@ def _call(tree: syntax.Call, names: Scope) -> Type:
             )
     if tree.function == "matches" and isinstance(tree.arguments[1], syntax.Literal):
         try:
-            bounded_patterns.admit(tree.arguments[1].value)
+            bounded_patterns.compile_bounded(tree.arguments[1].value)
         except bounded_patterns.PatternError as error:
             pattern = tree.arguments[1]
             raise ExpressionError(str(error), pattern.start, pattern.end) from None

@@ -34,7 +34,7 @@ class Expression:
     def evidence(self, environment: Environment) -> Evidence:
         """Return the origins of the values that decide the result."""
         evidence = Evidence()
-        allow_work(environment)
+        reset_budget(environment)
         gather(self.tree, environment, evidence)
         return evidence
 
@@ -59,7 +59,7 @@ def environment(**variables: Any) -> Environment:
     return {"#": [compiler.BUDGET], **variables}
 
 
-def allow_work(prepared: Environment) -> None:
+def reset_budget(prepared: Environment) -> None:
     """Reset the step budget of an evaluation scope."""
     prepared["#"][0] = compiler.BUDGET
 

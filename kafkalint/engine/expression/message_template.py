@@ -12,7 +12,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.expression.builtin_functions import show
 from kafkalint.engine.expression.errors import ExpressionError
 from kafkalint.engine.expression.evidence import Evidence
-from kafkalint.engine.expression.expression import Expression, allow_work
+from kafkalint.engine.expression.expression import Expression, reset_budget
 from kafkalint.engine.expression.tree import Environment, Index, Literal, Name, Select, Tree
 
 _PLACEHOLDER = regex(
@@ -202,7 +202,7 @@ class _Placeholder:
 
 
 def _evaluated(expression: Expression, environment: Environment) -> str:
-    allow_work(environment)
+    reset_budget(environment)
     return show(expression.run(environment))
 
 

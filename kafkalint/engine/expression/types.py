@@ -47,7 +47,7 @@ def list_of(item: Type) -> Type:
     return Type("list", (item,))
 
 
-def of_thing(kind: type) -> Type:
+def entity_type(kind: type) -> Type:
     """Return the type of instances of a model class."""
     return Type("thing", (), kind)
 
@@ -115,4 +115,4 @@ def _read(annotation: Any) -> Type:
         return Type("map", (inner[1],) if len(inner) == 2 else ())
     if issubclass(kind, (Container, Iterable)) and not hasattr(kind, "_fields"):
         return list_of(inner[0] if inner else ANY)
-    return of_thing(kind)
+    return entity_type(kind)

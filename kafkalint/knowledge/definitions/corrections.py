@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions import settings, validation
-from kafkalint.knowledge.definitions.unknown_keys import distance
+from kafkalint.knowledge.definitions.unknown_keys import edit_distance
 
 _LONGEST = 80  # longer values are not typos
 _AMOUNT = regex(r"([+-]?[0-9]{1,15}(?:\.[0-9]{1,6})?)\s*([A-Za-z]+)")
@@ -29,7 +29,7 @@ _UNITS = {"ms": 1, "seconds": 1000, "minutes": 60_000, "hours": 3_600_000}
 """Milliseconds per unit, by key suffix."""
 
 
-def meaning(key: str, text: str, version: str, scope: str = "broker") -> str:
+def suggest_value(key: str, text: str, version: str, scope: str = "broker") -> str:
     """Suggest a valid replacement for a rejected value, or return "".
 
     For example, "3 # three" becomes "3", "yes" becomes "true" and "7d" becomes "604800000".
@@ -38,7 +38,7 @@ def meaning(key: str, text: str, version: str, scope: str = "broker") -> str:
     if definition is None or len(text) > _LONGEST:
         return ""
     for candidate in _candidates(definition, text.strip()):
-        if candidate != text and not validation.fault(key, candidate, version, scope):
+        if candidate != text and not validation.rejection_of(key, candidate, version, scope):
             return candidate
     return ""
 
@@ -64,7 +64,9 @@ def _candidates(definition: settings.Definition, text: str) -> list[str]:
     choices = validation.choices(definition.valid)
     candidates += [choice for choice in choices if choice.lower() == word]
     candidates += [
-        choice for choice in choices if len(word) > 3 and distance(choice.lower(), word, 2) <= 2
+        choice
+        for choice in choices
+        if len(word) > 3 and edit_distance(choice.lower(), word, 2) <= 2
     ]
     return candidates
 

@@ -69,7 +69,7 @@ def predecessor(key: str, version: str, scope: str = "broker") -> str:
     return ""
 
 
-def is_ancient(key: str) -> bool:
+def predates_data(key: str) -> bool:
     """Return whether a broker key was removed before the oldest version in the data."""
     gone = versions.parts(advice(key).gone)
     return gone is not None and gone < versions.FIRST

@@ -34,7 +34,7 @@ def owner(key: str) -> str:
     return next((who for start, who in owners.items() if key.startswith(start)), "")
 
 
-def may_be_of_a_listener(key: str) -> bool:
+def is_per_listener(key: str) -> bool:
     """Return whether a key can be overridden as `listener.name.<name>.<key>`."""
     per_address = key.startswith("max.connections.per.ip")
     return key.startswith(_PER_LISTENER_KEYS) and not per_address
@@ -70,7 +70,7 @@ def nearest(key: str, scope: str = "broker") -> str:
         if "".join(parts) == "".join(words) or (len(parts) == len(words) and not extra + missing):
             return name
         if len(extra) == len(missing) == 1 and len(key) >= 5:
-            edits = distance(extra[0], missing[0], 2)
+            edits = edit_distance(extra[0], missing[0], 2)
             is_begun = extra[0].startswith(missing[0]) or missing[0].startswith(extra[0])
             if edits < 3 and (is_begun or 3 * edits <= max(len(extra[0]), len(missing[0]))):
                 typos[name] = edits
@@ -85,7 +85,7 @@ def nearest(key: str, scope: str = "broker") -> str:
         name
         for name, parts in _words_by_key(scope).items()
         if len(parts) != len(words) and abs(len(name) - len(text)) < 3 and len(text) >= 10
-        if distance(text, name, 2) < 3
+        if edit_distance(text, name, 2) < 3
     ]
     return next((similar[0] for similar in (near, split, longer, shorter) if len(similar) == 1), "")
 
@@ -95,7 +95,7 @@ def _words_by_key(scope: str) -> dict[str, tuple[str, ...]]:
     return {key: tuple(key.split(".")) for key in settings.keys(scope)}
 
 
-def distance(name: str, other: str, limit: int) -> int:
+def edit_distance(name: str, other: str, limit: int) -> int:
     """Return the edit distance, counting transpositions, capped at `limit` + 1."""
     before: list[int] = []
     line = list(range(len(other) + 1))

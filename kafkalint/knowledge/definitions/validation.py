@@ -14,7 +14,7 @@ from kafkalint.core.regex import regex
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
 
-OF_OTHERS = frozenset(
+SEPARATELY_CHECKED_KEYS = frozenset(
     """
     advertised.listeners controller.listener.names controller.quorum.bootstrap.servers
     controller.quorum.voters early.start.listeners inter.broker.listener.name
@@ -65,13 +65,13 @@ class Rejection(NamedTuple):
 
 
 @lru_cache(maxsize=8192)
-def fault(key: str, text: str, version: str, scope: str = "broker") -> Rejection | None:
+def rejection_of(key: str, text: str, version: str, scope: str = "broker") -> Rejection | None:
     """Return why Kafka `version` rejects `text` as the value of `key`, or None if it accepts it.
 
     Keys that the version does not have are not checked, nor whether classes and files exist.
     """
     definition = settings.definition(key, version, scope)
-    if definition is None or key in OF_OTHERS or key in _LENIENT:
+    if definition is None or key in SEPARATELY_CHECKED_KEYS or key in _LENIENT:
         return None
     try:
         data = read(text, definition.type)
@@ -91,10 +91,10 @@ def is_class_name(text: str) -> bool:
     return bool(_CLASS.fullmatch(text.strip()))
 
 
-def is_particular(key: str, version: str, scope: str = "broker") -> bool:
+def is_restricted(key: str, version: str, scope: str = "broker") -> bool:
     """Return whether Kafka restricts the values of a key."""
     definition = settings.definition(key, version, scope)
-    if definition is None or key in OF_OTHERS or key in _LENIENT:
+    if definition is None or key in SEPARATELY_CHECKED_KEYS or key in _LENIENT:
         return False
     return (
         definition.type in _PARSED_TYPES

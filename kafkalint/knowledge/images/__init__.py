@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING
 
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.knowledge.images.configuration import ImageConfiguration
-from kafkalint.knowledge.images.family import Family, marked, recognise
+from kafkalint.knowledge.images.family import Family, family_by_markers, recognise
 from kafkalint.knowledge.images.tag import kafka_release, kafka_version, newest_tag
 
 if TYPE_CHECKING:
@@ -56,7 +56,7 @@ def identify(role: str, environment: Iterable[str], targets: Iterable[str]) -> F
     Return None if a Kafka variable does not fit that family. The result has no `repository`.
     """
     names = tuple(environment)
-    marked_family = marked(role, names, targets)
+    marked_family = family_by_markers(role, names, targets)
     if marked_family is None:
         return None
     anyone = Family("", role)

@@ -128,7 +128,7 @@ class ImageConfiguration:
         else:
             self.write(key, value)
 
-    def obscure(self, key: str, reason: str, *origins: Origin) -> None:
+    def set_unknown(self, key: str, reason: str, *origins: Origin) -> None:
         """Set a key to an unknown value."""
         self.settings[key] = unknown(reason, *(origins or (self.anchor,)))
 
@@ -138,11 +138,11 @@ class ImageConfiguration:
         where = tuple(dict.fromkeys(origins)) or (self.anchor,)
         self.refusals.append(StartupError(kind, name, where, details))
 
-    def refuse_unset(self, variable: str, *causes: Value[str] | None) -> None:
+    def fail_missing_variable(self, variable: str, *causes: Value[str] | None) -> None:
         """Record that the image exits without a variable that `causes` make necessary."""
         self.refuse("variable-missing", variable, *causes)
 
-    def refuse_lost_id(self, folder: str, variable: str) -> None:
+    def check_myid_location(self, folder: str, variable: str) -> None:
         """Record a startup error if an ensemble member's myid is written outside `dataDir`."""
         identity, data = self.first_set(variable), self.settings.get("dataDir")
         others = [key for key in self.settings if key.startswith("server.")]

@@ -37,7 +37,7 @@ def _read_store(draft: ImageConfiguration, store: str, cause: Value[str] | None)
     variable = f"KAFKA_SSL_{store}_FILENAME"
     name = draft.first_set(variable)
     if name is None:
-        draft.refuse_unset(variable, cause)
+        draft.fail_missing_variable(variable, cause)
     else:
         draft.settings[f"ssl.{store.lower()}.location"] = name.map(
             lambda text: SECRETS + text.strip()
@@ -50,17 +50,17 @@ def _read_password(
 ) -> None:
     name = draft.first_set(variable)
     if name is None:
-        draft.refuse_unset(variable, cause)
+        draft.fail_missing_variable(variable, cause)
         return
     where = f"{SECRETS}{name.data}" if name.is_known else "a file"
     draft.settings[key] = unknown(f"the password is read from {where}", *name.origins)
 
 
-def refuse_without_options(draft: ImageConfiguration) -> None:
+def require_sasl_options(draft: ImageConfiguration) -> None:
     """Record a startup error if a listener is named SASL_… and KAFKA_OPTS is unset."""
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is None or not advertised.is_known or draft.first_set("KAFKA_OPTS") is not None:
         return
     _, sasl, behind = advertised.data.partition("SASL_")
     if sasl and "://" in behind:
-        draft.refuse_unset("KAFKA_OPTS", advertised)
+        draft.fail_missing_variable("KAFKA_OPTS", advertised)

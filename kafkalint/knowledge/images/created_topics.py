@@ -20,7 +20,7 @@ class ImageTopic:
     settings: dict[str, Value[str]]
 
 
-def listed(value: Value[str], anchor: Origin, separator: str = ",") -> list[ImageTopic]:
+def parse_topics(value: Value[str], anchor: Origin, separator: str = ",") -> list[ImageTopic]:
     """Parse topics from "name:partitions:replicas[:cleanup.policy],…"; empty if unknown.
 
     Source: create-topics.sh of wurstmeister/kafka-docker, docker-entrypoint.sh of debezium/kafka.

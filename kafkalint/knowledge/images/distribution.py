@@ -59,15 +59,17 @@ def _without_defaults(texts: Mapping[str, str], version: str) -> dict[str, str]:
     }
 
 
-def go_on_from(draft: ImageConfiguration, file: Iterable[Property] | None, name: str) -> None:
+def load_file_or_sample(
+    draft: ImageConfiguration, file: Iterable[Property] | None, name: str
+) -> None:
     """Load the user's file into the draft, or else Kafka's sample file `name`."""
     if file is not None:
         draft.copy(file)
     else:
-        start_from(draft, name)
+        load_sample(draft, name)
 
 
-def start_from(draft: ImageConfiguration, name: str, *leaving_out: str) -> None:
+def load_sample(draft: ImageConfiguration, name: str, *leaving_out: str) -> None:
     """Load Kafka's sample file `name` into the draft, except the prefixes `leaving_out`.
 
     Where the version is not known, lines on which the possible versions differ are unknown.
@@ -95,7 +97,7 @@ def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) ->
     elif len(folders) == 1 and len(folders & {"", "/"}) == 0:  # as of log.dirs
         draft.supply(key, f"{folders.pop()}/${{KAFKA_RELEASE}}")
     else:
-        draft.obscure(key, f"{key} in {name} depends on the Kafka version")
+        draft.set_unknown(key, f"{key} in {name} depends on the Kafka version")
 
 
 def _possible(draft: ImageConfiguration) -> list[str]:

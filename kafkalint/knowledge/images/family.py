@@ -12,7 +12,7 @@ from functools import lru_cache
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from kafkalint.core.package_data import described, json_table
+from kafkalint.core.package_data import json_table, load_record
 from kafkalint.core.regex import regex
 
 # "${REGISTRY}confluentinc/cp-kafka": a variable before a name is the registry with its slash
@@ -68,7 +68,7 @@ class Family(NamedTuple):
         """Whether the image's handling of variables is known."""
         return bool(self.behaviour) or self.role not in ("broker", "zookeeper")
 
-    def starts_itself(self, command: str) -> bool:
+    def runs_start_script(self, command: str) -> bool:
         """Return whether this command (or entrypoint) still runs the image's own start."""
         words = command.split()
         return any(
@@ -112,7 +112,7 @@ def _lookup(pair: str, last: str, tag: str) -> Family | None:
     return None
 
 
-def marked(role: str, variables: Iterable[str], targets: Iterable[str]) -> Family | None:
+def family_by_markers(role: str, variables: Iterable[str], targets: Iterable[str]) -> Family | None:
     """Return the family that one of the variables or mount targets identifies, or None."""
     variables, targets = tuple(variables), tuple(targets)
     for name, marks in _index()["marks"].items():
@@ -132,7 +132,7 @@ def family(name: str) -> Family:
 
     Raises FileNotFoundError where there is none.
     """
-    return described(Family, "images", name)
+    return load_record(Family, "images", name)
 
 
 def names() -> list[str]:

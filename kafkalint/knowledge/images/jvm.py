@@ -56,7 +56,7 @@ def read(draft: ImageConfiguration, *ports: str, heap: str = _HEAP_OPTIONS) -> N
             draft.jvm_options.append(value)
     _check_heap_sizes(draft)
     _check_removed_options(draft)
-    draft.refusals.extend(quoted(draft.environment))
+    draft.refusals.extend(malformed_options(draft.environment))
     _open_port(draft, draft.first_set(*ports, "JMX_PORT"))
     if (debugs := draft.first_set("KAFKA_DEBUG")) is not None:
         port = draft.first_set("JAVA_DEBUG_PORT") or debugs.map(lambda _: "5005")
@@ -93,7 +93,7 @@ def _check_removed_options(draft: ImageConfiguration) -> None:
             draft.refuse("jvm-option-removed", option[0], value, java=java)
 
 
-def quoted(environment: Mapping[str, Value[str]]) -> Iterator[StartupError]:
+def malformed_options(environment: Mapping[str, Value[str]]) -> Iterator[StartupError]:
     """Yield errors for JVM options with literal quotes or without a leading dash.
 
     Quotes are literal in a Compose list item such as `- KAFKA_OPTS="-D…"`.

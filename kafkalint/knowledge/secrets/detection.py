@@ -63,7 +63,7 @@ _PLAIN = frozenset({"", "true", "false", "yes", "no", "none", "null", "required"
 _OF_URL = (  # as a path, a URL has one slash; many a password has one or an @, a port has none
     r":/{1,2}[^\s/@:]*:([^\s/]+|(?!\d{1,5}/|\$)[^\s/@\"',;<>{}]{0,99}/[^\s\"'<>{}]{1,99})@"
 )
-OF_URL = regex(_OF_URL)
+URL_PASSWORD = regex(_OF_URL)
 """The password in a URL."""
 CREDENTIALS = regex(
     r"(?=\S)(?!\B\w)"  # none begins within a word, and trying them there takes most of the time
@@ -123,7 +123,7 @@ def is_sensitive(key: str) -> bool:
     return bool(_SECRET.search(name)) and not _FILE_NAMES.search(name)
 
 
-def is_of_user(key: str) -> bool:
+def is_jaas_user_option(key: str) -> bool:
     """Return whether a key is a JAAS password option such as `user_alice`, not `user_data`."""
     return key.startswith("user_") and not key.startswith("user_data")
 
@@ -138,7 +138,7 @@ def is_secret(key: str, text: object = "") -> bool:
         return True
     if not isinstance(text, str) or text.lower() in _PLAIN:
         return False
-    if CREDENTIALS.search(text) or is_of_user(key):
+    if CREDENTIALS.search(text) or is_jaas_user_option(key):
         return True
     from kafkalint.knowledge.definitions import settings
 
@@ -168,10 +168,10 @@ def without_secret(name: str, text: str) -> str:
         or is_secret(name, text)
         or is_secret(name, whole)
     )
-    return stand_in(name) if is_hidden else text
+    return placeholder_for(name) if is_hidden else text
 
 
-def stand_in(name: str) -> str:
+def placeholder_for(name: str) -> str:
     """Return the placeholder `${name}` that replaces a withheld value."""
     return f"${{{name}}}"
 
@@ -228,9 +228,9 @@ def _edit_distance(one: str, other: str, limit: int) -> int:
     """Return the edit distance, capped at `limit` + 1."""
     if abs(len(one) - len(other)) > limit or len(set(one) ^ set(other)) > 2 * limit:
         return limit + 1
-    from kafkalint.knowledge.definitions.unknown_keys import distance
+    from kafkalint.knowledge.definitions.unknown_keys import edit_distance
 
-    return distance(one, other, limit)
+    return edit_distance(one, other, limit)
 
 
 def _looks_secret(text: str) -> bool:

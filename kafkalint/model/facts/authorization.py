@@ -36,7 +36,7 @@ from kafkalint.knowledge import versions
 from kafkalint.model import Acl, Cluster, Listener, Node, Part, Topic
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.authentication.clients import requires_authentication
-from kafkalint.model.facts.authentication.sasl import login, mechanisms
+from kafkalint.model.facts.authentication.sasl import login_modules, mechanisms
 from kafkalint.model.facts.encryption import client_auth
 from kafkalint.model.facts.listeners.resolution import controller_listener_names, listeners
 from kafkalint.model.facts.listeners.security_protocols import protocol_map
@@ -48,8 +48,8 @@ STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
 ACL = "kafka.security.authorizer.AclAuthorizer"
 SIMPLE = "kafka.security.auth.SimpleAclAuthorizer"
 ANONYMOUS = "User:ANONYMOUS"
-PLATFORMS_OWN = "the platform's own"
-MOST_SUPER_USERS = 5
+PLATFORM_AUTHORIZER = "the platform's own"
+MAX_SUPER_USERS = 5
 _COMMA = regex(r",\s*[A-Z][a-z]+:(?=\S)")
 _EVERYONE = "allow.everyone.if.no.acl.found"
 
@@ -76,7 +76,7 @@ def authorizer(node: Node) -> Value[str]:
     Managed clusters always have the platform's own authorizer.
     """
     if node.cluster.managed is not None:
-        return known(PLATFORMS_OWN, node.anchor)
+        return known(PLATFORM_AUTHORIZER, node.anchor)
     if node.software != "kafka":
         return known("", node.anchor)
     value = effective(node, "authorizer.class.name")
@@ -133,7 +133,7 @@ def super_users(node: Node) -> Value[tuple[str, ...]]:
     return known(tuple(users), *text.origins)
 
 
-def separated(user: str) -> list[str]:
+def split_principals(user: str) -> list[str]:
     """Return the principals in one entry of super.users, which commas may have joined."""
     starts = [0, *(match.start() for match in _COMMA.finditer(user)), len(user)]
     return [user[start:end].strip(", ") for start, end in pairwise(starts)]
@@ -198,7 +198,7 @@ def _principal(listener: Listener, key: str) -> Value[str]:
     if not mechanism.is_known or mechanism.data in ("GSSAPI", "OAUTHBEARER"):
         text = f"with {mechanism.data}, the principal is known only after login"
         raise Undecided(mechanism.reason or text, *mechanism.origins)
-    modules = login(listener, str(mechanism.data))
+    modules = login_modules(listener, str(mechanism.data))
     names = [module.options.get("username", "") for module in modules.or_else(()) or ()]
     name = next(filter(None, names), "")
     if not name or placeholder(name):
@@ -246,11 +246,11 @@ def corrected_super_users(node: Node) -> Value[str]:
 
     Absent if that would lock out the brokers, or if there are too many super users.
     """
-    parts = [part for user in super_users(node).need() for part in separated(user)]
+    parts = [part for user in super_users(node).need() for part in split_principals(user)]
     whole = dict.fromkeys(part if ":" in part else f"User:{part}" for part in parts)
     kept = [user for user in whole if user not in (ANONYMOUS, "User:*")]
     locks_out = ANONYMOUS in whole and brokers_are_anonymous(node.cluster)
-    if locks_out or len(kept) > MOST_SUPER_USERS:
+    if locks_out or len(kept) > MAX_SUPER_USERS:
         return absent(node.anchor)
     return known(";".join(kept), node.anchor)
 

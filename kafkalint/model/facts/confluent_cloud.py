@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.core.values import Provenance, Value, known
 from kafkalint.model import Cluster
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.managed import of
+from kafkalint.model.facts.managed import managed_settings
 from kafkalint.model.managed import Credential
 from kafkalint.syntax.placeholders import placeholder
 
@@ -13,7 +13,7 @@ from kafkalint.syntax.placeholders import placeholder
 @fact
 def tier(cluster: Cluster) -> Value[str]:
     """Return the cluster type, such as "basic", "standard" or "dedicated"."""
-    return of(cluster).tier
+    return managed_settings(cluster).tier
 
 
 @fact

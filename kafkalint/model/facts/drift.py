@@ -138,7 +138,7 @@ def differences(cluster: Cluster) -> tuple[Difference, ...]:
     if described is None:
         return ()
     result = [
-        *joined(_broker_differences(described, cluster)),
+        *merge_cluster_wide(_broker_differences(described, cluster)),
         *_topic_differences(described, cluster),
     ]
     if described.acls and not cluster.unknown_acls_reason:
@@ -146,34 +146,34 @@ def differences(cluster: Cluster) -> tuple[Difference, ...]:
     return tuple(result)
 
 
-def number(node: Node) -> int | None:
+def numeric_node_id(node: Node) -> int | None:
     """Return the node.id or broker.id of a node, or None if it is unknown."""
     values = (effective(node, key).or_else(-1) for key in ("node.id", "broker.id"))
     return next((value for value in values if isinstance(value, int) and value >= 0), None)
 
 
 def _broker_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
-    there = {number(node): node for node in running.nodes}
+    there = {numeric_node_id(node): node for node in running.nodes}
     members = [node for node in described.nodes if node.software == "kafka"]
     is_whole = not described.unknown_nodes_reason
-    if len(members) == 1 and not is_whole and number(members[0]) not in there:
+    if len(members) == 1 and not is_whole and numeric_node_id(members[0]) not in there:
         for node in brokers(running):  # one file for all brokers
-            yield from of_broker(members[0], node)
+            yield from broker_setting_differences(members[0], node)
         return
-    if is_operated(described) and all(number(node) is None for node in members):
+    if is_operated(described) and all(numeric_node_id(node) is None for node in members):
         yield from _pod_differences(described, running)
         return
     has_quorum = running.running is not None and running.running.has_quorum
     for node in members:
-        other = there.pop(number(node), None)
-        if number(node) is None:
+        other = there.pop(numeric_node_id(node), None)
+        if numeric_node_id(node) is None:
             is_whole = False
         elif other is None:
             would_be_seen = has_quorum or is_broker(node).or_else(False)
             if would_be_seen and not running.unknown_nodes_reason:
-                yield only_written(f"node {number(node)}", node, "node")
+                yield only_written(f"node {numeric_node_id(node)}", node, "node")
         elif other.is_up.or_else(True):  # one that is down has a finding of its own
-            yield from of_broker(node, other)
+            yield from broker_setting_differences(node, other)
     for left in there.values() if is_whole else ():
         if left in brokers(running) and left.is_up.or_else(True):
             yield only_running(left.name, left, "node")
@@ -186,7 +186,7 @@ def _pod_differences(described: Cluster, running: Cluster) -> Iterator[Differenc
         yield difference("the number of brokers", UNAPPLIED, wanted, actual, kind="broker-count")
     for node in brokers(running):
         if node.is_up.or_else(True):
-            yield from of_broker(brokers(described)[0], node)
+            yield from broker_setting_differences(brokers(described)[0], node)
 
 
 def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Difference]:
@@ -195,7 +195,7 @@ def _topic_differences(described: Cluster, running: Cluster) -> Iterator[Differe
     there = {topic.name: topic for topic in running.declared_topics}
     for name, topic in wanted.items():
         if name in there:
-            yield from of_topic(topic, there[name])
+            yield from topic_setting_differences(topic, there[name])
         elif not running.unknown_topics_reason:
             yield only_written(f"topic {name}", topic, "topic")
     if not wanted or len(wanted) < len({topic.name for topic in described.declared_topics}):
@@ -246,7 +246,7 @@ def _comparable_value(key: str, value: Value[Any], scope: str, unit: int = 1) ->
     return max(parsed.data * unit, -1) if is_number and unit > 1 else parsed.data
 
 
-def of_broker(written: Node, running: Node) -> Iterator[Difference]:
+def broker_setting_differences(written: Node, running: Node) -> Iterator[Difference]:
     """Yield the settings of one broker that differ, each once whatever its synonyms.
 
     An operator adds settings of its own: then only those that its resources set are compared.
@@ -343,7 +343,7 @@ def _unwritten(
     yield difference(name, how, nothing, actual.value, **more)
 
 
-def joined(differences: Iterable[Difference]) -> Iterator[Difference]:
+def merge_cluster_wide(differences: Iterable[Difference]) -> Iterator[Difference]:
     """Merge the per-broker differences that come from one cluster-wide setting."""
     groups: dict[object, list[Difference]] = {}
     for entry in differences:
@@ -357,7 +357,7 @@ def joined(differences: Iterable[Difference]) -> Iterator[Difference]:
         yield replace(first, name=name, written=written)
 
 
-def of_topic(written: Topic, running: Topic) -> Iterator[Difference]:
+def topic_setting_differences(written: Topic, running: Topic) -> Iterator[Difference]:
     """Yield the partitions, replicas and settings of a topic that differ."""
     yield from _count_differences(written, running)
     tool = deployment_tool(written)

@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, unknown
 from kafkalint.knowledge.definitions import settings as kafka_settings
 from kafkalint.model import Cluster, Part, RelatedService, Topic
-from kafkalint.model.addresses import mentioned
+from kafkalint.model.addresses import find_addresses
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.availability.failure_outcomes import (
     is_writable,
@@ -16,7 +16,7 @@ from kafkalint.model.facts.availability.failure_outcomes import (
     survives_zone_loss,
     unseen_topics,
 )
-from kafkalint.model.facts.listeners.client_connections import leads_to
+from kafkalint.model.facts.listeners.client_connections import is_address_of
 from kafkalint.model.facts.nodes import broker_count, brokers, controllers, is_broker
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.settings.resolution import effective, is_set
@@ -129,9 +129,11 @@ def _with_reporter(settings: Mapping[str, Value[str]]) -> Mapping[str, Value[str
 def _brokers_of(related_service: RelatedService, count: Value[int]) -> Value[int]:
     """Return the broker count; unknown if the service may bootstrap from another cluster."""
     first = related_service.settings.get("bootstrap.servers")
-    addresses = mentioned(first.or_else("") or "") if first else []
+    addresses = find_addresses(first.or_else("") or "") if first else []
     nodes = related_service.cluster.nodes
-    if first is None or any(leads_to(address, node) for address in addresses for node in nodes):
+    if first is None or any(
+        is_address_of(address, node) for address in addresses for node in nodes
+    ):
         return count
     return unknown("the service's bootstrap address may belong to another cluster", *first.origins)
 

@@ -30,14 +30,14 @@ def spreads_itself(cluster: Cluster) -> bool:
     return cluster.managed is not None and cluster.managed.zones.is_absent
 
 
-def of(cluster: Cluster) -> Managed:
+def managed_settings(cluster: Cluster) -> Managed:
     """Return the platform's settings for the cluster; all absent if it is not managed."""
     return cluster.managed if cluster.managed is not None else Managed("")
 
 
 def platform_of(cluster: Cluster) -> platforms.Platform:
     """Return the description of the managing platform, which is empty if self-managed."""
-    return platforms.described(of(cluster).service)
+    return platforms.platform_or_empty(managed_settings(cluster).service)
 
 
 def is_in_support(cluster: Cluster, version: Value[str]) -> Value[bool] | None:
@@ -88,7 +88,7 @@ def uses_platform_leader_election(topic: Topic) -> bool:
 @fact
 def is_public(cluster: Cluster) -> Value[bool]:
     """Return whether the cluster's brokers are reachable from the internet."""
-    value = of(cluster).public
+    value = managed_settings(cluster).public
     return known(False, cluster.anchor) if value.is_absent else value
 
 

@@ -23,7 +23,7 @@ from kafkalint.model.facts.nodes import (
     is_kraft,
     is_operated,
 )
-from kafkalint.model.facts.operations.runtime import published
+from kafkalint.model.facts.operations.runtime import is_port_published
 from kafkalint.model.facts.settings.resolution import is_set
 from kafkalint.syntax.placeholders import placeholder
 
@@ -132,7 +132,7 @@ def _publishes(node: Node, port: Value[int]) -> Value[bool]:
         return known(False, *port.origins)
     if container is not None and container.network_mode.or_else("") == "host":
         return known(True, *container.network_mode.origins, *port.origins)
-    shown = published(container, port.data)
+    shown = is_port_published(container, port.data)
     return known(shown.data, *shown.origins, *port.origins)
 
 
@@ -339,7 +339,7 @@ def _watches(cluster: Cluster, signal: str) -> Value[bool]:
 def _alert_origins(cluster: Cluster) -> tuple[Origin, ...]:
     """Return the locations for a missing alert: a Kafka alerting rule, or else the cluster."""
     for alert in cluster.alerts:
-        if alert.system != "cloudwatch" and kafka_signals.is_of_kafka(alert.metric.or_else("")):
+        if alert.system != "cloudwatch" and kafka_signals.is_kafka_metric(alert.metric.or_else("")):
             return (alert.anchor,)
     return (cluster.anchor, *(alert.anchor for alert in cluster.alerts))
 

@@ -7,7 +7,7 @@ from typing import Any
 from kafkalint.core.values import Undecided, Value, all_origins, any_of, derive, known, negate
 from kafkalint.model import Cluster, Setting
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.managed import of, platform_of
+from kafkalint.model.facts.managed import managed_settings, platform_of
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.topics.resolution import replication_factor
 
@@ -23,7 +23,7 @@ def has_clients_without_iam(cluster: Cluster) -> Value[bool]:
 
 def _uses_authentication(cluster: Cluster, *kinds: str, otherwise: bool) -> Value[bool]:
     """Return whether one of these authentication kinds is enabled; `otherwise` if none is set."""
-    written = of(cluster).authentication
+    written = managed_settings(cluster).authentication
     own = [written[kind] for kind in kinds if kind in written]
     return any_of(own) if own else known(otherwise, cluster.anchor)
 
@@ -67,13 +67,15 @@ def risky_msk_defaults(cluster: Cluster) -> Value[tuple[str, ...]]:
 def is_burstable(cluster: Cluster) -> Value[bool]:
     """Return whether the cluster's brokers run on burstable instances."""
     sizes = platform_of(cluster).brokers
-    return of(cluster).tier.map(lambda name: bool(sizes.get(name, {}).get("burstable")))
+    return managed_settings(cluster).tier.map(
+        lambda name: bool(sizes.get(name, {}).get("burstable"))
+    )
 
 
 @fact
 def recommended_partitions(cluster: Cluster) -> int:
     """Return the maximum number of replicas that AWS recommends for its brokers; 0 if unknown."""
-    size = platform_of(cluster).brokers.get(of(cluster).tier.or_else(""), {})
+    size = platform_of(cluster).brokers.get(managed_settings(cluster).tier.or_else(""), {})
     return int(size.get("partitions", 0))
 
 
@@ -86,7 +88,7 @@ def replicas_per_broker(cluster: Cluster) -> Value[int]:
         if (part := topic.partitions).is_known
     ]
     replicas = [value for value in counted if value.is_known]
-    brokers = of(cluster).brokers
+    brokers = managed_settings(cluster).brokers
     return derive(lambda total, *parts: sum(parts) // max(total, 1), brokers, *replicas)
 
 
@@ -111,7 +113,7 @@ def sufficient_instance_type(cluster: Cluster) -> Value[str]:
         fitting = (name for name in room if name.startswith(family) and room[name] >= replicas)
         return next(fitting, "")
 
-    return derive(smallest, replicas_per_broker(cluster), of(cluster).tier)
+    return derive(smallest, replicas_per_broker(cluster), managed_settings(cluster).tier)
 
 
 def is_rejected_by_msk(setting: Setting) -> bool:
@@ -124,7 +126,10 @@ def is_rejected_by_msk(setting: Setting) -> bool:
 def monitors_disk_usage(cluster: Cluster) -> bool:
     """Return whether an alarm watches disk usage, or tiered storage keeps it low."""
     metrics = [alert.metric.or_else("") for alert in cluster.alerts]
-    return of(cluster).tiered_storage.or_else(False) or "KafkaDataLogsDiskUsed" in metrics
+    return (
+        managed_settings(cluster).tiered_storage.or_else(False)
+        or "KafkaDataLogsDiskUsed" in metrics
+    )
 
 
 @fact

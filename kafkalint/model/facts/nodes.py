@@ -204,7 +204,7 @@ def broker_count(cluster: Cluster) -> Value[int]:
             return configured
         return unknown("the platform decides how many brokers there are", cluster.anchor)
     members = brokers(cluster)
-    if cluster.unknown_nodes_reason and not is_confined(cluster):
+    if cluster.unknown_nodes_reason and not is_fully_described(cluster):
         return unknown(cluster.unknown_nodes_reason, *(node.anchor for node in members))
     for node in members:
         is_broker(node).need()
@@ -242,10 +242,10 @@ def has_one_broker(cluster: Cluster) -> bool:
 @fact
 def described_brokers(cluster: Cluster) -> int:
     """Return the number of brokers that are described here."""
-    return described(brokers(cluster))
+    return described_process_count(brokers(cluster))
 
 
-def described(members: Iterable[Node]) -> int:
+def described_process_count(members: Iterable[Node]) -> int:
     """Return the number of processes that the nodes stand for.
 
     One where the number of copies is unknown.
@@ -253,7 +253,7 @@ def described(members: Iterable[Node]) -> int:
     return sum(copies(node).or_else(1) for node in members)
 
 
-def is_confined(cluster: Cluster) -> bool:
+def is_fully_described(cluster: Cluster) -> bool:
     """Return whether these files describe the whole cluster.
 
     Other machines cannot join a combined node whose voters or bootstrap servers are all on
@@ -311,7 +311,7 @@ def is_single_node(cluster: Cluster) -> Value[bool]:
     kafka = [node for node in cluster.nodes if node.software == "kafka"]
     if len(kafka) != 1:
         return known(False, *(node.anchor for node in kafka))
-    if cluster.unknown_nodes_reason and not is_confined(cluster):
+    if cluster.unknown_nodes_reason and not is_fully_described(cluster):
         return unknown(cluster.unknown_nodes_reason, kafka[0].anchor)
     return copies(kafka[0]).map(lambda number: number == 1)
 
@@ -388,12 +388,12 @@ def possible_versions(node: Node) -> tuple[str, ...]:
     )
 
 
-def agreed(node: Node, check: Callable[[str], str]) -> Value[str]:
+def check_possible_versions(node: Node, check: Callable[[str], str]) -> Value[str]:
     """Return the result of `check` for the node's version; `agree` decides if that is unknown."""
-    return agree([check(version) for version in possible_versions(node)], node)
+    return combine_version_results([check(version) for version in possible_versions(node)], node)
 
 
-def agree(texts: Sequence[str], node: Node) -> Value[str]:
+def combine_version_results(texts: Sequence[str], node: Node) -> Value[str]:
     """Return the text for the newest possible version; unknown if only some versions have a text.
 
     `texts` has one entry for each possible version, oldest first.

@@ -20,8 +20,8 @@ from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
     copies,
-    is_confined,
     is_controller,
+    is_fully_described,
     is_kraft,
     is_operated,
     is_zookeeper_mode,
@@ -100,7 +100,7 @@ def _kraft(cluster: Cluster) -> Quorum | None:
             if value.is_known and value.data:
                 reason = "controller.quorum.bootstrap.servers names addresses, not the voters"
                 size = unknown(reason, *value.origins)
-                if members and (not cluster.unknown_nodes_reason or is_confined(cluster)):
+                if members and (not cluster.unknown_nodes_reason or is_fully_described(cluster)):
                     origins = (*value.origins, *(member.anchor for member in members))
                     size = process_count(members).at(tuple(dict.fromkeys(origins)))
                 return _quorum(cluster, "kraft-dynamic", size, anchor=place)

@@ -5,7 +5,7 @@ Defaults: ZooKeeper 3.9 administrator's guide (zookeeperAdmin, "Configuration Pa
 
 from __future__ import annotations
 
-from kafkalint.core.hosts import is_loopback, misspelt
+from kafkalint.core.hosts import intended_name, is_loopback
 from kafkalint.core.problems import Problem
 from kafkalint.core.values import Provenance, Value, absent, all_of, all_origins, known, negate
 from kafkalint.knowledge import versions
@@ -147,7 +147,7 @@ def address_failure(address: Address, node: Node) -> Problem | None:
             is_open = listens_on(server, port)
             if is_open.or_else(True) is False:
                 return Problem("wrong-port", is_open.origins, server=server, port=port)
-        if meant := misspelt(address.host, (*names, *own_hosts)):
+        if meant := intended_name(address.host, (*names, *own_hosts)):
             return Problem("unknown-host", host=address.host, suggestion=meant)
     near = node.container.resolves if node.container else None
     if near is not None and "." not in address.host and address.host not in (*near, *own_hosts):

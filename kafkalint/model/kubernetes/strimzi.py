@@ -10,7 +10,7 @@ from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.resources import KubernetesResource
-from kafkalint.model.kubernetes.strimzi_index import Resources
+from kafkalint.model.kubernetes.strimzi_index import StrimziIndex
 
 KRAFT = "strimzi.io/kraft"
 NODE_POOLS = "strimzi.io/node-pools"
@@ -111,7 +111,7 @@ class StrimziResource(KubernetesResource):
     """A resource of a cluster. `kafka` is None if the cluster's `Kafka` is not in these files."""
 
     kafka: DescribedKafka | None
-    index: Resources
+    index: StrimziIndex
 
 
 class StrimziWorkload(StrimziResource):
@@ -136,7 +136,7 @@ class StrimziConnector(KubernetesResource):
     """A `KafkaConnector` in the directory of the `KafkaConnect` resource `worker`."""
 
     worker: KubernetesObject
-    index: Resources
+    index: StrimziIndex
 
 
 class UnownedResource(KubernetesResource):
@@ -144,7 +144,7 @@ class UnownedResource(KubernetesResource):
 
     cluster_name: str
     kafka: KubernetesObject | None
-    index: Resources
+    index: StrimziIndex
 
 
 class KafkaListeners(DeclaredResource):

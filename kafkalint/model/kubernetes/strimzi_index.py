@@ -11,13 +11,13 @@ from kafkalint.syntax.placeholders import placeholder
 GROUP = "kafka.strimzi.io"
 CLUSTER_LABEL = "strimzi.io/cluster"
 BOOTSTRAP = "-kafka-bootstrap"
-CLOSE = 2
+NEARBY_DISTANCE = 2
 """The `distance` between files in a directory and its parent."""
 _POOL = "KafkaNodePool"
 _LABELLED = (_POOL, "KafkaTopic", "KafkaUser")
 
 
-class Resources:
+class StrimziIndex:
     """The resources of Strimzi's own kinds in all files, in order.
 
     `labelled` are the files to whose resources Kustomize adds labels.
@@ -62,7 +62,7 @@ class Resources:
         """Yield the node pools, topics and users that no `Kafka` in these files selects."""
         return (member for member in self.of_kind(*_LABELLED) if not self._owners[id(member)])
 
-    def of_clusters_elsewhere(self) -> dict[str, list[KubernetesObject]]:
+    def external_cluster_members(self) -> dict[str, list[KubernetesObject]]:
         """Group topics and users by their cluster label if no file describes that cluster."""
         result: dict[str, list[KubernetesObject]] = {}
         for member in self.of_kind("KafkaTopic", "KafkaUser"):
@@ -100,7 +100,7 @@ class Resources:
             cluster
             for cluster in self.clusters
             if cluster.name == name and namespace in ("", cluster.namespace)
-            if distance(cluster, resource) <= CLOSE
+            if distance(cluster, resource) <= NEARBY_DISTANCE
         ]
         return others[0] if len(others) == 1 else None
 
@@ -127,7 +127,7 @@ def _is_complete(kafka: KubernetesObject) -> bool:
 
 def _may_name(label: str, name: str, apart: int) -> bool:
     """Return whether two placeholders in nearby templates may resolve to the same name."""
-    return apart <= CLOSE and bool(placeholder(label) and placeholder(name))
+    return apart <= NEARBY_DISTANCE and bool(placeholder(label) and placeholder(name))
 
 
 def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:

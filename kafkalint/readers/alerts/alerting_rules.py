@@ -58,7 +58,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         by_path.setdefault(alert.anchor.path, []).append(alert)
     reading.alerts.clear()
     for path, alerts in by_path.items():
-        alerts = exported_names.with_names(alerts, _closest(path, exporters), frozenset(recorded))
+        alerts = exported_names.with_exported_names(
+            alerts, _closest(path, exporters), frozenset(recorded)
+        )
         reading.alerts.extend(_routed(alerts, _closest(path, routes)))
     return reading
 
@@ -76,7 +78,9 @@ def _closest(path: str, nodes: Sequence[_Placed]) -> list[_Placed]:
 def _routed(alerts: Sequence[Alert], routes: Sequence[Routes]) -> Iterator[Alert]:
     """Yield the alerts, with empty actions for those that no route delivers."""
     for alert in alerts:
-        ends = [route.dead_ends(alert.labels) for route in routes if route.system == alert.system]
+        ends = [
+            route.silent_receivers(alert.labels) for route in routes if route.system == alert.system
+        ]
         if ends and all(ends) and alert.actions.is_absent:
             alert = replace(
                 alert, actions=known((), *(place for receivers in ends for place in receivers))
@@ -91,12 +95,12 @@ def _mappings(text: Text) -> Iterator[Mapping]:
     except SyntaxProblem:
         if placeholders.placeholder(text.content) is None:
             raise
-        nodes = yaml.nodes(template_tags.literal_lines(text))
+        nodes = yaml.nodes(template_tags.mask_tags(text))
     for node in nodes:
         if isinstance(node, Mapping):
             yield node
         elif isinstance(node, Scalar) and _INNER.search(node.text):
-            yield from _mappings(node.read_on())
+            yield from _mappings(node.embedded_text())
 
 
 def _is_template(file: SourceFile, workspace: Workspace) -> bool:
@@ -149,7 +153,7 @@ def _condition(query: Node) -> Value[tuple[str, float]] | None:
 
 def _alerts_of(rule: _Rule) -> Iterator[Alert]:
     """Yield one alert for each metric that the rule's expression compares."""
-    text = rule.expression.read_on()
+    text = rule.expression.embedded_text()
 
     def place(metric: str) -> Origin:
         """Locate the metric by text search, because the parser keeps no positions."""

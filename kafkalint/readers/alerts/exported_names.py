@@ -29,7 +29,7 @@ def is_exporter(node: Mapping) -> bool:
     return any(pattern is not None and "kafka" in pattern.text for pattern in patterns)
 
 
-def with_names(
+def with_exported_names(
     alerts: Sequence[Alert], exporters: Iterable[Mapping], recorded: frozenset[str]
 ) -> list[Alert]:
     """Return the alerts, with `reported_as` set where a metric is exported under another name.
@@ -75,7 +75,9 @@ def _name(exporter: Mapping, mbean: MBean) -> str:
     for rule in exporter.sequence("rules") or ():
         pattern = rule.scalar("pattern") if isinstance(rule, Mapping) else None
         try:
-            match = bounded_patterns.admit(pattern.text if pattern else "").regex.search(text)
+            match = bounded_patterns.compile_bounded(pattern.text if pattern else "").regex.search(
+                text
+            )
         except bounded_patterns.PatternError:
             return ""
         if match is not None and isinstance(rule, Mapping):

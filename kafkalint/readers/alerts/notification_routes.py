@@ -28,7 +28,7 @@ class Routes(NamedTuple):
     root: Node
     receivers: dict[str, Mapping]
 
-    def dead_ends(self, labels: Labels[str, str]) -> list[Origin]:
+    def silent_receivers(self, labels: Labels[str, str]) -> list[Origin]:
         """Return the locations of the receivers for `labels` if none notifies anyone."""
         names = set(_receivers(self.root, labels, ""))
         if any(name not in self.receivers or _notifies(self.receivers[name]) for name in names):
@@ -108,7 +108,9 @@ def _matches(name: str, operator: str, value: str, labels: Labels[str, str]) -> 
     if operator in ("=", "!="):
         return (actual == value) == (operator == "=")
     try:
-        is_equal = bounded_patterns.admit(f"^(?:{value})$").regex.search(actual) is not None
+        is_equal = (
+            bounded_patterns.compile_bounded(f"^(?:{value})$").regex.search(actual) is not None
+        )
     except bounded_patterns.PatternError:
         return None
     return is_equal == (operator == "=~")

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster
-from kafkalint.workspace.environment_files import telling_word
+from kafkalint.workspace.environment_files import environment_word
 
 _LEVELS = 2
 """Directory levels above a cluster in which its clients may be configured."""
@@ -21,7 +21,8 @@ def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tup
         if len(near) == 1:
             assigned[near[0]].append(address)
     return tuple(
-        replace(cluster, sought=(*cluster.sought, *found)) for cluster, found in assigned.items()
+        replace(cluster, client_bootstrap_addresses=(*cluster.client_bootstrap_addresses, *found))
+        for cluster, found in assigned.items()
     )
 
 
@@ -32,5 +33,5 @@ def _near(clusters: Sequence[Cluster], path: str) -> Iterator[Cluster]:
         shared = "/".join(place.split("/")[: -1 - _LEVELS])
         is_around = not shared or path.startswith(f"{shared}/")
         has_brokers = any(node.software == "kafka" for node in cluster.nodes)
-        if has_brokers and is_around and telling_word(path) == telling_word(place):
+        if has_brokers and is_around and environment_word(path) == environment_word(place):
             yield cluster

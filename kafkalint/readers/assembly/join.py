@@ -21,8 +21,8 @@ from kafkalint.model import UNSEEN_BROKERS, Cluster, Node
 from kafkalint.readers.assembly import identity as cluster_identity
 from kafkalint.readers.assembly import mirrors
 from kafkalint.readers.assembly.identity import Identity
-from kafkalint.readers.containers.cluster_membership import unseen_ensemble
-from kafkalint.readers.containers.clusters import ON_THE_MACHINE
+from kafkalint.readers.containers.cluster_membership import external_ensemble_reason
+from kafkalint.readers.containers.clusters import HOST_BROKER_REASON
 
 
 class Files(Protocol):
@@ -115,7 +115,7 @@ def _attach_services(clusters: Sequence[Cluster]) -> list[Cluster]:
 
     Without such a cluster, containers that connect to the Docker host cannot be checked.
     """
-    beside = (ON_THE_MACHINE, UNSEEN_BROKERS)
+    beside = (HOST_BROKER_REASON, UNSEEN_BROKERS)
     result = [cluster for cluster in clusters if cluster.unknown_nodes_reason not in beside]
     for clients in (cluster for cluster in clusters if cluster.unknown_nodes_reason in beside):
         near = [
@@ -272,7 +272,7 @@ def _with_ensemble(cluster: Cluster, ensemble: Cluster) -> Cluster:
     if identity is not None and not identity.ensemble_hosts <= names:
         parts = [_with_host(cluster, identity.hosts), _with_host(ensemble)]
     joined = _merge(parts)
-    is_seen = joined.unknown_nodes_reason in map(unseen_ensemble, names)
+    is_seen = joined.unknown_nodes_reason in map(external_ensemble_reason, names)
     if cluster.platform == "kubernetes" and is_seen:  # more nodes would be in these files
         return replace(joined, unknown_nodes_reason="")
     return joined

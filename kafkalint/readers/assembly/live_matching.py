@@ -6,10 +6,10 @@ from collections.abc import Sequence
 
 from kafkalint.core.errors import UsageError
 from kafkalint.model import Cluster
-from kafkalint.model.facts.drift import number
+from kafkalint.model.facts.drift import numeric_node_id
 
 
-def described(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
+def matching_cluster(clusters: Sequence[Cluster], running: Cluster) -> Cluster:
     """Return the cluster among `clusters` that corresponds to the live cluster.
 
     Match by cluster ID, then by node IDs, addresses and topics. A sole candidate matches
@@ -60,7 +60,7 @@ def _similarity(cluster: Cluster, running: Cluster) -> tuple[int, int]:
 def _identifiers(cluster: Cluster) -> set[str]:
     marks = {f"topic {topic.name}" for topic in cluster.declared_topics}
     for node in cluster.nodes:
-        marks.add(f"node {number(node)}")
+        marks.add(f"node {numeric_node_id(node)}")
         for key in ("advertised.listeners", "listeners"):
             value = node.settings.get(key)
             if value is not None and value.is_known:

@@ -24,7 +24,7 @@ _MAX_CLUSTERS = 20
 """In a directory with more clusters, alerts cannot be attributed to any of them."""
 
 
-def watched(
+def attach_alerts(
     clusters: Sequence[Cluster], alerts: Sequence[Alert], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
     """Attach alerts to clusters, adding a placeholder cluster where none is nearby.
@@ -98,7 +98,7 @@ def _mismatch_reason(alert: Alert, cluster: Cluster, targets: Sequence[Cluster])
         if actual and _PLAIN_NAMES.fullmatch(selected) and actual not in selected.split("|"):
             return f"its alerts select {label} {selected}, not {actual}"
     metric = alert.metric.or_else("") or ""
-    if not signals.is_of_kafka(metric):
+    if not signals.is_kafka_metric(metric):
         return ""
     exporter = signals.exporter_of(metric)
     if exporter in ("jmx", "msk"):
@@ -109,7 +109,7 @@ def _mismatch_reason(alert: Alert, cluster: Cluster, targets: Sequence[Cluster])
     return f"the only {exporter} in these files belongs to another cluster" if is_foreign else ""
 
 
-def scraped(
+def attach_scrape_targets(
     clusters: Sequence[Cluster], targets: Sequence[ScrapeTarget], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
     """Attach scrape targets to the clusters they reach, or else to all nearby clusters."""

@@ -11,7 +11,7 @@ from kafkalint.model import Cluster
 from kafkalint.model.facts import once
 
 
-def in_short(cluster: Cluster, named_files: Set[str]) -> Cluster:
+def collapse_sample_cluster(cluster: Cluster, named_files: Set[str]) -> Cluster:
     """Remove the nodes and clients of a cluster made of unmodified sample files.
 
     Their findings all have one cause. Files in `named_files` are still audited in full.
@@ -26,7 +26,7 @@ def in_short(cluster: Cluster, named_files: Set[str]) -> Cluster:
     return replace(cluster, nodes=(), related_services=beside, is_sample=True)
 
 
-def shown_unless(beside: Set[str]) -> Callable[[Cluster, Sequence[Origin]], bool]:
+def context_file_filter(beside: Set[str]) -> Callable[[Cluster, Sequence[Origin]], bool]:
     """Return a predicate that hides findings located only in the context files `beside`.
 
     If the user passes one server.properties of three, the other two complete the cluster but

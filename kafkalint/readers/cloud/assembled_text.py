@@ -19,7 +19,7 @@ from kafkalint.syntax.tree_node import Scalar
 _AFTER_BREAK = regex(r"(?<=\n)")
 
 
-class Written(str):
+class LocatedText(str):
     """Text with the position of each of its lines.
 
     `lines` has an origin for each line. Parts that could not be resolved are placeholders,
@@ -39,7 +39,7 @@ class Written(str):
         return self.lines[number - 1] if 0 < number <= len(self.lines) else fallback
 
 
-class Encoded(Written):
+class Encoded(LocatedText):
     """JSON or YAML generated from Values, whose positions are more precise than its lines."""
 
     value: Value[Any]
@@ -57,7 +57,7 @@ Piece = tuple[str, Origin]
 MAX_LENGTH = 1_000_000
 
 
-def written(scalar: Scalar, text: str, logical: str = "") -> str:
+def located_text(scalar: Scalar, text: str, logical: str = "") -> str:
     """Return the text of a scalar, with the position of each line if there are several."""
     return _joined(list(pieces(scalar, text, logical)))
 
@@ -68,7 +68,11 @@ def pieces(scalar: Scalar, text: str, logical: str = "") -> Iterable[Piece]:
     if len(lines) < 2:
         yield text, Origin(scalar.path, scalar.span, logical)
         return
-    place = scalar.read_on() if scalar.text == text else Text(scalar.path, text, within=scalar.span)
+    place = (
+        scalar.embedded_text()
+        if scalar.text == text
+        else Text(scalar.path, text, within=scalar.span)
+    )
     for number, line in enumerate(lines, 1):
         first = len(line) - len(line.lstrip()) + 1
         last = len(line.rstrip()) + 1
@@ -76,7 +80,7 @@ def pieces(scalar: Scalar, text: str, logical: str = "") -> Iterable[Piece]:
         yield line, Origin(scalar.path, span, logical)
 
 
-def filled(
+def interpolate(
     scalar: Scalar,
     logical: str,
     placeholders: re.Pattern[str],
@@ -103,16 +107,16 @@ def value_pieces(value: Value[Any], placeholder: str, origin: Origin) -> Iterabl
     """Yield a value's text fragments with origins, or `placeholder` if it is unknown."""
     data = value.data
     place = value.origins[0] if value.origins else origin
-    if isinstance(data, Written):
+    if isinstance(data, LocatedText):
         for number, line in enumerate(_lines(data), 1):
             yield line, data.line(number, place)
     elif not isinstance(data, str):
-        yield (shown(data) if value.is_known and is_simple(data) else placeholder), place
+        yield (format_scalar(data) if value.is_known and is_scalar(data) else placeholder), place
     else:
         yield data, place
 
 
-def assembled(
+def concatenate(
     parts: Iterable[tuple[Value[Any], str]], origins: tuple[Origin, ...], at: Origin
 ) -> Value[Any]:
     """Concatenate values into one string value, using placeholders for unknown parts.
@@ -128,7 +132,7 @@ def assembled(
         pieces_.extend(value_pieces(value, placeholder, at))
         if placeholder:
             where += [origin for origin in value.origins if not _covers(origins, origin)]
-        if not value.is_known or not is_simple(value.data):
+        if not value.is_known or not is_scalar(value.data):
             reason = reason or value.reason or f"{placeholder} is known only after it is created"
         elif value.provenance is not Provenance.EXPLICIT:
             how = value.provenance
@@ -140,12 +144,12 @@ def assembled(
     return Value(text, tuple(dict.fromkeys(where)), how, reason, hide)
 
 
-def is_simple(data: Any) -> bool:
+def is_scalar(data: Any) -> bool:
     """Return whether `data` is a string, number or boolean."""
     return isinstance(data, (str, int, float))
 
 
-def shown(data: Any) -> str:
+def format_scalar(data: Any) -> str:
     """Format a scalar as text, with booleans in lower case."""
     return str(data).lower() if isinstance(data, bool) else str(data)
 
@@ -178,7 +182,7 @@ def _joined(pieces: list[Piece]) -> str:
             else:
                 lines.append(origin)
             has_begun = not part.endswith("\n")
-    return Written(text, tuple(lines))
+    return LocatedText(text, tuple(lines))
 
 
 def _extended(begin: Origin, end: Origin) -> Origin:

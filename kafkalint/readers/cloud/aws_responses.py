@@ -14,10 +14,10 @@ from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.readers.cloud import aws_shapes
 from kafkalint.readers.cloud.resource import Resource
 
-Answer = Mapping[str, Any]
+Response = Mapping[str, Any]
 
 
-def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
+def cluster(answer: Response, origin: Origin, keys: Mapping[str, str] | None = None) -> Resource:
     """Convert a `ClusterInfo` from `DescribeClusterV2` or `ListClustersV2` to a resource.
 
     `keys` has the owner of each KMS key by ARN (`KeyManager`: "AWS" or "CUSTOMER"). Every MSK
@@ -51,7 +51,7 @@ def cluster(answer: Answer, origin: Origin, keys: Mapping[str, str] | None = Non
     return _with_key(resource, keys or {})
 
 
-def configuration(described: Answer, revision: Answer, origin: Origin) -> Resource:
+def configuration(described: Response, revision: Response, origin: Origin) -> Resource:
     """Convert a `DescribeConfiguration` response and one revision to a resource."""
     text = revision.get("ServerProperties") or b""
     properties = {
@@ -71,13 +71,13 @@ def scram_secrets(cluster_arn: str, secret_arns: list[str], origin: Origin) -> R
     return _resource("AWS::MSK::BatchScramSecret", properties, cluster_arn, {}, origin)
 
 
-def cluster_policy(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
+def cluster_policy(cluster_arn: str, answer: Response, origin: Origin) -> Resource:
     """Convert a `GetClusterPolicy` response to a resource."""
     properties = {"ClusterArn": cluster_arn, "Policy": answer.get("Policy")}
     return _resource("AWS::MSK::ClusterPolicy", properties, cluster_arn, {}, origin)
 
 
-def topic(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
+def topic(cluster_arn: str, answer: Response, origin: Origin) -> Resource:
     """Convert a topic from `ListTopics` or `DescribeTopic`, decoding its Base64 settings."""
     names = ("TopicName", "PartitionCount", "ReplicationFactor", "Configs")
     properties = {name: answer.get(name) for name in names} | {"ClusterArn": cluster_arn}
@@ -88,7 +88,7 @@ def topic(cluster_arn: str, answer: Answer, origin: Origin) -> Resource:
     )
 
 
-def security_group(answer: Answer, origin: Origin) -> Resource:
+def security_group(answer: Response, origin: Origin) -> Resource:
     """Convert a `DescribeSecurityGroups` item to a resource with one rule per source."""
     properties = {
         "GroupName": answer.get("GroupName"),
@@ -98,10 +98,10 @@ def security_group(answer: Answer, origin: Origin) -> Resource:
     return _resource("AWS::EC2::SecurityGroup", properties, name, answer, origin)
 
 
-def _converter(kind: str, named_by: str, names: str) -> Callable[[Answer, Origin], Resource]:
+def _converter(kind: str, named_by: str, names: str) -> Callable[[Response, Origin], Resource]:
     """Return a converter that copies the space-separated response fields in `names`."""
 
-    def convert(answer: Answer, origin: Origin) -> Resource:
+    def convert(answer: Response, origin: Origin) -> Resource:
         properties = {name: answer.get(name) for name in names.split()}
         return _resource(kind, properties, str(answer.get(named_by) or ""), answer, origin)
 
@@ -139,7 +139,9 @@ _ARNS = ("ClusterArn", "Arn", "ARN", "TopicArn", "SubnetArn", "SecurityGroupArn"
 _IDS = ("SubnetId", "GroupId", "Name", "ClusterName", "TopicName")
 
 
-def _resource(kind: str, properties: Answer, name: str, answer: Answer, origin: Origin) -> Resource:
+def _resource(
+    kind: str, properties: Response, name: str, answer: Response, origin: Origin
+) -> Resource:
     type_ = aws_shapes.terraform_type(kind)
     names = [str(answer[key]) for key in (*_ARNS, *_IDS) if answer.get(key)]
     return Resource(

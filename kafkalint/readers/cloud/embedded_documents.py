@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.errors import KafkalintError
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
-from kafkalint.readers.cloud.assembled_text import Encoded, Written
+from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
 from kafkalint.readers.cloud.typed_arguments import text as as_text
 from kafkalint.readers.properties.file import has_placeholder_in_key
 from kafkalint.syntax import json as positioned
@@ -82,7 +82,7 @@ def _entry(entry: Property, value: Value[Any]) -> Value[str]:
 def _place(entry: Property, value: Value[Any]) -> tuple[Origin, ...]:
     """Return the position of the line, or of the whole value if its lines are not known."""
     whole = value.origins[:1]
-    if isinstance(value.data, Written) and entry.line <= len(value.data.lines):
+    if isinstance(value.data, LocatedText) and entry.line <= len(value.data.lines):
         whole = (value.data.lines[entry.line - 1],)
     return tuple(origin._replace(logical=entry.key) for origin in whole)
 
@@ -104,7 +104,7 @@ def read_json(value: Value[Any]) -> Value[Any]:
 
 def document(node: Node | None, text: Value[Any], line: int = 0) -> Value[Any]:
     """Convert a node parsed from `text` to nested Values located at their source lines."""
-    places = text.data.lines if isinstance(text.data, Written) else ()
+    places = text.data.lines if isinstance(text.data, LocatedText) else ()
     origins = (places[line - 1],) if 0 < line <= len(places) else text.origins
     data: Any = None
     if isinstance(node, Mapping):

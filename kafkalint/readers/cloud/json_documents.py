@@ -30,19 +30,19 @@ def load(text: Text) -> Any:
     raise SyntaxProblem(f"not valid JSON: {message}", path=text.path, line=line, column=column)
 
 
-def inside(data: Any, *path: str) -> Any:
+def get_path(data: Any, *path: str) -> Any:
     """Return the value at a path of keys in nested dicts, or None."""
     for name in path:
         data = data.get(name) if isinstance(data, dict) else None
     return data
 
 
-def listed(data: Any) -> Sequence[Any]:
+def as_list(data: Any) -> Sequence[Any]:
     """Return `data` if it is a list, otherwise an empty sequence."""
     return data if isinstance(data, list) else ()
 
 
-def parts(text: Text, wanted: Sequence[Any]) -> list[Text]:
+def object_sources(text: Text, wanted: Sequence[Any]) -> list[Text]:
     """Return the source text and position of each `wanted` object in a JSON document."""
     slices: list[Text | None] = [None] * len(wanted)
     lines, decoder = Lines(text), json.JSONDecoder()

@@ -31,7 +31,7 @@ def snake(name: str) -> str:
     return _BREAK.sub("_", name).lower()
 
 
-LOGINS = frozenset({"provider.aiven", "provider.confluent", "provider.kafka"})
+PROVIDER_TYPES = frozenset({"provider.aiven", "provider.confluent", "provider.kafka"})
 """Types for provider configurations, which contain credentials but are not resources."""
 
 
@@ -157,7 +157,7 @@ class Stack(Record):
         return min(candidates)[1] if candidates else None
 
 
-def inside(value: Value[Any]) -> Iterator[Value[Any]]:
+def walk_values(value: Value[Any]) -> Iterator[Value[Any]]:
     """Yield the value and all nested values, depth first."""
     waiting = [value]
     while waiting:
@@ -169,13 +169,13 @@ def inside(value: Value[Any]) -> Iterator[Value[Any]]:
             waiting += reversed(here.data)
 
 
-def changed(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
+def map_values(value: Value[Any], change: Callable[[Value[Any]], Value[Any]]) -> Value[Any]:
     """Apply `change` recursively to all nested values and then to the value itself."""
     data = value.data
     if isinstance(data, dict):
-        data = {key: changed(item, change) for key, item in data.items()}
+        data = {key: map_values(item, change) for key, item in data.items()}
     elif isinstance(data, tuple):
-        data = type(data)(changed(item, change) for item in data)
+        data = type(data)(map_values(item, change) for item in data)
     return change(value.with_data(data))
 
 
@@ -184,15 +184,17 @@ def used_at(value: Value[Any], *origins: Origin) -> Value[Any]:
     return value.at(tuple(dict.fromkeys((*origins, *value.origins))))
 
 
-def either(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
+def merge_alternatives(one: Value[Any], other: Value[Any], why: Value[Any]) -> Value[Any]:
     """Merge two alternatives: equal parts stay known, others get the unknown reason of `why`."""
     left, right = one.data, other.data
     if one.is_known and other.is_known and isinstance(left, bool) == isinstance(right, bool):
         if isinstance(left, dict) and isinstance(right, dict) and left.keys() == right.keys():
-            return one.with_data({key: either(left[key], right[key], why) for key in left})
+            return one.with_data(
+                {key: merge_alternatives(left[key], right[key], why) for key in left}
+            )
         if isinstance(left, tuple) and isinstance(right, tuple) and len(left) == len(right):
             pairs = zip(left, right, strict=True)
-            return one.with_data(type(left)(either(*pair, why) for pair in pairs))
+            return one.with_data(type(left)(merge_alternatives(*pair, why) for pair in pairs))
         if left == right:
             return one
     return unknown(why.reason, *why.origins)

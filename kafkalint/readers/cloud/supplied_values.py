@@ -28,27 +28,31 @@ class SuppliedValues(NamedTuple):
     files: Mapping[str, Values]
 
 
-def beside(
+def load_nearby(
     folder: str, listed: Callable[[str], Sequence[str]], read: Callable[[str], Mapping[str, Values]]
 ) -> SuppliedValues:
     """Load the variable files in and near a directory with `read`, grouped by environment."""
     files: dict[str, Values] = {}
-    for path in environment_files.alternatives(folder, listed):
+    for path in environment_files.candidate_files(folder, listed):
         files.update(read(path))
-    return chosen(folder, files)
+    return select_by_environment(folder, files)
 
 
-def chosen(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
+def select_by_environment(folder: str, files: Mapping[str, Values]) -> SuppliedValues:
     """Select the values of production files and of environment-neutral files."""
-    others = agreed(files[path] for path in environment_files.for_any(files, folder))
+    others = merge_alternative_files(
+        files[path] for path in environment_files.without_environment(files, folder)
+    )
     return SuppliedValues(
-        agreed(files[path] for path in environment_files.for_production(files, folder)),
+        merge_alternative_files(
+            files[path] for path in environment_files.for_production(files, folder)
+        ),
         {name: _with_reason(value, _MAYBE_NOT_PRODUCTION) for name, value in others.items()},
         files,
     )
 
 
-def before_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
+def reconcile_with_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:
     """Return a supplied value, or unknown if production might use a different default."""
     if value.reason != _MAYBE_NOT_PRODUCTION:
         return value
@@ -64,7 +68,7 @@ def _with_reason(value: Value[Any], reason: str) -> Value[Any]:
     return Value(value.data, value.origins, value.provenance, reason, value.sensitive)
 
 
-def agreed(alternatives: Iterable[Values]) -> Values:
+def merge_alternative_files(alternatives: Iterable[Values]) -> Values:
     """Merge the values of alternative files; conflicting values become unknown."""
     result: Values = {}
     for values in alternatives:

@@ -6,8 +6,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from kafkalint.core.values import Value, known, quotable, unknown
-from kafkalint.readers.cloud.assembled_text import Written
-from kafkalint.readers.cloud.resource import Reference, Resource, inside
+from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.readers.cloud.resource import Reference, Resource, walk_values
 from kafkalint.syntax.numbers import whole_number
 
 _TRUE, _FALSE = frozenset({"true", "1", "yes"}), frozenset({"false", "0", "no"})
@@ -103,9 +103,9 @@ def paths(resources: Iterable[Resource]) -> tuple[str, ...]:
     for resource in resources:
         origins = [*resource.places]
         for argument in resource.arguments.values():
-            for value in inside(argument):
+            for value in walk_values(argument):
                 origins += value.origins
-                if isinstance(value.data, Written):
+                if isinstance(value.data, LocatedText):
                     origins += value.data.lines
         files.update(dict.fromkeys(origin.path for origin in origins))
     return tuple(path for path in files if path)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterator, Sequence
 
-from kafkalint.core.graphs import linked
+from kafkalint.core.graphs import connected_components
 from kafkalint.knowledge import versions
 from kafkalint.model.addresses import QUORUM_KEYS, Address, servers, voters
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import (
     ID_KEYS,
     NetworkNames,
-    is_itself,
+    is_private_loopback,
     setting,
     text_of,
 )
@@ -70,7 +70,7 @@ def _ensembles(
                 if other.node is not None and other.node.software == "zookeeper":
                     yield other.name
 
-    return linked(zookeepers, links)
+    return connected_components(zookeepers, links)
 
 
 def _kafka_groups(
@@ -82,7 +82,7 @@ def _kafka_groups(
     for identity, members in _split_quorums(brokers, names).items():
         for member in members:
             ties[member.name].append(("id", identity))
-    sets = linked(brokers, lambda member: [member.name, *ties[member.name]])
+    sets = connected_components(brokers, lambda member: [member.name, *ties[member.name]])
     firm = [members for members in sets if any(m.name in tied for m in members)]
     loose = [m for members in sets for m in members if m.name not in tied]
     open_ended = [member for member in loose if _has_unknown_membership(member)]
@@ -134,7 +134,7 @@ def _membership_keys(
             if other.node is not None and other.node.software == "kafka":
                 yielded = True
                 yield other.name
-        if len(quorum) > 1 or not is_itself(address, member):
+        if len(quorum) > 1 or not is_private_loopback(address, member):
             yielded = True
             yield ("voter", address.host, address.port)
     connect = text_of(member, "zookeeper.connect")
@@ -145,7 +145,7 @@ def _membership_keys(
             for other in servers_here:
                 yielded = True
                 yield ("ensemble", ensemble_of[other.name], chroot)
-            if not servers_here and not is_itself(address, member):
+            if not servers_here and not is_private_loopback(address, member):
                 yielded = True
                 yield ("zookeeper", address.host, address.port, chroot)
     identity = member.metadata.get("cluster.id")
@@ -236,7 +236,7 @@ def _unseen_voter(ids: set[str], count: int, member: ContainerMember, names: Net
             return f"{key} is unknown: {value.reason}"
         listed = voters(text_of(member, key))
         for address in listed:
-            if address.id in ids or is_itself(address, member):
+            if address.id in ids or is_private_loopback(address, member):
                 continue
             if not address.is_literal and len(listed) <= count:
                 continue
@@ -252,12 +252,12 @@ def _unseen_zookeeper(member: ContainerMember, names: NetworkNames) -> str:
     if value.is_unknown:
         return f"zookeeper.connect is unknown: {value.reason}"
     for address in servers(str(value.data))[0]:
-        if not is_itself(address, member) and not names.find(address, member):
-            return unseen_ensemble(address.host)
+        if not is_private_loopback(address, member) and not names.find(address, member):
+            return external_ensemble_reason(address.host)
     return ""
 
 
-def unseen_ensemble(host: str) -> str:
+def external_ensemble_reason(host: str) -> str:
     """Return the message that an external ZooKeeper server may serve more brokers."""
     where = placeholder(host) or host
     return f"ZooKeeper at {where} is not in these files, and other brokers may use it"

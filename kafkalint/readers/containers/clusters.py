@@ -11,16 +11,16 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node, RelatedService, Topic, client_security
-from kafkalint.model.addresses import mentioned
+from kafkalint.model.addresses import find_addresses
 from kafkalint.readers.containers import cluster_membership, related_services, unrelated_zookeepers
 from kafkalint.readers.containers.cluster_membership import Group, unknown_nodes_reason
 from kafkalint.readers.containers.members import ContainerMember
 from kafkalint.readers.containers.network_names import NetworkNames
 from kafkalint.readers.containers.unrelated_zookeepers import Program
 
-NOT_HERE = "no broker is described here"
+NO_BROKERS_REASON = "no broker is described here"
 _CONSOLES = ("ui", "connect")
-ON_THE_MACHINE = "Kafka runs on the machine itself, beside these containers"
+HOST_BROKER_REASON = "Kafka runs on the machine itself, beside these containers"
 
 
 class Deployment(NamedTuple):
@@ -51,22 +51,24 @@ def clusters(
         cluster_membership.groups(members, names), members, deployment.programs, names, notices
     )
     if not groups:
-        platform, clients, reason = deployment.platform, members, NOT_HERE
+        platform, clients, reason = deployment.platform, members, NO_BROKERS_REASON
         if not any(
             _needs_audit_without_brokers(member, members, names, platform) for member in members
         ):
             clients, reason = (
                 [member for member in members if _connects_to_docker_host(member)],
-                ON_THE_MACHINE,
+                HOST_BROKER_REASON,
             )
             clients = clients if platform == "compose" else []
         if not clients and any(map(_is_exposed_console, members)):
             clients, reason = (
                 [member for member in members if _is_exposed_console(member)],
-                NOT_HERE,
+                NO_BROKERS_REASON,
             )
         services = [related_services.read(client, members) for client in clients]
-        return [of_clients(services, platform, deployment.files, reason)] if services else []
+        return (
+            [client_only_cluster(services, platform, deployment.files, reason)] if services else []
+        )
     related = related_services.attach(groups, members, names)
     shared: set[str] = set()
     return [
@@ -106,11 +108,11 @@ def _connects_to_docker_host(client: ContainerMember) -> bool:
     return any(address.host in DOCKER_HOST for address in related_services.addresses(client))
 
 
-def of_clients(
+def client_only_cluster(
     services: Sequence[RelatedService],
     platform: str,
     files: tuple[str, ...],
-    reason: str = NOT_HERE,
+    reason: str = NO_BROKERS_REASON,
 ) -> Cluster:
     """Return a cluster without nodes for clients whose brokers are defined elsewhere."""
     names, anchor = ", ".join(service.name for service in services), services[0].anchor
@@ -194,7 +196,7 @@ def _declared_topics(
         for created in member.created:
             meant = {
                 other.name
-                for address in mentioned(created.servers)
+                for address in find_addresses(created.servers)
                 for other in network.find(address, member)
             }
             if not meant or meant & names:

@@ -116,7 +116,7 @@ def read(
     scripts = _scripts(line, script_at)
     text = "\n".join([line, *(script for script in scripts.values() if script is not None)])
     value: Value[str] = Value(text, origins)
-    if (family is not None and family.starts_itself(text)) or _starts_an_image(text, scripts):
+    if (family is not None and family.runs_start_script(text)) or _starts_an_image(text, scripts):
         return Start("image", value)
     if (family is None or not family.is_known) and any(map(_reads_variables, scripts.values())):
         return Start("image", value)
@@ -185,7 +185,7 @@ def _one_off(line: str, text: str) -> str:
     return ""
 
 
-def only_ends(start: Start) -> bool:
+def starts_no_server(start: Start) -> bool:
     """Return whether the command runs only programs that cannot start a server."""
     return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
 

@@ -26,7 +26,7 @@ _MOVED = regex(r"\bmv\s+([\w./-]+)\s+([\w./-]+)")
 _PLACEHOLDER = "${filled in when the container starts}"
 
 
-def settled(script: str) -> str:
+def with_moves_applied(script: str) -> str:
     """Return the script with the path of every moved file replaced by its destination."""
     for before, after in _MOVED.findall(script):
         script = script.replace(before, after)

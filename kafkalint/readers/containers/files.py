@@ -138,7 +138,7 @@ def join(folder: str, relative: str) -> str:
     return posixpath.normpath(posixpath.join(folder, relative.replace("\\", "/")))
 
 
-def read(start: Start) -> Iterator[Value[str]]:
+def deleted_directories(start: Start) -> Iterator[Value[str]]:
     """Yield the directories that the start command unconditionally deletes with `rm -r`."""
     script = start.text.or_else("") or ""
     for command in shell.commands(script) if "rm" in script else ():

@@ -49,7 +49,7 @@ def _load_distribution_file(draft: ImageConfiguration, path: str) -> str:
     for name in _SHIPPED:
         if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
             try:
-                distribution.start_from(draft, name)
+                distribution.load_sample(draft, name)
             except KeyError:
                 break
             return ""

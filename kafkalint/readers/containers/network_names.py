@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kafkalint.core.hosts import DOCKER_HOST, is_loopback, misspelt
+from kafkalint.core.hosts import DOCKER_HOST, intended_name, is_loopback
 from kafkalint.core.values import Value
 from kafkalint.model.addresses import Address
 from kafkalint.readers.containers.members import ContainerMember
@@ -21,7 +21,7 @@ def text_of(member: ContainerMember, key: str) -> str:
     return str(value.data).strip() if value is not None and value.is_known else ""
 
 
-def is_itself(address: Address, member: ContainerMember) -> bool:
+def is_private_loopback(address: Address, member: ContainerMember) -> bool:
     """Return whether `address` is loopback in a network namespace that only `member` uses."""
     mode: str = member.container.network_mode.or_else("")
     return mode != "host" and not mode.startswith("pod:") and _is_local(address.host)
@@ -73,7 +73,7 @@ class NetworkNames:
             return self._on_host_port(address.port)
         if address.host in (*DOCKER_HOST, "172.17.0.1") or not address.is_literal:
             return self._published.get(address.port, [])
-        return self._names.get(misspelt(address.host, self._servers), [])
+        return self._names.get(intended_name(address.host, self._servers), [])
 
     def _on_host_port(self, port: str) -> list[ContainerMember]:
         """Return the members that listen on a host port, published or with host networking."""

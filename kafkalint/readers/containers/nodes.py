@@ -8,7 +8,7 @@ from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.knowledge import certificates, images, login_files, versions
-from kafkalint.knowledge.definitions.validation import fault
+from kafkalint.knowledge.definitions.validation import rejection_of
 from kafkalint.knowledge.images import Family, ImageConfiguration
 from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.knowledge.images.property_lines import conceal
@@ -67,7 +67,7 @@ def build(
     container = replace(
         container,
         variables=tuple(Variable(*mapped) for mapped in applied.variables),
-        emptied=tuple(map(described.expand, container_files.read(described.start))),
+        emptied=tuple(map(described.expand, container_files.deleted_directories(described.start))),
         volumes_from_image=tuple(dict.fromkeys((*declared, *described.image_volumes))),
     )
     written = _without_guesses(described, applied.settings)
@@ -119,20 +119,23 @@ def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
 def _startup_errors(
     described: DescribedContainer, applied: ImageConfiguration, login: Value[str]
 ) -> tuple[StartupError, ...]:
-    refusals = [*startup_errors.of_mounts(described), *startup_errors.of_secrets(described)]
+    refusals = [
+        *startup_errors.mount_errors(described),
+        *startup_errors.secret_file_errors(described),
+    ]
     if not applied.partial:
         refusals += applied.refusals
-        refusals += startup_errors.of_missing_files(described, applied.needed_files)
-        refusals += startup_errors.of_zookeeper_login(described, applied.settings, login)
+        refusals += startup_errors.missing_store_errors(described, applied.needed_files)
+        refusals += startup_errors.zookeeper_jaas_errors(described, applied.settings, login)
     return tuple(refusals) if startup_errors.starts_unmodified(described) else ()
 
 
 def _not_found(
     described: DescribedContainer, applied: ImageConfiguration
 ) -> tuple[StartupError, ...]:
-    missing = [*startup_errors.of_options(described)]
+    missing = [*startup_errors.jvm_file_errors(described)]
     if not applied.partial:
-        missing += startup_errors.of_missing_classes(described, applied.settings)
+        missing += startup_errors.missing_class_errors(described, applied.settings)
     return tuple(missing) if startup_errors.starts_unmodified(described) else ()
 
 
@@ -171,7 +174,9 @@ def _without_guesses(
         reason = "{} has a value that Kafka rejects, but the image may replace it"
         settings = {
             name: unknown(reason.format(name), *value.origins)
-            if value.is_known and not value.is_default and fault(name, value.data, versions.NEWEST)
+            if value.is_known
+            and not value.is_default
+            and rejection_of(name, value.data, versions.NEWEST)
             else value
             for name, value in settings.items()
         }

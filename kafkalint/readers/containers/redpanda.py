@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
-from kafkalint.model.addresses import mentioned
+from kafkalint.model.addresses import find_addresses
 from kafkalint.model.client_routes import LoopbackRedirect
 from kafkalint.readers.containers.described_container import DescribedContainer
 
@@ -22,7 +22,7 @@ def redirects(
         names = {server.name.lower(), str(server.hostname.or_else("")).lower()}
         redirected = _redirected(server.start.text.or_else("") or "")
         for value in client.environment.values() if redirected else ():
-            for address in mentioned(str(value.or_else(""))):
+            for address in find_addresses(str(value.or_else(""))):
                 if address.host in names and (advertised := redirected.get(address.port)):
                     origins = (*value.origins, *server.start.text.origins)
                     yield LoopbackRedirect(server.name, address.port, advertised, origins)

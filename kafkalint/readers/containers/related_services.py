@@ -11,14 +11,14 @@ from kafkalint.knowledge import certificates
 from kafkalint.knowledge.definitions.variable_names import confluent
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import RelatedService
-from kafkalint.model.addresses import Address, mentioned
+from kafkalint.model.addresses import Address, find_addresses
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.cluster import ChangeStream
 from kafkalint.model.connect_workers import (
+    add_connector_protocols,
+    add_worker_defaults,
     unprefixed_client_settings,
     unsecured_connectors,
-    with_defaults_of_connect,
-    with_protocols_of_connectors,
 )
 from kafkalint.model.node import LONGEST
 from kafkalint.readers.containers import startup_errors
@@ -100,7 +100,7 @@ def addresses(member: ContainerMember) -> list[Address]:
     for value in (member.container.command, member.container.entrypoint):
         if value.is_known:
             texts.append(value.data)
-    return [address for text in texts if ":" in text for address in mentioned(text[:LONGEST])]
+    return [address for text in texts if ":" in text for address in find_addresses(text[:LONGEST])]
 
 
 def mixed_brokers(
@@ -111,7 +111,7 @@ def mixed_brokers(
         text = value.or_else("") or ""
         targets = {
             broker.name: (broker, index)
-            for address in (mentioned(text) if "," in text else ())
+            for address in (find_addresses(text) if "," in text else ())
             for broker in names.find(address, member)
             for index, group in enumerate(groups)
             if broker in group.members and _has_own_quorum(broker, group)
@@ -147,7 +147,7 @@ def read(
             member.described.environment, member.described.files.text, of_broker=False
         ),
         refusals=(
-            *startup_errors.of_related_service(member.described),
+            *startup_errors.related_service_errors(member.described),
             *_shared_names(member, others),
         ),
         partial=member.described.missing,
@@ -191,9 +191,9 @@ def _settings(member: ContainerMember) -> dict[str, Value[str]]:
             settings["producer.transaction.timeout.ms"] = Value(match["time"], (place,))
     family = member.described.family
     if family and "CONNECT_CONFIG_STORAGE_TOPIC" in family.needs and _is_complete(member):
-        with_defaults_of_connect(settings, member.described.anchor)
+        add_worker_defaults(settings, member.described.anchor)
     if member.described.role == "connect" and startup_errors.starts_unmodified(member.described):
-        with_protocols_of_connectors(settings)
+        add_connector_protocols(settings)
     return settings
 
 

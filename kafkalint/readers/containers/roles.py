@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge.images import Family, recognise
 from kafkalint.model import Image
-from kafkalint.readers.containers.command_lines import Start, only_ends
+from kafkalint.readers.containers.command_lines import Start, starts_no_server
 
 _PREFIXES = ("KAFKA_", "KAFKA_CFG_")
 _BROKER_ALONE = ("ADVERTISED_LISTENERS", "CONTROLLER_QUORUM_VOTERS")
@@ -79,7 +79,7 @@ def assign(
     if start.runs == "nothing":
         return Role("", family, start)
     is_configured = _is_configured(environment)
-    if is_configured and start.runs in ("tool", "one_off") and not only_ends(start):
+    if is_configured and start.runs in ("tool", "one_off") and not starts_no_server(start):
         start = start._replace(runs="unknown")
     if family is None:
         return Role(_role_of_unknown_image(image, environment, start, is_bare), None, start)

@@ -70,7 +70,7 @@ def _delegates_to_image(line: str) -> bool:
     return _IMAGE_START.search(line) is not None and not _PREPARES.search(line)
 
 
-def of_mounts(described: DescribedContainer) -> Iterator[StartupError]:
+def mount_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for undeclared volumes and for files that the start script cannot write."""
     family, tag = described.family, _tag(described)
     if family is None:
@@ -106,7 +106,7 @@ def _is_one_of(patterns: Iterable[str], path: str, tag: str) -> bool:
     )
 
 
-def of_missing_files(
+def missing_store_errors(
     described: DescribedContainer, needed: Iterable[Value[str]]
 ) -> Iterator[StartupError]:
     """Yield an error for each required keystore or truststore that no mount can provide."""
@@ -122,7 +122,7 @@ def of_missing_files(
             yield StartupError("store-not-mounted", file.data, origins, details)
 
 
-def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
+def secret_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for TLS files missing from a secrets directory that has the other ones."""
     family, variables = described.family, described.environment
     advertised, wanted = (
@@ -145,7 +145,7 @@ def of_secrets(described: DescribedContainer) -> Iterator[StartupError]:
             yield StartupError("secret-file-missing", name, variables[name].origins)
 
 
-def of_options(described: DescribedContainer) -> Iterator[StartupError]:
+def jvm_file_errors(described: DescribedContainer) -> Iterator[StartupError]:
     """Yield errors for files in JVM options that neither a mount nor the image can provide."""
     targets = [(mount.target.or_else("") or "").rstrip("/") for mount in described.mounts]
     folders = tuple(f"{path}/" for path in (*targets, *_IMAGE_DIRECTORIES))
@@ -155,7 +155,7 @@ def of_options(described: DescribedContainer) -> Iterator[StartupError]:
             yield StartupError("file-not-mounted", file[1], value.origins, {"variable": name})
 
 
-def of_missing_classes(
+def missing_class_errors(
     described: DescribedContainer, settings: Mapping[str, Value[str]]
 ) -> Iterator[StartupError]:
     """Yield an error for a third-party metrics reporter, which only Confluent Server includes."""
@@ -168,7 +168,7 @@ def of_missing_classes(
         yield StartupError("class-missing", reporter[1], reporters.origins)
 
 
-def of_zookeeper_login(
+def zookeeper_jaas_errors(
     described: DescribedContainer, settings: Mapping[str, Value[str]], login: Value[str]
 ) -> Iterator[StartupError]:
     """Yield an error if the JAAS file has no Client section for ZooKeeper.
@@ -202,7 +202,7 @@ def _ignored_store_location(described: DescribedContainer, file: str) -> Value[s
     return value if path.startswith("/") and not path.startswith(_CERTIFICATES) else None
 
 
-def of_related_service(described: DescribedContainer) -> tuple[StartupError, ...]:
+def related_service_errors(described: DescribedContainer) -> tuple[StartupError, ...]:
     """Return a related service's startup errors for missing, forbidden or misquoted variables."""
     return tuple(_variable_errors(described)) if starts_unmodified(described) else ()
 
@@ -225,7 +225,7 @@ def _variable_errors(described: DescribedContainer) -> Iterator[StartupError]:
     refused = variables.get(family.refuses) if family else None
     if family and refused is not None and (refused.is_unknown or refused.data):
         yield StartupError("variable-forbidden", family.refuses, refused.origins)
-    yield from jvm.quoted(variables)
+    yield from jvm.malformed_options(variables)
 
 
 def _cause(condition: str, variables: Mapping[str, Value[str]]) -> tuple[Origin, ...] | None:

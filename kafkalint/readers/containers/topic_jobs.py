@@ -42,7 +42,7 @@ def read(described: DescribedContainer) -> Iterator[CreatedTopic]:
         yield CreatedTopic(_topic(name, options, configs, place), servers)
 
 
-def of_script(script: Text) -> Iterator[Topic]:
+def script_topics(script: Text) -> Iterator[Topic]:
     """Yield the topics that a shell script creates or alters, located at their commands."""
     text = _CONTINUED.sub(lambda end: " " * len(end[0]), script.content)
     for start, name, options, configs in _commands(text):
@@ -118,7 +118,7 @@ def _locate(described: DescribedContainer, name: str) -> Origin | None:
     """Locate a topic name in the command; return None if it comes from a script."""
     word = re.compile(rf"(?<![\w.-]){re.escape(name)}(?![\w.-])")
     for logical, scalar in described.command_line:
-        text = scalar.read_on()
+        text = scalar.embedded_text()
         match = word.search(text.content)
         if match:
             before = text.content[: match.start()]

@@ -13,12 +13,12 @@ from functools import lru_cache
 from itertools import takewhile
 from typing import NamedTuple
 
-from kafkalint.core.bounded_patterns import PatternError, admit
+from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.interface import Reading, Workspace, readable
+from kafkalint.readers.interface import Reading, Workspace, read_or_none
 from kafkalint.syntax import yaml
 from kafkalint.syntax.manifest_files import KUSTOMIZATIONS
 from kafkalint.syntax.text import Text
@@ -52,7 +52,7 @@ class Kustomization(NamedTuple):
     renames: bool = False
 
 
-class Customized:
+class Overlays:
     """The combined changes of a set of kustomizations.
 
     `labelled` lists the directories whose resources get labels. If applying the patches
@@ -94,10 +94,10 @@ class Customized:
             ]
             try:
                 for fields in changes:
-                    root = open_fields(root, fields, placeholder, self._budget, is_builtin)
+                    root = mask_patched_fields(root, fields, placeholder, self._budget, is_builtin)
             except BudgetExceeded:
                 self._reading.cut_short(overlay.path, _TOO_MUCH)
-                root = open_fields(
+                root = mask_patched_fields(
                     resource.root, _whole_spec_patch(overlay.path), placeholder, Budget()
                 )
                 break
@@ -116,7 +116,7 @@ def _selects(pattern: str, word: str, is_part: bool = False) -> bool:
     if _PLAIN.fullmatch(pattern):
         return is_part and word in pattern
     try:
-        return is_part or admit(f"^(?:{pattern})$").regex.search(word) is not None
+        return is_part or compile_bounded(f"^(?:{pattern})$").regex.search(word) is not None
     except PatternError:
         return True
 
@@ -125,14 +125,14 @@ def _whole_spec_patch(path: str) -> Mapping:
     return nested(["spec"], Scalar(path, Span(1, 1, 1, 1), ""))
 
 
-def around(folders: Iterable[str], workspace: Workspace, reading: Reading) -> Customized:
+def around(folders: Iterable[str], workspace: Workspace, reading: Reading) -> Overlays:
     """Load the kustomizations in `folders` and in their parent directories."""
 
     def load(path: str) -> Text | None:
         folder, name = posixpath.split(path)
         if name in KUSTOMIZATIONS and path not in workspace.list(folder):
             return None  # asking for a file that does not exist may be reported
-        return readable(workspace, path)
+        return read_or_none(workspace, path)
 
     budget = Budget()
     near = dict.fromkeys(
@@ -140,7 +140,7 @@ def around(folders: Iterable[str], workspace: Workspace, reading: Reading) -> Cu
     )
     texts = (load(posixpath.join(folder, name)) for folder in near for name in KUSTOMIZATIONS)
     kustomizations = [_read(text, load, budget, reading) for text in texts if text is not None]
-    return Customized(kustomizations, reading, budget)
+    return Overlays(kustomizations, reading, budget)
 
 
 def resources(text: Text) -> Iterator[str]:
@@ -265,7 +265,7 @@ def _patch_text(item: Node, path: str, load: Load) -> Text | None:
     if isinstance(item, Scalar):
         inline = file = item
     if inline is not None and (inline is not file or "\n" in inline.text):
-        return inline.read_on()
+        return inline.embedded_text()
     return load(_resolve_path(path, file)) if file else None
 
 
@@ -320,7 +320,7 @@ def nested(keys: list[str], value: Node) -> Mapping:
     return around
 
 
-def open_fields(
+def mask_patched_fields(
     base: Mapping, changes: Mapping, placeholder: str, budget: Budget, joins: bool = True
 ) -> Mapping:
     """Return `base` with each field that `changes` modifies replaced by `placeholder`.
@@ -337,7 +337,7 @@ def open_fields(
         entry = base.entries.get(key, missing)
         value, new = entry.value, change.value
         if isinstance(value, Mapping) and isinstance(new, Mapping) and "$patch" not in new:
-            opened: Node = open_fields(value, new, placeholder, budget, joins)
+            opened: Node = mask_patched_fields(value, new, placeholder, budget, joins)
         elif isinstance(value, Sequence) and (
             isinstance(new, Mapping) or (joins and _are_named(value, new))
         ):
@@ -377,7 +377,7 @@ def _mask_items(base: Sequence, changes: Node, placeholder: str, budget: Budget)
     for name, item in zip([*names, *added], items, strict=True):
         change = changed.pop(name, None)
         if isinstance(item, Mapping) and isinstance(change, Mapping):
-            item = open_fields(item, change, placeholder, budget)
+            item = mask_patched_fields(item, change, placeholder, budget)
         elif change is not None:
             item = Scalar(base.path, item.span, placeholder)
         merged.items.append(item)

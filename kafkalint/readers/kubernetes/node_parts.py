@@ -109,14 +109,14 @@ def protocol(tls: bool, sasl: bool) -> str:
     return f"{'SASL_' if sasl else ''}{'SSL' if tls else 'PLAINTEXT'}"
 
 
-def listed(texts: Iterable[Value[str]]) -> Value[str]:
+def comma_separated(texts: Iterable[Value[str]]) -> Value[str]:
     """Join text values with commas."""
     return derive(lambda *parts: ",".join(parts), *texts)
 
 
-def by_name(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
+def join_pairs(colon: str, values: Iterable[tuple[str, Value[Any]]]) -> Value[str]:
     """Join name-value pairs into a Kafka list such as "CLIENT:SSL,EXTERNAL:SSL"."""
-    return listed(value.map(str).map(f"{name}{colon}".__add__) for name, value in values)
+    return comma_separated(value.map(str).map(f"{name}{colon}".__add__) for name, value in values)
 
 
 def kafka_version(image: Image) -> Value[str]:
@@ -137,7 +137,7 @@ def written_settings(*fields: Field) -> Iterator[tuple[str, Value[str]]]:
         for item in field.items() or [field] if field.is_known else ():
             if isinstance(item.node, Scalar):
                 with suppress(InputError):
-                    for line in properties.read(item.node.read_on()):
+                    for line in properties.read(item.node.embedded_text()):
                         value = Value(line.value.strip(), (line.origin,))
                         yield line.key, conceal(line.key, value)
 
@@ -162,7 +162,7 @@ def supplied(data: Any, place: Origin, reason: str) -> Value[Any]:
     return Value(data, (place,), Provenance.PLATFORM, reason)
 
 
-def patience(probe: Field, delay: int = 0) -> Value[int]:
+def probe_timeout(probe: Field, delay: int = 0) -> Value[int]:
     """Return the seconds until a failing probe kills a container; `delay` is the default delay."""
     parts = (("initialDelaySeconds", delay), ("failureThreshold", 3), ("periodSeconds", 10))
     numbers = [probe.get(key).integer() for key, _ in parts]
@@ -181,7 +181,7 @@ def reserves_memory(resources: Field) -> Value[bool]:
     return memory.map(bool) if memory else known(False, resources.place)
 
 
-def counted(replicas: Value[int]) -> Value[int]:
+def replicas_or_unknown(replicas: Value[int]) -> Value[int]:
     """Return the replica count, treating an absent value as unknown."""
     if replicas.is_absent:
         return unknown("these files do not set the number of replicas", *replicas.origins)

@@ -88,9 +88,9 @@ def _add_document(manifest: Manifest, text: Text) -> None:
         if not placeholders.placeholder(text.content):
             raise
         try:
-            documents = yaml.read(template_tags.literal_lines(text))
+            documents = yaml.read(template_tags.mask_tags(text))
         except SyntaxProblem:  # two branches of a condition may not fit together
-            documents = yaml.read(template_tags.literal_lines(_without_else(text)))
+            documents = yaml.read(template_tags.mask_tags(_without_else(text)))
         starts = (match.start() for match in _INSERTED.finditer(text.content))
         inserted = {text.line + text.content.count("\n", 0, start) for start in starts}
         conditional = template_tags.conditional_lines(text) | inserted

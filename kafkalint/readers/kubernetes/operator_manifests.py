@@ -7,7 +7,7 @@ from collections.abc import Container, Sequence
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import kustomize, objects
-from kafkalint.readers.kubernetes.kustomize import Customized
+from kafkalint.readers.kubernetes.kustomize import Overlays
 
 
 def read(
@@ -16,7 +16,7 @@ def read(
     reading: Reading,
     group: str,
     kinds: Container[str] = ("ConfigMap",),
-) -> tuple[dict[str, list[KubernetesObject]], Customized]:
+) -> tuple[dict[str, list[KubernetesObject]], Overlays]:
     """Return the resources of `group` or `kinds` by directory, and their kustomizations.
 
     Patch files are excluded.

@@ -87,8 +87,8 @@ def take(
         raise UnreachableCluster(f"{', '.join(settings.bootstrap)}: {LATE}")
     late = (Refusal(task, "cluster", "timeout", LATE) for task in pending.values())
     end = Snapshot(complete=not pending, refusals=tuple(late))
-    whole = joined([begun, *reading.pieces, end])
-    return with_incomplete_lists(credential_redaction.in_snapshot(whole, settings))
+    whole = merge_snapshots([begun, *reading.pieces, end])
+    return with_incomplete_lists(credential_redaction.redact_snapshot(whole, settings))
 
 
 _TASKS: tuple[tuple[str, str, Fetch, tuple[str, ...]], ...] = (
@@ -142,7 +142,7 @@ class _Reading:
         try:
             reached = connection.connect(settings, seconds)
         except connection.ConnectionProblem as problem:
-            message = credential_redaction.in_error(problem.message, settings)
+            message = credential_redaction.redact_error(problem.message, settings)
             if len(message) > _LONGEST:
                 message = f"{message[:_LONGEST]}…"
             raise UnreachableCluster(message, remedy=problem.remedy) from None
@@ -233,7 +233,7 @@ _PARTS = {"brokers": "id", "topics": "name", "groups": "id"}
 _fields = cache(fields)  # it reads all annotations of a class each time
 
 
-def joined(pieces: Iterable[Snapshot]) -> Snapshot:
+def merge_snapshots(pieces: Iterable[Snapshot]) -> Snapshot:
     """Merge partial snapshots, matching brokers by ID and topics and groups by name."""
     whole: dict[str, Any] = {}
     parts: dict[str, dict[Any, Any]] = {}

@@ -23,13 +23,13 @@ from kafkalint.readers.live.client.single_connection import (
     ClosedError,
     InvalidResponseError,
     SaslRefusedError,
-    reach,
+    open_socket,
 )
 from kafkalint.readers.live.connection_problems import (
     ConnectionProblem,
-    of_certificate,
-    of_silence,
-    of_socket,
+    certificate_problem,
+    no_response_problem,
+    socket_problem,
 )
 from kafkalint.readers.live.probing.listener import is_encrypted, offered_mechanisms
 
@@ -117,7 +117,7 @@ def _reached(
     pool.shutdown(wait=False, cancel_futures=True)
     late = TimeoutError()
     problems = {
-        number: trial.result() if trial in done else of_socket(brokers[number], late)
+        number: trial.result() if trial in done else socket_problem(brokers[number], late)
         for number, trial in tried.items()
     }
     unreachable = {number: error for number, error in problems.items() if error}
@@ -136,14 +136,14 @@ def _reached(
 def _problem(settings: Settings, address: Address, seconds: float) -> ConnectionProblem | None:
     """Return the problem if a broker is unreachable or unresponsive, otherwise None."""
     try:
-        reach(address, seconds).close()
+        open_socket(address, seconds).close()
     except OSError as problem:
-        return of_socket(address, problem)
+        return socket_problem(address, problem)
     try:
         with BrokerConnection(address, seconds, kafka_clients.context_for(settings)) as wire:
-            wire.learn_versions()
+            wire.fetch_api_versions()
     except TimeoutError:
-        return of_silence(address)
+        return no_response_problem(address)
     except (OSError, ClosedError, InvalidResponseError):
         pass  # later requests report a more specific error
     return None
@@ -154,15 +154,15 @@ def _discover_brokers(
 ) -> Mapping[int, Address]:
     """Return the brokers that the one at `address` reports; raises ConnectionProblem."""
     try:
-        reach(address, seconds).close()  # separates network errors from protocol errors
+        open_socket(address, seconds).close()  # separates network errors from protocol errors
     except OSError as problem:
-        raise of_socket(address, problem) from None
+        raise socket_problem(address, problem) from None
     try:
         return _Conversation(settings, address, seconds).hold()
     except TimeoutError:
-        raise of_silence(address) from None
+        raise no_response_problem(address) from None
     except OSError as problem:
-        raise of_socket(address, problem) from None
+        raise socket_problem(address, problem) from None
     except TokenProblem as problem:
         raise ConnectionProblem(
             f"{address}: could not get a token: {problem}",
@@ -210,7 +210,7 @@ class _Conversation:
                 self.address, self.seconds, kafka_clients.ssl_context(self.settings.tls)
             )
         except ssl.SSLCertVerificationError as problem:
-            raise of_certificate(self.address, self.seconds, problem) from None
+            raise certificate_problem(self.address, self.seconds, problem) from None
         except (ssl.SSLError, ConnectionError, TimeoutError) as problem:
             if is_encrypted(self.address, self._briefly, False) is False:
                 raise ConnectionProblem(
@@ -245,7 +245,7 @@ class _Conversation:
 
     def _learn_versions(self, wire: BrokerConnection) -> None:
         try:
-            versions = wire.learn_versions()
+            versions = wire.fetch_api_versions()
         except ssl.SSLError as problem:  # TLS 1.3 rejects clients only after the handshake
             raise self._no_tls(problem) from None
         except (ClosedError, InvalidResponseError, ConnectionError, TimeoutError) as problem:

@@ -27,7 +27,7 @@ class ConnectionProblem(Exception):
         self.kind = kind
 
 
-def of_socket(address: Address, problem: OSError) -> ConnectionProblem:
+def socket_problem(address: Address, problem: OSError) -> ConnectionProblem:
     """Convert a socket error to a connection problem with advice."""
     if isinstance(problem, UnresolvedError):
         return ConnectionProblem(
@@ -55,7 +55,7 @@ def of_socket(address: Address, problem: OSError) -> ConnectionProblem:
     return ConnectionProblem(f"cannot connect to {address}: {reason}")
 
 
-def of_silence(address: Address) -> ConnectionProblem:
+def no_response_problem(address: Address) -> ConnectionProblem:
     """Return the problem for a server that accepts connections but does not respond."""
     return ConnectionProblem(
         f"{address} accepts connections but does not answer",
@@ -65,7 +65,7 @@ def of_silence(address: Address) -> ConnectionProblem:
     )
 
 
-def of_certificate(
+def certificate_problem(
     address: Address, seconds: float, problem: ssl.SSLCertVerificationError
 ) -> ConnectionProblem:
     """Convert a certificate verification error to a connection problem with advice."""

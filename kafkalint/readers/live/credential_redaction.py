@@ -18,7 +18,7 @@ from kafkalint.readers.live.snapshot import Plain, Snapshot
 _SHORTEST_IN_NAMES = 8  # characters: shorter passwords occur in legitimate names
 
 
-def in_error(text: str, settings: Settings) -> str:
+def redact_error(text: str, settings: Settings) -> str:
     """Redact the client's secrets, including escaped forms, from an error message."""
     return _without(text, _forms(settings))
 
@@ -27,7 +27,7 @@ def _forms(settings: Settings) -> set[str]:
     return {form for secret in settings.secrets() for form in (secret, visible(secret))}
 
 
-def in_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
+def redact_snapshot(snapshot: Snapshot, settings: Settings) -> Snapshot:
     """Redact the client's secrets from errors, and distinctive ones from all other fields."""
     hidden = cache(partial(_without, secrets=_forms(settings)))
     refusals = (replace(failure, error=hidden(failure.error)) for failure in snapshot.refusals)

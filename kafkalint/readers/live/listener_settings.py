@@ -26,7 +26,7 @@ def protocols(broker: Broker) -> dict[str, str]:
     return {name.upper(): protocol.strip().upper() for name, _, protocol in pairs if protocol}
 
 
-def of_controllers(broker: Broker) -> list[str]:
+def controller_listener_names(broker: Broker) -> list[str]:
     """Return the names of the controller listeners."""
     names = setting(broker, "controller.listener.names").split(",")
     return [name.strip().upper() for name in names if name.strip()]

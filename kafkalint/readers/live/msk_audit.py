@@ -96,7 +96,7 @@ def _with_brokers(
         snapshot = take(settings)
     except InputError as problem:
         return cluster, [_unread_brokers(listed, problem.message.splitlines()[0])]
-    broker_notices = [*notices.of(snapshot)]
+    broker_notices = [*notices.snapshot_notices(snapshot)]
     return _joined(cluster, model.readable_cluster(snapshot, broker_notices)), broker_notices
 
 

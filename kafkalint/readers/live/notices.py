@@ -18,7 +18,7 @@ _KINDS = {"version": "skipped", "limit": "skipped"}
 _ADDRESS = regex(r"(?<!\S)\S+:\d+(:)?(?!\S) ?")
 
 
-def of(snapshot: Snapshot) -> tuple[Notice, ...]:
+def snapshot_notices(snapshot: Snapshot) -> tuple[Notice, ...]:
     """Return the notices for a snapshot's failed requests, grouping equal failures."""
     forbidden = [refusal for refusal in snapshot.refusals if refusal.kind == "permission"]
     others: dict[tuple[str, str], list[str]] = {}

@@ -32,7 +32,7 @@ from kafkalint.readers.live.client.single_connection import (
     InvalidResponseError,
 )
 
-READING = frozenset(
+READ_ONLY_APIS = frozenset(
     {
         "ApiVersions",
         "ConsumerGroupDescribe",
@@ -110,7 +110,7 @@ class Reader:
     def speaks(self, name: str, version: int = 0) -> bool:
         """Return whether the cluster supports an API in at least `version`."""
         return any(
-            called(ApiKey, key) == name and newest >= version
+            enum_name(ApiKey, key) == name and newest >= version
             for key, (_, newest) in self._versions.items()
         )
 
@@ -130,7 +130,7 @@ class Reader:
         with ThreadPoolExecutor(min(THREADS, max(1, at_once))) as pool:
             return list(pool.map(self._answer, *zip(*requests, strict=True), count()))
 
-    def fetch_of_controller(self, request: Any) -> Any:
+    def fetch_from_controller(self, request: Any) -> Any:
         """Send a request that brokers forward to the controller; return the first response.
 
         A broker waits for a controller that is gone, so several are asked at once.
@@ -181,7 +181,7 @@ class Reader:
         return error
 
     def _fetch_at(self, address: Address, request: Any) -> Any:
-        if _name_of(request) not in READING:
+        if _name_of(request) not in READ_ONLY_APIS:
             raise ValueError(f"{_name_of(request)} is not a read-only request")
         with suppress(IndexError, ClosedError, ConnectionError):  # it may have ended meanwhile
             return self._exchange(self._idle[address].pop(), request)
@@ -192,7 +192,7 @@ class Reader:
         context = kafka_clients.context_for(settings)
         wire = BrokerConnection(address, seconds, context, settings.client_id)
         try:
-            wire.learn_versions()
+            wire.fetch_api_versions()
             if settings.sasl:
                 wire.log_in(settings)
             cluster_id = getattr(wire.describe(), "cluster_id", None)
@@ -230,7 +230,7 @@ def _name_of(request: Any) -> str:
     return type(request).__name__.removesuffix("Request")
 
 
-def called(kind: type[IntEnum], number: int) -> str:
+def enum_name(kind: type[IntEnum], number: int) -> str:
     """Return the enum name of a protocol code, or the number as text if it is unknown."""
     try:
         return kind(number).name

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
-from kafkalint.knowledge.secrets.detection import stand_in
+from kafkalint.knowledge.secrets.detection import placeholder_for
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.properties.jinja_expressions import UnresolvedError, holds, render
 from kafkalint.syntax import yaml
@@ -36,7 +36,7 @@ _DELIMITERS = frozenset(
 """Options of Ansible's `template` task."""
 _INVENTORIES = ("inventory", "inventories")
 _SETTING = ("tasks", *_INVENTORIES)
-_HOSTS = tuple(f"/{name}" for name in ("hosts", "inventory", *environment_files.NAMES))
+_HOSTS = tuple(f"/{name}" for name in ("hosts", "inventory", *environment_files.PRODUCTION_NAMES))
 _WORD = regex(r"(?<!\w)[A-Za-z_]\w*(?=\s*(?::|=(?!=)))")
 
 
@@ -58,7 +58,7 @@ class Variables:
         self.is_ansible = bool(templates) and path.endswith(".j2")
         self._role = role.lstrip("/") if templates else folder
         parent, _, last = self._role.rpartition("/")[0].rpartition("/")
-        names = ("", *environment_files.NAMES)
+        names = ("", *environment_files.PRODUCTION_NAMES)
         inventories = [f"{base}/{name}".rstrip("/") for base in _INVENTORIES for name in names]
         around = [parent, *(_join(parent, path) for path in inventories)] if last == "roles" else []
         self._roots = around or [self._role]
@@ -98,7 +98,7 @@ class Variables:
             raise UnresolvedError(name)
         supplied = self._workspace.variables()
         if name in supplied:
-            if supplied[name] == stand_in(name):
+            if supplied[name] == placeholder_for(name):
                 raise UnresolvedError(name)
             return supplied[name]
         node = self._node(name)

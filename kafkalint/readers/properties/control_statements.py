@@ -48,7 +48,7 @@ def is_template(content: str) -> bool:
     return "<%=" in content or _OPENINGS.search(content) is not None
 
 
-def other_language(content: str) -> int:
+def unsupported_syntax_line(content: str) -> int:
     """Return the line of the first unsupported template construct, or 0.
 
     These are ERB, FreeMarker and Mustache statements, and Ansible headers that override the
@@ -60,7 +60,7 @@ def other_language(content: str) -> int:
 
 def statements(content: str) -> Iterator[Statement]:
     """Yield the control statements and comments of a template in order."""
-    for start, end, source in template_tags.closed(content, _OPENINGS):
+    for start, end, source in template_tags.closed_tags(content, _OPENINGS):
         opening, body = source[:2], source[2:-2]
         written = body.strip("-+ \t\r\n")
         word = _WORD.match(written)[0]  # type: ignore[index]

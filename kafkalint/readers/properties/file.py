@@ -48,7 +48,7 @@ class PropertyFile:
         self._texts[key] = {value.data}
         self.settings[key] = value
 
-    def may_write(self, key: str, value: Value[str], is_alternative: bool) -> None:
+    def set_conditionally(self, key: str, value: Value[str], is_alternative: bool) -> None:
         """Record a conditional assignment of `value` to `key`.
 
         A secret is always kept, because it is exposed either way. A sole optional assignment
@@ -71,7 +71,7 @@ class PropertyFile:
         self._texts.setdefault(key, set()).add(None)
         self.settings[key] = self._unknown(key, f"{key}: {reason}", (origin(entry),))
 
-    def admit_more(self, line: int, key: str = "") -> None:
+    def record_placeholder(self, line: int, key: str = "") -> None:
         """Record that a placeholder on `line` may set any key with the literal prefix of `key`."""
         self.partial = (
             self.partial or f"line {line} is a placeholder for settings that are not in these files"

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from posixpath import commonprefix
 from typing import TYPE_CHECKING, TypeVar
 
-from kafkalint.core.graphs import linked
+from kafkalint.core.graphs import connected_components
 from kafkalint.core.regex import regex
 
 if TYPE_CHECKING:
@@ -61,7 +61,7 @@ def _plain(escape: re.Match[bytes]) -> bytes:
     return bytes.fromhex(escape[1].decode()) if escape[1] else escape[2] or b""
 
 
-def is_named_otherwise(path: str) -> bool:
+def has_other_format_name(path: str) -> bool:
     """Return whether the file name indicates another format or a backup copy."""
     name = path.rpartition("/")[2].lower()
     extension = name.rpartition(".")[2]
@@ -71,7 +71,7 @@ def is_named_otherwise(path: str) -> bool:
 
 def is_named_properties(path: str) -> bool:
     """Return whether the file name is typical of a property file."""
-    if is_named_otherwise(path):
+    if has_other_format_name(path):
         return False
     return _PROPERTIES.search(path.rpartition("/")[2].lower()) is not None
 
@@ -121,7 +121,7 @@ def grouped(members: Sequence[M]) -> list[list[M]]:
     """Group files by cluster, and sort each group by node ID."""
     return [
         sorted(part, key=lambda file: (int(file.id) if file.id else 1 << 40, file.path))
-        for group in linked(members, lambda member: member.links())
+        for group in connected_components(members, lambda member: member.links())
         for part in _without_alternatives(group)
     ]
 
@@ -163,7 +163,7 @@ def _are_numbered_nodes(members: Sequence[Member]) -> bool:
 
     Their paths differ in exactly one number, and their addresses or data directories differ.
     """
-    shapes = {shape(member.path) for member in members}
+    shapes = {mask_numbers(member.path) for member in members}
     numbers = {tuple(_NUMBER.findall(member.path)) for member in members}
     places = {member.place for member in members}
     if (
@@ -187,12 +187,12 @@ def _are_copies(members: Sequence[Member]) -> bool:
     return len(stems) == 1 and is_complete
 
 
-def shape(path: str) -> str:
+def mask_numbers(path: str) -> str:
     """Replace every number in `path` with 0, so that node1 matches node2."""
     return _NUMBER.sub("0", path)
 
 
-def numbered_as(path: str, number: str) -> str:
+def mask_node_id(path: str, number: str) -> str:
     """Return `path` with its last number masked if that is `number`, or else an empty string."""
     before, separator, after = path.rpartition(number)
     return f"{before}#{after}" if separator and not _NUMBER.search(before[-1:] + after) else ""

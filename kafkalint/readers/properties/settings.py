@@ -7,7 +7,7 @@ import re
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.control_statements import is_template, other_language
+from kafkalint.readers.properties.control_statements import is_template, unsupported_syntax_line
 from kafkalint.readers.properties.file import (
     SED_MARK,
     PropertyFile,
@@ -32,11 +32,11 @@ def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
     Raises SyntaxProblem if Java would reject the file, LimitExceeded if it is implausibly
     long, and UnreadableError if its template language is unsupported.
     """
-    properties.check_mark(text)  # rendering preserves a byte order mark
+    properties.check_byte_order_mark(text)  # rendering preserves a byte order mark
     if len(text.content) > MAX_LENGTH and len(_COMMENTS.sub("", text.content)) > MAX_LENGTH:
         message = f"longer than {MAX_LENGTH:,} characters"
         raise LimitExceeded(message, path=text.path)
-    if line := other_language(text.content):
+    if line := unsupported_syntax_line(text.content):
         message = (
             "ERB, FreeMarker and Mustache templates, and those that give Jinja other delimiters, "
             "are not read: check the rendered file"
@@ -58,7 +58,7 @@ def _plain(text: Text, file: PropertyFile) -> list[Property]:
     entries = properties.read(text)
     for entry in entries:
         if has_placeholder_in_key(entry):
-            file.admit_more(entry.line, entry.key)
+            file.record_placeholder(entry.line, entry.key)
         else:
             value, before = explicit(entry), file.settings.get(entry.key)
             if before is not None and before.is_replaced_by(value):

@@ -220,14 +220,14 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
     for entry, state, is_generated in template.entries:
         entries.append(entry)
         if has_placeholder_in_key(entry):
-            file.admit_more(entry.line, entry.key)
+            file.record_placeholder(entry.line, entry.key)
         elif is_generated:
             file.doubt(entry.key, "template statements generate the value", entry)
         elif state is _State.WRITTEN:
             file.write(entry.key, _expanded(entry, variables))
         else:
             value = _expanded(entry, variables)
-            file.may_write(entry.key, value, state is _State.ALTERNATIVE)
+            file.set_conditionally(entry.key, value, state is _State.ALTERNATIVE)
     return entries
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from kafkalint import __version__
-from kafkalint.core.crashes import contained, up_to_crash
+from kafkalint.core.crashes import contained, until_crash
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.reporters import PLAIN, Style, _entries, _language, _notices, _readiness
@@ -38,7 +38,7 @@ def write(report: Report, stream: TextIO, style: Style = PLAIN) -> None:
     }
     environment.globals["solution"] = partial(_solution, report)
     environment.globals["quoted"] = partial(_quoted, Lines(report))
-    clusters = [*up_to_crash(sections(report), report.notices, "drawing the clusters")]
+    clusters = [*until_crash(sections(report), report.notices, "drawing the clusters")]
     page = environment.get_template("page.html").generate(
         version=__version__,
         language=_language.current(),

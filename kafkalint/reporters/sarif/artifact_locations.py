@@ -16,7 +16,7 @@ from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._locations import Repository
 
 
-class Places:
+class LocationFactory:
     """Makes locations of the paths of a report."""
 
     def __init__(self, lines: Lines) -> None:

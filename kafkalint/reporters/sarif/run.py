@@ -17,7 +17,7 @@ from kafkalint.engine.findings import Finding, Report, Undecided
 from kafkalint.reporters._lines import Lines
 from kafkalint.reporters._locations import origins
 from kafkalint.reporters.json import requirements
-from kafkalint.reporters.sarif.artifact_locations import Places
+from kafkalint.reporters.sarif.artifact_locations import LocationFactory
 from kafkalint.reporters.sarif.rule_descriptors import LEVELS, NOTIFICATIONS, Rules
 
 _BRACKET = regex(r"(?<!\\)(\\*)([\[\]])")
@@ -32,7 +32,7 @@ MOST_RELATED = 100
 
 def run_of(report: Report) -> om.Run:
     """Convert a report to a SARIF run."""
-    places = Places(Lines(report))
+    places = LocationFactory(Lines(report))
     rules = Rules(report)
     results = _results(report, rules, places)
     notifications = [*_notifications(report, rules, places)]
@@ -73,7 +73,7 @@ def run_of(report: Report) -> om.Run:
     )
 
 
-def _results(report: Report, rules: Rules, places: Places) -> list[om.Result]:
+def _results(report: Report, rules: Rules, places: LocationFactory) -> list[om.Result]:
     suppressing = len(report.active) < len(report.findings)
     results = []
     for finding in _worst(report.findings, MOST_RESULTS):
@@ -93,7 +93,7 @@ def _worst(findings: tuple[Finding, ...], most: int) -> Iterable[Finding]:
     return [findings[index] for index in sorted(by_severity[:most])]
 
 
-def _result(finding: Finding, rules: Rules, places: Places) -> om.Result:
+def _result(finding: Finding, rules: Rules, places: LocationFactory) -> om.Result:
     primary, *further = origins(finding)
     return om.Result(
         rule_id=finding.rule.id,
@@ -112,7 +112,7 @@ def _result(finding: Finding, rules: Rules, places: Places) -> om.Result:
     )
 
 
-def _fixes(finding: Finding, places: Places) -> list[om.Fix] | None:
+def _fixes(finding: Finding, places: LocationFactory) -> list[om.Fix] | None:
     """Return the finding's SARIF fixes; None if there are no edits or they are redacted."""
     solution = finding.solution
     if not solution.edits or not solution.is_whole:
@@ -129,7 +129,9 @@ def _suppressions(finding: Finding, report: Report) -> list[om.Suppression]:
     return [om.Suppression(kind="inSource", justification=finding.suppressed or None)]
 
 
-def _notifications(report: Report, rules: Rules, places: Places) -> Iterable[om.Notification]:
+def _notifications(
+    report: Report, rules: Rules, places: LocationFactory
+) -> Iterable[om.Notification]:
     if len(report.findings) > MOST_RESULTS:
         text = f"Only the {MOST_RESULTS} most severe of {len(report.findings)} findings are here."
         yield _notification("results-cut", text, "warning")
@@ -147,7 +149,7 @@ def _notifications(report: Report, rules: Rules, places: Places) -> Iterable[om.
         yield _notification("results-cut", text, "warning")
 
 
-def _not_decided(undecided: Undecided, rules: Rules, places: Places) -> om.Notification:
+def _not_decided(undecided: Undecided, rules: Rules, places: LocationFactory) -> om.Notification:
     rule = undecided.rule.id
     locations = [
         places.location(origin, undecided.subject)

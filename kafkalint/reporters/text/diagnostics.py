@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from rich.cells import chop_cells
 from rich.text import Text
 
-from kafkalint.core.crashes import contained, up_to_crash
+from kafkalint.core.crashes import contained, until_crash
 from kafkalint.core.values import Origin, Span
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import Finding, Report
@@ -73,7 +73,7 @@ class Diagnostics:
         return lines
 
     def _contained(self, entry: Entry, lines: Iterator[str]) -> list[str]:
-        return list(up_to_crash(lines, self._notices, f"writing {entry.lead.rule.id}"))
+        return list(until_crash(lines, self._notices, f"writing {entry.lead.rule.id}"))
 
     def _short(self, entry: Entry) -> Iterator[str]:
         finding, others = entry.lead, len(entry.findings) - 1
@@ -101,7 +101,7 @@ class Diagnostics:
     def _full(self, entry: Entry, heading: Sequence[str], indent: int) -> Iterator[str]:
         paint, why, inner = self._paint, entry.lead.problem.why, indent + self._label_width
         yield from heading
-        for first, *others in _entries.alike(entry.findings):
+        for first, *others in _entries.group_by_message(entry.findings):
             yield self._pointer(first.locations[0], indent)
             yield from self._excerpt(first, indent)
             yield from paint.wrap(first.message, indent)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from kafkalint.core.crashes import up_to_crash
+from kafkalint.core.crashes import until_crash
 from kafkalint.engine.findings import Report, Severity
 from kafkalint.reporters import Style, _clusters, _readiness
 from kafkalint.reporters._entries import Entry, entries
@@ -36,7 +36,7 @@ class Layout:
         body = self._full() if style.full else self._short()
         blocks = [
             self._rendered(block)
-            for block in up_to_crash(body, report.notices, "writing the report")
+            for block in until_crash(body, report.notices, "writing the report")
         ]
         totals = self._rendered(footer.counts(report, style, paint)) if report.clusters else []
         blocks += [list(footer.notices(report.notices, style, paint)), totals]
@@ -44,7 +44,7 @@ class Layout:
             yield from ([""] if number else []) + block
 
     def _rendered(self, block: _Block) -> list[str]:
-        return list(up_to_crash(block, self._report.notices, "writing the report"))
+        return list(until_crash(block, self._report.notices, "writing the report"))
 
     def _short(self) -> Iterator[_Block]:
         report, paint = self._report, self._paint

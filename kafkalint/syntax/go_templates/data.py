@@ -22,7 +22,7 @@ _PLAIN = regex(
 )
 
 
-class Unseen(dict[str, Any]):
+class UnknownMap(dict[str, Any]):
     """A map looked up in a live cluster, assumed to contain every key."""
 
     def __contains__(self, key: object) -> bool:
@@ -55,12 +55,12 @@ class WholeNumber(int):
     marked: str
 
 
-def of_node(node: Node | None, marks: Marks) -> Any:
+def from_node(node: Node | None, marks: Marks) -> Any:
     """Convert a YAML node to template values with source marks."""
     if isinstance(node, Mapping):
-        return {_text(entry.key, marks): of_node(entry.value, marks) for entry in node}
+        return {_text(entry.key, marks): from_node(entry.value, marks) for entry in node}
     if isinstance(node, Sequence):
-        return [of_node(item, marks) for item in node]
+        return [from_node(item, marks) for item in node]
     return _of_scalar(node, marks) if isinstance(node, Scalar) else None
 
 
@@ -85,7 +85,7 @@ def _text(node: Scalar, marks: Marks) -> str:
     if "\n" not in text:
         text.marked = marks.mark("value", node.origin) + text
         return text
-    inner = node.read_on()
+    inner = node.embedded_text()
     lines = []
     for row, line in enumerate(text.split("\n"), 1):
         column = len(line) - len(line.lstrip()) + 1

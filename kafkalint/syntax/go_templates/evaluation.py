@@ -8,7 +8,7 @@ from typing import Any
 
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.syntax.go_templates import functions, syntax
-from kafkalint.syntax.go_templates.data import UNKNOWN, Unseen, is_true, text_of
+from kafkalint.syntax.go_templates.data import UNKNOWN, UnknownMap, is_true, text_of
 from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
@@ -37,7 +37,7 @@ class Evaluator:
         self._special: dict[str, Callable[..., Any]] = {
             "include": self._include,
             "tpl": self._tpl,
-            "lookup": lambda *_: Unseen(data=Unseen(any=UNKNOWN)) if finds_all else {},
+            "lookup": lambda *_: UnknownMap(data=UnknownMap(any=UNKNOWN)) if finds_all else {},
         }
 
     def render(self, template: syntax.Template, data: Any) -> str:

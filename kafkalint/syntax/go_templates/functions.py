@@ -19,7 +19,14 @@ from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates import map_functions as maps
 from kafkalint.syntax.go_templates import number_functions as numbers
 from kafkalint.syntax.go_templates import text_functions as texts
-from kafkalint.syntax.go_templates.data import UNKNOWN, Function, is_true, of_node, text_of, to_yaml
+from kafkalint.syntax.go_templates.data import (
+    UNKNOWN,
+    Function,
+    from_node,
+    is_true,
+    text_of,
+    to_yaml,
+)
 from kafkalint.syntax.go_templates.syntax import RefusedError, TemplateError
 from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
@@ -76,7 +83,7 @@ def _from_yaml(text: str) -> Any:
         documents = yaml.read(Text("", text))
     except InputError:
         return {"Error": "no YAML"}
-    return maps.copied(_unmarked(of_node(documents[0].root if documents else None, Marks())))
+    return maps.copied(_unmarked(from_node(documents[0].root if documents else None, Marks())))
 
 
 def _unmarked(data: Any) -> Any:
@@ -212,7 +219,7 @@ _FUNCTIONS: dict[str, Function] = {
     "int": numbers.whole,
     "int64": numbers.whole,
     "atoi": numbers.whole,
-    "float64": numbers.fraction,
+    "float64": numbers.to_float,
     "add": lambda *values: sum(map(numbers.whole, values)),
     "add1": lambda value: numbers.whole(value) + 1,
     "sub": lambda one, other: numbers.whole(one) - numbers.whole(other),
@@ -221,13 +228,13 @@ _FUNCTIONS: dict[str, Function] = {
     ),
     "div": lambda one, other: int(numbers.whole(one) / numbers.whole(other)),
     "mod": lambda one, other: int(math.fmod(numbers.whole(one), numbers.whole(other))),
-    "addf": lambda *values: float(sum(Decimal(str(numbers.fraction(value))) for value in values)),
-    "mulf": lambda *values: math.prod(map(numbers.fraction, values)),
-    "divf": lambda one, other: numbers.fraction(one) / numbers.fraction(other),
+    "addf": lambda *values: float(sum(Decimal(str(numbers.to_float(value))) for value in values)),
+    "mulf": lambda *values: math.prod(map(numbers.to_float, values)),
+    "divf": lambda one, other: numbers.to_float(one) / numbers.to_float(other),
     "max": lambda *values: max(map(numbers.whole, values)),
     "min": lambda *values: min(map(numbers.whole, values)),
-    "ceil": lambda value: float(math.ceil(numbers.fraction(value))),
-    "floor": lambda value: float(math.floor(numbers.fraction(value))),
+    "ceil": lambda value: float(math.ceil(numbers.to_float(value))),
+    "floor": lambda value: float(math.floor(numbers.to_float(value))),
     "round": numbers.rounded,
     "until": lambda count: list(range(0, int(count), 1 if count > 0 else -1)),
     "untilStep": lambda first, last, step: list(range(first, last, step)),

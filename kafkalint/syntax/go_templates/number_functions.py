@@ -35,7 +35,7 @@ def whole(data: Any) -> int:
     return whole
 
 
-def fraction(data: Any) -> float:
+def to_float(data: Any) -> float:
     """Convert a value to a float; invalid text gives 0."""
     try:
         return float(data or 0)
@@ -52,7 +52,7 @@ def sequence(*limits: Any) -> str:
 
 def rounded(data: Any, digits: int) -> float:
     """Round to `digits` decimals, with halves rounded up instead of to even."""
-    scaled = fraction(data) * 10**digits
+    scaled = to_float(data) * 10**digits
     whole_part = math.ceil(scaled) if scaled - int(scaled) >= 0.5 else math.floor(scaled)
     return float(whole_part / 10**digits)
 

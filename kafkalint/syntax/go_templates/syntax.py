@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
-from kafkalint.syntax.source_map import Kind, without_marks, without_space_behind
+from kafkalint.syntax.source_map import Kind, rstrip_marked, without_marks
 
 MAX_DEPTH = 40
 
@@ -120,7 +120,7 @@ def _pieces(content: str, mark: Mark) -> list[Written | _Tag]:
         leading = _LEADING.match(text) if trims else None
         start = position + (leading.end() if leading else 0)
         text = (leading[1] or "" if leading else "") + content[start:end]
-        text = without_space_behind(text) if trims_behind else text
+        text = rstrip_marked(text) if trims_behind else text
         if text:
             marked = with_marks(text, start, end, mark)
             pieces.append(Written(marked))

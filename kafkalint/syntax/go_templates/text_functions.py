@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from kafkalint.core.bounded_patterns import PatternError, admit, matches
+from kafkalint.core.bounded_patterns import PatternError, compile_bounded, matches
 from kafkalint.core.regex import regex
 from kafkalint.syntax.go_templates.data import UNKNOWN, Function, text_of
 from kafkalint.syntax.go_templates.syntax import TemplateError
@@ -109,7 +109,7 @@ def pattern_of(pattern: str, text: str) -> re.Pattern[str]:
     if matches(pattern, text) is False:
         return _NOTHING
     try:
-        admitted = admit(pattern)
+        admitted = compile_bounded(pattern)
     except PatternError as error:
         raise TemplateError(str(error)) from None
     if len(text) > admitted.longest:

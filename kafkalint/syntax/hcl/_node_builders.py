@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.syntax.hcl import _templates, tree
 from kafkalint.syntax.hcl._problems import problem
 from kafkalint.syntax.hcl._templates import Token
-from kafkalint.syntax.text import Lines, too_much
+from kafkalint.syntax.text import Lines, limit_error
 
 MAX_SUFFIXES = 200
 MAX_DIGITS = 200
@@ -74,7 +74,7 @@ def term(parts: Sequence[GrammarNode]) -> Any:
     suffixes = [part for part in rest if part.is_suffix]
     if len(suffixes) > MAX_SUFFIXES:
         place = first.lines.span(first.start, first.start)
-        raise too_much(first.lines.text, "nested too deeply", place.line, place.column)
+        raise limit_error(first.lines.text, "nested too deeply", place.line, place.column)
     return _with_suffixes(value, first.start, suffixes)
 
 

@@ -23,7 +23,7 @@ from kafkalint.syntax.hcl._node_builders import (
 )
 from kafkalint.syntax.hcl._problems import problem
 from kafkalint.syntax.hcl.tree import Body, Expression, Template
-from kafkalint.syntax.text import Lines, Text, check_size, too_much
+from kafkalint.syntax.text import Lines, Text, check_size, limit_error
 
 if TYPE_CHECKING:
     from tree_sitter import Node, Parser, Tree
@@ -81,7 +81,7 @@ def _build(text: Text, source: str, shift: int) -> Body:
 
     if piled := _DEEP_NESTING.search(source):
         place = lines.span(*[index(piled.start())] * 2)
-        raise too_much(text, "nested too deeply", place.line, place.column)
+        raise limit_error(text, "nested too deeply", place.line, place.column)
     tree = _parse(text, _delimiters.for_grammar(source).encode("ascii") + b"\n")
     if tree.root_node.has_error:
         start, what = _first_problem(source, tree)
@@ -126,7 +126,7 @@ def _parse(text: Text, data: bytes) -> Tree:
 
     tree = _parser().parse(part)
     if process_time() >= until:
-        raise too_much(text, "takes too long to parse")
+        raise limit_error(text, "takes too long to parse")
     return tree
 
 
@@ -154,7 +154,7 @@ def _walk(
         if held and (depth > MAX_DEPTH or len(order) > MAX_NODES):
             place = lines.span(*[index(node.start_byte)] * 2)
             what = "nested too deeply" if depth > MAX_DEPTH else "too many values"
-            raise too_much(lines.text, what, place.line, place.column)
+            raise limit_error(lines.text, what, place.line, place.column)
         stack += [(x, children, depth + 1) for x in reversed(held) if x.type not in SILENT]
     return order
 

@@ -8,7 +8,7 @@ import pytest
 from at import written
 from effort import effort
 
-from kafkalint.core.bounded_patterns import PatternError, admit
+from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.engine.expression import Expression
 from kafkalint.model import Node
@@ -95,12 +95,12 @@ def test_matches(pattern: str, text: str, expected: bool) -> None:
 )
 def test_patterns_that_are_refused(pattern: str) -> None:
     with pytest.raises(PatternError):
-        admit(pattern)
+        compile_bounded(pattern)
 
 
 @pytest.mark.parametrize("pattern", ["a*a*a*b", ".*.*x", "^(a*)b$", "a?a?a?a?a*a*b", "[ab]+c"])
 def test_admitted_patterns_are_fast_on_the_worst_text(pattern: str) -> None:
-    admitted = admit(pattern)
+    admitted = compile_bounded(pattern)
 
     with effort() as spent:
         admitted.regex.search("a" * admitted.longest)

@@ -295,7 +295,7 @@ def _wait_for_the_same_story(ports: Sequence[int]) -> None:
     def told(port: int) -> object:
         request = MetadataRequest(topics=None, allow_auto_topic_creation=False)
         with BrokerConnection(Address(LOOPBACK, port), SECONDS) as wire:
-            wire.learn_versions()
+            wire.fetch_api_versions()
             answer = wire.fetch(request)
         brokers = sorted(broker.node_id for broker in answer.brokers)
         return brokers, sorted(str((topic.name, topic.partitions)) for topic in answer.topics)

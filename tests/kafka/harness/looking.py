@@ -60,7 +60,9 @@ def take_by(settings: Settings) -> Snapshot:
 def judge(snapshot: Snapshot, environment: str = "production") -> Report:
     """What `kafkalint live --from-snapshot` says of it."""
     options = audit.Options(environment=environment)
-    return audit.audit_clusters([model.cluster(snapshot)], notices.of(snapshot), options)
+    return audit.audit_clusters(
+        [model.cluster(snapshot)], notices.snapshot_notices(snapshot), options
+    )
 
 
 def said_of(client: dict[str, str]) -> frozenset[Said]:

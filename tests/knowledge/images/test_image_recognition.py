@@ -207,7 +207,7 @@ def test_commands_that_still_run_the_images_own_start(
 ) -> None:
     found = recognise(repository)
     assert found is not None
-    assert found.starts_itself(command) is itself
+    assert found.runs_start_script(command) is itself
 
 
 def test_every_family_of_the_index_is_described_and_names_its_sources() -> None:

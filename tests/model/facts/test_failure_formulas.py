@@ -48,13 +48,14 @@ def test_unclean_election_is_never_durable() -> None:
 )
 def test_one_zone(zones: list[int], rf: int, m: int, survives: bool) -> None:
     assert (
-        failure_formulas.writes_continue(rf, m, failure_formulas.worst_zone(rf, zones)) is survives
+        failure_formulas.writes_continue(rf, m, failure_formulas.max_replicas_per_zone(rf, zones))
+        is survives
     )
 
 
 def test_more_replicas_than_brokers_cannot_be_placed() -> None:
     with pytest.raises(ValueError, match="more replicas"):
-        failure_formulas.worst_zone(3, [1, 1])
+        failure_formulas.max_replicas_per_zone(3, [1, 1])
 
 
 @pytest.mark.parametrize(
@@ -62,19 +63,19 @@ def test_more_replicas_than_brokers_cannot_be_placed() -> None:
     [([1, 1, 1], True), ([2, 1], False), ([2, 2, 1], True), ([3], False), ([2, 2], False)],
 )
 def test_votes_over_domains(votes: list[int], survives: bool) -> None:
-    assert failure_formulas.quorum_survives_each(votes) is survives
+    assert failure_formulas.quorum_survives_domain_loss(votes) is survives
 
 
 @given(st.integers(1, 50), st.integers(1, 50))
 def test_two_zones_never_carry_a_quorum(left: int, right: int) -> None:
-    assert not failure_formulas.quorum_survives_each([left, right])
+    assert not failure_formulas.quorum_survives_domain_loss([left, right])
 
 
 @given(st.lists(st.integers(1, 6), min_size=1, max_size=6), st.integers(1, 6))
 def test_the_worst_zone_holds_at_least_its_share(zones: list[int], rf: int) -> None:
     if rf > sum(zones):
         return
-    worst = failure_formulas.worst_zone(rf, zones)
+    worst = failure_formulas.max_replicas_per_zone(rf, zones)
     assert -(-rf // len(zones)) <= worst <= min(rf, max(zones))
 
 

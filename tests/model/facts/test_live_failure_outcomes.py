@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from kafkalint.model import Cluster, Partition, facts
 from kafkalint.model.facts.availability import failure_formulas
-from kafkalint.model.facts.availability.recommendations import Remedy, remedies
+from kafkalint.model.facts.availability.recommendations import Recommendation, remedies
 from kafkalint.model.facts.availability.running_losses import (
     FINE,
     OFFLINE,
@@ -22,7 +22,7 @@ from kafkalint.model.facts.availability.running_losses import (
 )
 from kafkalint.readers.live import model
 from kafkalint.readers.live import snapshot as seen
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 NONE: frozenset[int] = frozenset()
@@ -216,7 +216,7 @@ class TestLosses:
 
 
 class TestRemedies:
-    def only(self, found: Cluster) -> Remedy:
+    def only(self, found: Cluster) -> Recommendation:
         [remedy] = remedies(found)
         return remedy
 
@@ -274,7 +274,7 @@ class TestRemedies:
         assert (remedy.topics, remedy.partitions) == (("a", "b"), 3)
 
     def test_files_alone_produce_no_proposals(self) -> None:
-        bare = Cluster("x", place("x"), id="x")
+        bare = Cluster("x", logical_origin("x"), id="x")
 
         assert (losses(bare), remedies(bare)) == ((), ())
 
@@ -287,13 +287,15 @@ class TestRemedies:
                 assert failure_formulas.writes_continue(replicas, enforced, 1)
                 assert (
                     failure_formulas.writes_continue(
-                        replicas, enforced, failure_formulas.worst_zone(replicas, [2, 2, 2])
+                        replicas,
+                        enforced,
+                        failure_formulas.max_replicas_per_zone(replicas, [2, 2, 2]),
                     )
                     or "rack" not in remedy.survives
                 )
 
 
-def changed(remedy: Remedy, rf: int, m: int) -> Iterator[tuple[int, int]]:
+def changed(remedy: Recommendation, rf: int, m: int) -> Iterator[tuple[int, int]]:
     """Replicas and what is enforced after the change, as its text says."""
     numbers = [int(word.strip(",")) for word in remedy.text.split() if word.strip(",").isdigit()]
     if remedy.kind == "lower-min-isr":

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from kafkalint.knowledge.release_defects import fixed_in, known_faults, known_vulnerabilities
+from kafkalint.knowledge.release_defects import fixed_in, known_bugs, known_vulnerabilities
 
 
 def _affecting(version: str) -> dict[str, bool | None]:
@@ -42,7 +42,7 @@ def test_fixed_release_has_no_other_known_vulnerability() -> None:
 def test_fault_is_in_the_releases_before_its_fix(
     ticket: str, affected: list[str], fixed: list[str]
 ) -> None:
-    (fault,) = (each for each in known_faults() if each.id == ticket)
+    (fault,) = (each for each in known_bugs() if each.id == ticket)
     assert [fault.affects(version) for version in affected] == [True] * len(affected)
     assert [fault.affects(version) for version in fixed] == [False] * len(fixed)
 

@@ -7,7 +7,7 @@ from model_builders import cluster, kafka
 
 from kafkalint.model import Node
 from kafkalint.model.facts import load
-from kafkalint.model.facts.topics.resolution import agreed
+from kafkalint.model.facts.topics.resolution import common_broker_value
 
 load()
 
@@ -20,17 +20,17 @@ def broker(number: int, factor: str = "", partial: str = "") -> Node:
 
 
 def test_the_lowest_counts() -> None:
-    assert agreed(cluster(broker(1, "3"), broker(2, "2")), FACTOR).data == 2
+    assert common_broker_value(cluster(broker(1, "3"), broker(2, "2")), FACTOR).data == 2
 
 
 @pytest.mark.parametrize(("factor", "decided"), [("1", True), ("2", False)])
 def test_nothing_is_lower_than_one_replica(factor: str, decided: bool) -> None:
     unknown = broker(2, partial="an overlay without its base")
-    value = agreed(cluster(broker(1, factor), unknown), FACTOR)
+    value = common_broker_value(cluster(broker(1, factor), unknown), FACTOR)
     assert value.is_known is decided
 
 
 def test_one_unknown_value_makes_other_defaults_unknown() -> None:
     unknown = broker(2, partial="an overlay without its base")
     one = kafka("kafka-1", "4.1", zookeeper__connect="zk:2181", num__partitions="1")
-    assert agreed(cluster(one, unknown), "num.partitions").is_unknown
+    assert common_broker_value(cluster(one, unknown), "num.partitions").is_unknown

@@ -6,7 +6,7 @@ from typing import Any
 
 from kafkalint.core.values import Origin, Span, Value, unknown
 from kafkalint.model import Cluster
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.platforms import clusters
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack, identities
 
@@ -33,7 +33,9 @@ class File:
         if isinstance(data, list):
             return Value(tuple(self.value(item, origin) for item in data), (origin,))
         if isinstance(data, str) and "\n" in data:
-            return Value(Written(data, tuple(self.place() for _ in data.splitlines())), (origin,))
+            return Value(
+                LocatedText(data, tuple(self.place() for _ in data.splitlines())), (origin,)
+            )
         return Value(data, (origin,))
 
 

@@ -16,7 +16,7 @@ from kafkalint.model.facts.nodes import broker_count
 from kafkalint.model.facts.settings.ignored_keys import written_settings
 from kafkalint.model.facts.settings.resolution import effective, is_set
 from kafkalint.model.facts.topics.resolution import topics
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.platforms import clusters
 
 facts.load()
@@ -35,11 +35,11 @@ def msk(properties: str | None = GOOD_PROPERTIES, **changes: Any) -> Cluster:
     return only(stack(*surroundings(properties), good_msk(**changes)))
 
 
-def verdict(cluster: Cluster, environment: str = "production") -> evaluation.Judgement:
-    return evaluation.judge([cluster], catalogue.load((), (), ()), environment)
+def verdict(cluster: Cluster, environment: str = "production") -> evaluation.Evaluation:
+    return evaluation.evaluate([cluster], catalogue.load((), (), ()), environment)
 
 
-def rules(judgement: evaluation.Judgement) -> set[str]:
+def rules(judgement: evaluation.Evaluation) -> set[str]:
     return {finding.rule.id for finding in judgement.findings}
 
 
@@ -197,7 +197,7 @@ class TestSettings:
         text = "min.insync.replicas=2\ndefault.replication.factor=${var.rf}\n"
         origins = tuple(Origin("main.tf", Span(n, 1, n, 9)) for n in (40, 41))
         held: Value[Any] = unknown("var.rf has no value", origins[0])
-        held = Value(Written(text, origins), held.origins, held.provenance, held.reason)
+        held = Value(LocatedText(text, origins), held.origins, held.provenance, held.reason)
         parts = [part for part in surroundings(None) if part[0] != "aws_msk_configuration"]
         configuration = ("aws_msk_configuration", "this", {"server_properties": held})
         settings = only(stack(*parts, configuration, good_msk())).nodes[0].settings

@@ -21,7 +21,7 @@ GUARDED = {"prevent_destroy": Value(True)}
 
 
 def rules(cluster: Cluster) -> set[str]:
-    judgement = evaluation.judge([cluster], catalogue.load((), (), ()), "production")
+    judgement = evaluation.evaluate([cluster], catalogue.load((), (), ()), "production")
     return {finding.rule.id for finding in judgement.findings}
 
 

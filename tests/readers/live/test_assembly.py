@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import itertools
 
-from kafkalint.readers.live.cluster_reading import joined
+from kafkalint.readers.live.cluster_reading import merge_snapshots
 from kafkalint.readers.live.incomplete_lists import with_incomplete_lists
 from kafkalint.readers.live.snapshot import (
     Broker,
@@ -33,7 +33,7 @@ PIECES = (
 
 
 def assembled(pieces: tuple[Snapshot, ...]) -> Snapshot:
-    return joined((Snapshot(tool="t"), *pieces))
+    return merge_snapshots((Snapshot(tool="t"), *pieces))
 
 
 def test_the_order_of_pieces_makes_no_difference() -> None:

@@ -42,7 +42,9 @@ def seen(hosts: list[str], **more: Any) -> Report:
         **more,
     }
     taken = snapshot_files.from_json(json.dumps(plain).encode(), "snapshot.json")
-    return audit.audit_clusters([model.cluster(taken)], notices.of(taken), audit.Options())
+    return audit.audit_clusters(
+        [model.cluster(taken)], notices.snapshot_notices(taken), audit.Options()
+    )
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from kafkalint.cli import run
 from kafkalint.readers.live import notices
 from kafkalint.readers.live.client import address_policy
 from kafkalint.readers.live.client.connection_settings import Sasl, Settings, Tls
-from kafkalint.readers.live.client.single_connection import Address, reach
+from kafkalint.readers.live.client.single_connection import Address, open_socket
 from kafkalint.readers.live.cluster_reading import take
 from kafkalint.readers.live.connection import ConnectionProblem, connect
 from kafkalint.readers.live.probing import offered_tls, probe
@@ -91,7 +91,7 @@ class TestProbes:
         snapshot = probed(bootstrap, broker(foreign))
 
         assert contacted == set()
-        (notice,) = notices.of(Snapshot(complete=True, refusals=snapshot.refusals))
+        (notice,) = notices.snapshot_notices(Snapshot(complete=True, refusals=snapshot.refusals))
         assert notice.kind == "skipped"
         assert f"not probed: {Address(foreign, 9092)}" in notice.message
 
@@ -176,7 +176,7 @@ class TestProbes:
             socket, "getaddrinfo", lambda host, port, **more: resolve("169.254.169.254", port)
         )
         with pytest.raises(OSError, match="Temporary failure"):
-            reach(address, 30)
+            open_socket(address, 30)
 
     def test_probe_shows_no_client_certificate(self, tmp_path: Path) -> None:
         pem = tmp_path / "both.pem"
@@ -260,7 +260,7 @@ class TestBrokers:
 
         snapshot = take(Settings(fake.bootstrap), 60, 30, probe=False)
 
-        messages = [notice.message for notice in notices.of(snapshot)]
+        messages = [notice.message for notice in notices.snapshot_notices(snapshot)]
         assert "401 more brokers: at most 100 brokers are contacted" in messages
         assert snapshot.acls == ()
 

@@ -44,7 +44,9 @@ def subjects(pem: str) -> list[str]:
 def fits(found: ClientCertificate) -> bool:
     """Whether the key is the certificate's, as OpenSSL sees it."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    kafka_clients.show_own(context, Tls(certificates=found.certificates, key=found.key))
+    kafka_clients.load_client_certificate(
+        context, Tls(certificates=found.certificates, key=found.key)
+    )
     return True
 
 

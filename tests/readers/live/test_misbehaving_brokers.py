@@ -36,7 +36,7 @@ from kafkalint.readers.live.client import connection_settings
 from kafkalint.readers.live.client.connection_settings import Sasl, Settings
 from kafkalint.readers.live.client.single_connection import BrokerConnection
 from kafkalint.readers.live.cluster_reading import UnreachableCluster, take
-from kafkalint.readers.live.credential_redaction import in_snapshot
+from kafkalint.readers.live.credential_redaction import redact_snapshot
 from kafkalint.readers.live.snapshot import Refusal, Snapshot
 
 pytestmark = pytest.mark.conformance
@@ -414,10 +414,10 @@ def test_redaction_stays_fast_after_many_authentications(
 ) -> None:
     settings = Settings(("kafka:9092",))
     refusals = (Refusal("Connect", f"group Xk39fLq2Zr-{n}", "timeout", "") for n in range(5000))
-    monkeypatch.setattr(connection_settings, "LOGINS", ["Xk39fLq2Zr"] * 5000)
+    monkeypatch.setattr(connection_settings, "SENT_CREDENTIALS", ["Xk39fLq2Zr"] * 5000)
 
     with effort() as spent:
-        hidden = in_snapshot(Snapshot(refusals=tuple(refusals)), settings)
+        hidden = redact_snapshot(Snapshot(refusals=tuple(refusals)), settings)
 
     assert "Xk39fLq2Zr" not in repr(hidden)
     assert spent.seconds < 2

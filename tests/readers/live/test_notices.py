@@ -41,7 +41,7 @@ DENIED = "CLUSTER_AUTHORIZATION_FAILED"
 def test_identical_failures_share_one_notice(
     refusals: list[Refusal], kind: str, message: str
 ) -> None:
-    (notice,) = notices.of(Snapshot(complete=True, refusals=tuple(refusals)))
+    (notice,) = notices.snapshot_notices(Snapshot(complete=True, refusals=tuple(refusals)))
     assert (notice.kind, notice.message) == (kind, message)
 
 
@@ -59,7 +59,7 @@ def test_missing_rights_end_in_one_command_that_grants_them() -> None:
         brokers=(Broker(1, fenced=False),),
         refusals=FORBIDDEN,
     )
-    (notice,) = notices.of(taken)
+    (notice,) = notices.snapshot_notices(taken)
 
     text, command = notice.message.split("\n")
     assert notice.kind == "permission"
@@ -75,7 +75,7 @@ def test_missing_rights_end_in_one_command_that_grants_them() -> None:
 
 
 def test_missing_rights_of_someone_without_a_name_are_listed() -> None:
-    (notice,) = notices.of(Snapshot(complete=True, refusals=FORBIDDEN))
+    (notice,) = notices.snapshot_notices(Snapshot(complete=True, refusals=FORBIDDEN))
     assert notice.message == (
         "this user may not read ACLs and topics; "
         "it needs Describe on the cluster and Describe on the topics"
@@ -87,12 +87,12 @@ def test_snapshot_text_cannot_inject_lines() -> None:
     refused = Refusal("DescribeAcls", "cluster", "permission", DENIED, needs)
     named = Snapshot(complete=True, refusals=(refused,), principal="kafkalint", bootstrap=(needs,))
     for snapshot in (Snapshot(complete=True, refusals=(refused,)), named):
-        (notice,) = notices.of(snapshot)
+        (notice,) = notices.snapshot_notices(snapshot)
         assert "\n$ curl" not in notice.message
 
 
 def test_truncated_collection_is_reported() -> None:
-    (notice,) = notices.of(Snapshot())
+    (notice,) = notices.snapshot_notices(Snapshot())
     assert (notice.kind, notice.message) == (
         "unreadable",
         "the cluster was not read completely",
@@ -100,4 +100,4 @@ def test_truncated_collection_is_reported() -> None:
 
 
 def test_complete_snapshot_has_no_notices() -> None:
-    assert notices.of(Snapshot(complete=True)) == ()
+    assert notices.snapshot_notices(Snapshot(complete=True)) == ()

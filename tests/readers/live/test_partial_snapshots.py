@@ -156,7 +156,9 @@ CASES = [
 @pytest.mark.parametrize("snapshot", [pytest.param(SNAPSHOT, id="whole"), *CASES])
 def test_partial_snapshot_is_audited_and_reported(snapshot: Snapshot) -> None:
     options = audit.Options()
-    report = audit.audit_clusters([model.cluster(snapshot)], notices.of(snapshot), options)
+    report = audit.audit_clusters(
+        [model.cluster(snapshot)], notices.snapshot_notices(snapshot), options
+    )
 
     for name in ("json", "text"):
         stream = io.StringIO()

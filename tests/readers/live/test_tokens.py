@@ -17,7 +17,7 @@ import pytest
 from certificates import self_signed
 
 from kafkalint.readers.live.client.bearer_tokens import TokenProblem, token
-from kafkalint.readers.live.client.connection_settings import LOGINS, Settings, Tokens
+from kafkalint.readers.live.client.connection_settings import SENT_CREDENTIALS, Settings, Tokens
 
 PLANTED = "Xu7-planted-secret"
 
@@ -93,7 +93,9 @@ class TestEndpoint:
         ((authorization, body),) = asked
         login = base64.b64decode(authorization.removeprefix("Basic ")).decode()
         assert login == f"me:{PLANTED}"
-        assert authorization.removeprefix("Basic ") in LOGINS  # so that no error repeats it
+        assert (
+            authorization.removeprefix("Basic ") in SENT_CREDENTIALS
+        )  # so that no error repeats it
         assert parse_qs(body) == {"grant_type": ["client_credentials"], "scope": ["kafka"]}
 
     def test_credentials_require_trusted_certificate(

@@ -25,7 +25,7 @@ from typing import NamedTuple
 from unittest import mock
 
 from kafkalint import reporters
-from kafkalint.cli.pipeline.audit import Options, audit_paths, no_collection
+from kafkalint.cli.pipeline.audit import Options, audit_paths, gc_disabled
 from kafkalint.engine import catalogue
 
 Deployment = Mapping[str, str]
@@ -55,7 +55,7 @@ def check(deployment: Deployment) -> Outcome:
         tempfile.TemporaryDirectory() as folder,
         contextlib.chdir(folder),
         mock.patch.object(catalogue, "load", _rules),
-        no_collection(),  # as the command runs
+        gc_disabled(),  # as the command runs
     ):
         write(deployment)
         begun = time.process_time()

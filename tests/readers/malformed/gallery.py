@@ -67,7 +67,7 @@ def variables_of_variables() -> str:
 
 
 def template_of(reader: Reader) -> Reader:
-    return lambda found: reader(template_tags.literal_lines(found))
+    return lambda found: reader(template_tags.mask_tags(found))
 
 
 DEEP = "nested more than 200 levels deep"

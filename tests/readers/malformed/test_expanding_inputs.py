@@ -143,4 +143,4 @@ def test_non_converging_fix_terminates(tree: Tree) -> None:
 
     run("fix --write --unsafe --rules rules --select never-content --env production".split())
 
-    assert (folder / "compose.yml").read_text().count("  X") == rounds.MOST_ROUNDS
+    assert (folder / "compose.yml").read_text().count("  X") == rounds.MAX_ROUNDS

@@ -40,7 +40,7 @@ def apply(draft: ImageConfiguration) -> None:
     draft.map_environment()
     if not file and not mapped:
         folder = "" if draft.at_least("4.0").or_else(False) else "kraft/"
-        distribution.start_from(draft, f"{folder}server.properties")
+        distribution.load_sample(draft, f"{folder}server.properties")
     draft.discards_defaults = bool(file or mapped)
     if draft.first_set("KAFKA_PROCESS_ROLES") is None or not _is_controller(draft):
         _derive_listeners(draft)
@@ -66,4 +66,4 @@ def _validate(draft: ImageConfiguration) -> None:
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None and _is_controller(draft):
         draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
-    confluent_security.refuse_without_options(draft)
+    confluent_security.require_sasl_options(draft)

@@ -126,7 +126,7 @@ def _mounted(draft: ImageConfiguration, legacy: bool) -> list[Property] | None:
 
 
 def _configure(draft: ImageConfiguration) -> None:
-    distribution.start_from(draft, "server.properties", *_COMMENTED_OUT)
+    distribution.load_sample(draft, "server.properties", *_COMMENTED_OUT)
     draft.supply("log.dirs", "/bitnami/kafka/data")
     if draft.at_least("4.1").or_else(False):
         draft.supply("controller.quorum.bootstrap.servers", "localhost:9093")
@@ -142,7 +142,9 @@ def _write_variables(draft: ImageConfiguration) -> None:
     for name, key in _COMMANDS.items():
         command = draft.first_set(name)
         if command is not None:
-            draft.obscure(key, f"{name} computes the value at container start", *command.origins)
+            draft.set_unknown(
+                key, f"{name} computes the value at container start", *command.origins
+            )
 
 
 def _set_cluster_id(draft: ImageConfiguration) -> None:
@@ -160,14 +162,14 @@ def _validate(draft: ImageConfiguration) -> None:
     roles, zookeeper = setting(draft, "PROCESS_ROLES"), setting(draft, "ZOOKEEPER_CONNECT")
     only_kraft = draft.at_least("4.0").or_else(False)
     if roles is None and (only_kraft or zookeeper is None):
-        draft.refuse_unset("KAFKA_CFG_PROCESS_ROLES", zookeeper)
+        draft.fail_missing_variable("KAFKA_CFG_PROCESS_ROLES", zookeeper)
     if roles is None:
         return
     migrating = draft.first_set("KAFKA_CFG_ZOOKEEPER_METADATA_MIGRATION_ENABLE")
     if zookeeper is not None and not only_kraft and migrating is None:
         draft.refuse("mode-conflict", "", roles, zookeeper)
     if setting(draft, "NODE_ID") is None and draft.first_set("KAFKA_NODE_ID_COMMAND") is None:
-        draft.refuse_unset("KAFKA_CFG_NODE_ID", roles)
+        draft.fail_missing_variable("KAFKA_CFG_NODE_ID", roles)
     if roles.is_known and "controller" in roles.data:
         _validate_controller(draft, roles)
 
@@ -176,16 +178,16 @@ def _validate_controller(draft: ImageConfiguration, roles: Value[str]) -> None:
     names = draft.first_set("KAFKA_CFG_CONTROLLER_LISTENER_NAMES")
     listeners = setting(draft, "LISTENERS")
     if names is None:
-        draft.refuse_unset("KAFKA_CFG_CONTROLLER_LISTENER_NAMES", roles)
+        draft.fail_missing_variable("KAFKA_CFG_CONTROLLER_LISTENER_NAMES", roles)
     elif listeners is None:
-        draft.refuse_unset("KAFKA_CFG_LISTENERS", roles)
+        draft.fail_missing_variable("KAFKA_CFG_LISTENERS", roles)
     elif listeners.is_known and names.is_known and names.data not in listeners.data:
         draft.refuse("controller-listener-missing", names.data, listeners, names)
     voters = setting(draft, "CONTROLLER_QUORUM_VOTERS") or draft.first_set(
         "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND"
     )
     if voters is None and not draft.at_least("4.1").or_else(True):
-        draft.refuse_unset("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", roles)
+        draft.fail_missing_variable("KAFKA_CFG_CONTROLLER_QUORUM_VOTERS", roles)
 
 
 _YES = regex("(?i)(1|yes|true)$")
@@ -198,7 +200,7 @@ _BEFORE_KRAFT = regex(
 def configure(draft: ImageConfiguration) -> None:
     """Write the defaults and record the startup errors of the scripts from before mid-2023."""
     kraft = _is_kraft(draft)
-    distribution.start_from(draft, "kraft/server.properties" if kraft else "server.properties")
+    distribution.load_sample(draft, "kraft/server.properties" if kraft else "server.properties")
     draft.supply("log.dirs", "/bitnami/kafka/data")
     draft.supply("advertised.listeners", "PLAINTEXT://:9092")
     draft.supply("sasl.enabled.mechanisms", bitnami_security.MECHANISMS)
@@ -221,7 +223,7 @@ def configure(draft: ImageConfiguration) -> None:
         bitnami_security.need_truststore_for_zookeeper(draft, protocol)
         file = "KAFKA_ZOOKEEPER_TLS_TRUSTSTORE_FILE"  # run.sh passes on the whole folder without it
         if draft.at_least("3.2").or_else(False) and draft.first_set(file) is None:
-            draft.refuse_unset(file, protocol)
+            draft.fail_missing_variable(file, protocol)
     unclear = any(value is not None and value.is_unknown for value in written)
     allowed = draft.first_set("ALLOW_PLAINTEXT_LISTENER")
     if unclear or (allowed is not None and (allowed.is_unknown or _YES.match(allowed.data))):

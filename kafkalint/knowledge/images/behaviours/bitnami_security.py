@@ -101,8 +101,8 @@ def configure_tls(draft: ImageConfiguration) -> None:
         draft.write("ssl.key.password", password)
     if kind.is_known and kind.data == "PEM":
         for key in ("ssl.keystore.key", "ssl.keystore.certificate.chain"):
-            draft.obscure(key, f"it is read from a file in {CERTIFICATES}", *kind.origins)
-        draft.obscure("ssl.truststore.certificates", "it is read from a file", *kind.origins)
+            draft.set_unknown(key, f"it is read from a file in {CERTIFICATES}", *kind.origins)
+        draft.set_unknown("ssl.truststore.certificates", "it is read from a file", *kind.origins)
         return
     if kind.is_known:
         listeners = setting(draft, "LISTENERS") or setting(draft, "LISTENER_SECURITY_PROTOCOL_MAP")
@@ -127,7 +127,7 @@ def _configure_sasl(draft: ImageConfiguration, listener: str) -> None:
     if listener == (between.data if between else "INTERNAL"):
         mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
         if mechanism is None:
-            draft.refuse_unset("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
+            draft.fail_missing_variable("KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL")
         else:
             draft.write("sasl.mechanism.inter.broker.protocol", mechanism)
         _write_users(draft, prefix, _mechanisms(draft), _CLIENTS, _BROKERS)
@@ -149,7 +149,9 @@ def write_logins(draft: ImageConfiguration) -> None:
         if listener in ("INTERNAL", "CLIENT") and protocol.startswith("SASL_"):
             for mechanism in _mechanisms(draft):
                 key = f"listener.name.{listener.lower()}.{mechanism.lower()}.sasl.jaas.config"
-                draft.obscure(key, f"{draft.family.title} writes a JAAS file from its variables")
+                draft.set_unknown(
+                    key, f"{draft.family.title} writes a JAAS file from its variables"
+                )
 
 
 def secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
@@ -164,16 +166,16 @@ def secure_brokers(draft: ImageConfiguration, listeners: str) -> None:
     for name in names:
         for mechanism in MECHANISMS.lower().split(","):
             key = f"listener.name.{name.lower()}.{mechanism}.sasl.jaas.config"
-            draft.obscure(key, f"{draft.family.title} writes a JAAS file from its variables")
+            draft.set_unknown(key, f"{draft.family.title} writes a JAAS file from its variables")
 
 
 def _configure_controllers(draft: ImageConfiguration, prefix: str) -> None:
     mechanism = draft.first_set("KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL")
     if mechanism is None:
         missing = "KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL is not set"
-        draft.refuse_unset("KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL")
+        draft.fail_missing_variable("KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL")
         for name in _mechanisms(draft):
-            draft.obscure(f"{prefix}.{name.lower()}.sasl.jaas.config", missing, draft.anchor)
+            draft.set_unknown(f"{prefix}.{name.lower()}.sasl.jaas.config", missing, draft.anchor)
         return
     draft.write("sasl.mechanism.controller.protocol", mechanism)
     draft.write(f"{prefix}.sasl.enabled.mechanisms", mechanism)
@@ -222,7 +224,7 @@ def _credential(draft: ImageConfiguration, name: str) -> Value[str]:
     if written is not None:
         return written
     if name not in _STILL_DEFAULTED and draft.at_least("4.3").or_else(False):
-        draft.refuse_unset(name)
+        draft.fail_missing_variable(name)
         return unknown(f"{name} is not set", draft.anchor)
     return draft.own(_USERS[name], f"{draft.family.title} has a default for {name}")
 

@@ -37,7 +37,7 @@ def apply(draft: ImageConfiguration) -> None:
     draft.metadata["myid"] = draft.first_set("ZOO_SERVER_ID") or draft.own(
         "1", f"{draft.family.title} writes 1 to myid if ZOO_SERVER_ID is not set"
     )
-    draft.refuse_lost_id("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
+    draft.check_myid_location("/bitnami/zookeeper/data", "ZOO_SERVER_ID")
     flags = draft.first_set("JVMFLAGS")
     if flags is not None:
         draft.jvm_options.append(flags)

@@ -91,7 +91,7 @@ def derive_listeners(draft: ImageConfiguration) -> None:
         return
     roles = draft.settings.get("process.roles", absent())
     if roles.is_unknown:
-        draft.obscure("listeners", roles.reason, *roles.origins)
+        draft.set_unknown("listeners", roles.reason, *roles.origins)
     elif advertised is not None and roles.data != "controller":
         draft.settings["listeners"] = _everywhere(draft, advertised)
 
@@ -123,14 +123,14 @@ def _validate(draft: ImageConfiguration) -> None:
         if advertised is not None:
             draft.refuse("controller-advertises", "KAFKA_ADVERTISED_LISTENERS", advertised)
     elif advertised is None and not roles.is_unknown and not _needs_no_variables(draft.family):
-        draft.refuse_unset("KAFKA_ADVERTISED_LISTENERS")
+        draft.fail_missing_variable("KAFKA_ADVERTISED_LISTENERS")
     if not roles.is_unknown and not _needs_no_variables(draft.family):
         _validate_mode(draft, roles)
     for variable in _REMOVED:
         value = draft.first_set(variable)
         if value is not None:
             draft.refuse("variable-forbidden", variable, value)
-    confluent_security.refuse_without_options(draft)
+    confluent_security.require_sasl_options(draft)
 
 
 def _needs_no_variables(family: Family) -> bool:
@@ -142,8 +142,10 @@ def _validate_mode(draft: ImageConfiguration, roles: Value[str]) -> None:
     knows_kraft = draft.at_least("3.4").or_else(True)
     if kraft and knows_kraft:
         if draft.first_set("CLUSTER_ID") is None:
-            draft.refuse_unset("CLUSTER_ID", roles)
+            draft.fail_missing_variable("CLUSTER_ID", roles)
     elif draft.at_least("4.0").or_else(False):
-        draft.refuse_unset("KAFKA_PROCESS_ROLES", draft.first_set("KAFKA_ZOOKEEPER_CONNECT"))
+        draft.fail_missing_variable(
+            "KAFKA_PROCESS_ROLES", draft.first_set("KAFKA_ZOOKEEPER_CONNECT")
+        )
     elif draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
-        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT", roles)
+        draft.fail_missing_variable("KAFKA_ZOOKEEPER_CONNECT", roles)

@@ -27,7 +27,7 @@ def apply(draft: ImageConfiguration) -> None:
     else:
         draft.copy(template)
     if draft.first_set("ZOOKEEPER_CLIENT_PORT", "ZOOKEEPER_SECURE_CLIENT_PORT") is None:
-        draft.refuse_unset("ZOOKEEPER_CLIENT_PORT")
+        draft.fail_missing_variable("ZOOKEEPER_CLIENT_PORT")
     jvm.read(draft, "KAFKA_JMX_PORT")
 
 
@@ -60,7 +60,7 @@ def _configure_ensemble(draft: ImageConfiguration) -> None:
     if draft.first_set("ZOOKEEPER_SERVERS") is None:
         return
     if identity is None:
-        draft.refuse_unset("ZOOKEEPER_SERVER_ID", draft.first_set("ZOOKEEPER_SERVERS"))
+        draft.fail_missing_variable("ZOOKEEPER_SERVER_ID", draft.first_set("ZOOKEEPER_SERVERS"))
     for key, variable, text in (
         ("initLimit", "ZOOKEEPER_INIT_LIMIT", "10"),
         ("syncLimit", "ZOOKEEPER_SYNC_LIMIT", "5"),

@@ -45,7 +45,7 @@ def apply(draft: ImageConfiguration) -> None:
     _listen(draft, role)
     created = draft.first_set("CREATE_TOPICS")
     if created is not None:
-        draft.topics += created_topics.listed(created, draft.anchor)
+        draft.topics += created_topics.parse_topics(created, draft.anchor)
     _read_options(draft)
 
 
@@ -71,7 +71,7 @@ def _start_from(draft: ImageConfiguration, role: str) -> None:
     name = f"{role or 'server'}.properties"
     if role and not _is_kraft_alone(draft):
         name = f"kraft/{name}"
-    distribution.go_on_from(draft, draft.mounted.get(f"/kafka/config/{name}"), name)
+    distribution.load_file_or_sample(draft, draft.mounted.get(f"/kafka/config/{name}"), name)
 
 
 def _set_ids(draft: ImageConfiguration, kraft: bool) -> None:

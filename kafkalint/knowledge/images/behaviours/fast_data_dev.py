@@ -48,7 +48,7 @@ def apply(draft: ImageConfiguration) -> None:
     if draft.takes(draft.mounted.get(_FILE)):
         pass
     elif draft.tag.startswith("cp"):
-        distribution.start_from(draft, "server.properties")
+        distribution.load_sample(draft, "server.properties")
         draft.supply("listeners", listener)
         _advertise(draft, number)
         draft.partial = f"{draft.family.title} of this version adds settings of its own"

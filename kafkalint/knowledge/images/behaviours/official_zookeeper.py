@@ -20,7 +20,7 @@ def apply(draft: ImageConfiguration) -> None:
     draft.metadata["myid"] = draft.first_set("ZOO_MY_ID") or draft.own(
         "1", f"{draft.family.title} writes 1 to myid if ZOO_MY_ID is not set"
     )
-    draft.refuse_lost_id(draft.text("/data", "ZOO_DATA_DIR"), "ZOO_MY_ID")
+    draft.check_myid_location(draft.text("/data", "ZOO_DATA_DIR"), "ZOO_MY_ID")
     if _is_old(draft):
         with_port = [
             value

@@ -12,5 +12,5 @@ from kafkalint.knowledge.images.configuration import ImageConfiguration
 
 def apply(draft: ImageConfiguration) -> None:
     """Start from the mounted file, or from the one that Kafka's release has."""
-    distribution.go_on_from(draft, draft.mounted_file, "server.properties")
+    distribution.load_file_or_sample(draft, draft.mounted_file, "server.properties")
     jvm.read(draft)

@@ -24,7 +24,7 @@ def property_of(family: Family, variable: str, version: Value[str]) -> str | Non
 
 def apply(draft: ImageConfiguration) -> None:
     """Write the draft as start-kafka.sh does: variables over the distribution's own file."""
-    distribution.go_on_from(draft, draft.mounted.get(_FILE), "server.properties")
+    distribution.load_file_or_sample(draft, draft.mounted.get(_FILE), "server.properties")
     _substitute(draft)
     draft.map_environment()
     for variable, text in draft.family.defaults.items():
@@ -36,7 +36,7 @@ def apply(draft: ImageConfiguration) -> None:
     created = draft.first_set("KAFKA_CREATE_TOPICS")
     if created is not None:
         separator = draft.first_set("KAFKA_CREATE_TOPICS_SEPARATOR")
-        draft.topics += created_topics.listed(created, draft.anchor, _separator(separator))
+        draft.topics += created_topics.parse_topics(created, draft.anchor, _separator(separator))
     jvm.read(draft)
 
 
@@ -59,16 +59,18 @@ def _mark_computed(draft: ImageConfiguration) -> None:
     ):
         value = draft.first_set(command)
         if value is not None and draft.first_set(variable) is None:
-            draft.obscure(key, f"{command} computes the value at container start", *value.origins)
+            draft.set_unknown(
+                key, f"{command} computes the value at container start", *value.origins
+            )
     protocol = draft.first_set("KAFKA_ADVERTISED_PROTOCOL_NAME", "KAFKA_PROTOCOL_NAME")
     if protocol is not None and not draft.at_least("1.1").or_else(True):
         for key in ("listeners", "advertised.listeners", "inter.broker.listener.name"):
-            draft.obscure(key, "the image puts it together when it starts", *protocol.origins)
+            draft.set_unknown(key, "the image puts it together when it starts", *protocol.origins)
     command_value = draft.first_set("HOSTNAME_COMMAND")
     if command_value is not None and not draft.first_set(
         "KAFKA_ADVERTISED_HOST_NAME", "KAFKA_LISTENERS"
     ):
-        draft.obscure(
+        draft.set_unknown(
             "advertised.host.name",
             "HOSTNAME_COMMAND computes the value at container start",
             *command_value.origins,
@@ -94,11 +96,11 @@ def _separator(value: Value[str] | None) -> str:
 
 def _validate(draft: ImageConfiguration) -> None:
     if draft.first_set("KAFKA_ZOOKEEPER_CONNECT") is None:
-        draft.refuse_unset("KAFKA_ZOOKEEPER_CONNECT")
+        draft.fail_missing_variable("KAFKA_ZOOKEEPER_CONNECT")
     if draft.first_set("KAFKA_LISTENERS", "KAFKA_ADVERTISED_HOST_NAME") is not None:
         return
     advertised = draft.first_set("KAFKA_ADVERTISED_LISTENERS")
     if advertised is not None:
-        draft.refuse_unset("KAFKA_LISTENERS", advertised)
+        draft.fail_missing_variable("KAFKA_LISTENERS", advertised)
     elif draft.first_set("HOSTNAME_COMMAND") is None:
-        draft.refuse_unset("KAFKA_LISTENERS")
+        draft.fail_missing_variable("KAFKA_LISTENERS")

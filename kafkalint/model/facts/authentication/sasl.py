@@ -17,7 +17,7 @@ from kafkalint.model.facts import fact
 from kafkalint.model.facts.settings.resolution import effective_for
 from kafkalint.syntax.placeholders import placeholder
 
-KNOWN = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
+KNOWN_MECHANISMS = frozenset({"GSSAPI", "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER"})
 INTER_BROKER_MECHANISM = "sasl.mechanism.inter.broker.protocol"
 CONTROLLER_MECHANISM = "sasl.mechanism.controller.protocol"
 HANDLER = "sasl.server.callback.handler.class"
@@ -32,7 +32,7 @@ def mechanisms(listener: Listener) -> Value[tuple[str, ...]]:
     )
 
 
-def login(listener: Listener, mechanism: str) -> Value[tuple[LoginModule, ...]]:
+def login_modules(listener: Listener, mechanism: str) -> Value[tuple[LoginModule, ...]]:
     """Return the login modules of one mechanism; absent if none are configured.
 
     They are in `sasl.jaas.config` or in the JAAS file, for the listener or for all (KafkaServer).
@@ -72,7 +72,7 @@ def jaas_file(node: Node) -> Value[str]:
 @fact
 def lists_users_in_jaas(listener: Listener) -> Value[bool]:
     """Return whether the listener's JAAS configuration lists the users and passwords of PLAIN."""
-    modules = login(listener, "PLAIN")
+    modules = login_modules(listener, "PLAIN")
     if effective_for(listener, HANDLER, "PLAIN").get() or modules.is_absent:
         return known(False, *modules.origins)
     return modules.map(

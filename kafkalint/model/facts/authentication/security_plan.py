@@ -17,7 +17,12 @@ from kafkalint.model import Cluster, Listener, Node
 from kafkalint.model.facts import authorization, fact, once
 from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.encryption import unencrypted_controller_listeners
-from kafkalint.model.facts.listeners.migration import MECHANISM, Move, moves, protocol_map
+from kafkalint.model.facts.listeners.migration import (
+    MECHANISM,
+    ListenerMigration,
+    moves,
+    protocol_map,
+)
 from kafkalint.model.facts.listeners.resolution import (
     Endpoint,
     controller_listener_names,
@@ -29,7 +34,7 @@ from kafkalint.model.facts.listeners.security_protocols import KEY as PROTOCOL_M
 from kafkalint.model.facts.nodes import OPERATORS, is_kraft
 from kafkalint.model.facts.settings.resolution import (
     effective_for,
-    has_own_file,
+    has_mounted_config,
     image_family,
     is_set,
     text_of,
@@ -60,11 +65,11 @@ class NodePlan:
     """
 
     node: Node
-    moves: tuple[Move, ...]
-    quorum_moves: tuple[Move, ...]
+    moves: tuple[ListenerMigration, ...]
+    quorum_moves: tuple[ListenerMigration, ...]
 
     @property
-    def added(self) -> tuple[Move, ...]:
+    def added(self) -> tuple[ListenerMigration, ...]:
         """The moves whose successor the node does not have yet."""
         return tuple(move for move in self.moves if move.existing is None)
 
@@ -210,7 +215,7 @@ class NodePlan:
         return principals
 
     def _variable(self, key: str) -> str:
-        reads_file = self.node.ignores_environment or has_own_file(self.node)
+        reads_file = self.node.ignores_environment or has_mounted_config(self.node)
         return "" if reads_file else variable_of(self.node, key)
 
     def _entries(self, key: str) -> list[str]:
@@ -338,7 +343,7 @@ class SecurityPlan:
     """
 
     nodes: Mapping[Node, NodePlan]
-    moves: tuple[Move, ...]
+    moves: tuple[ListenerMigration, ...]
     is_known: bool
     lacks_controllers: bool
 
@@ -417,7 +422,7 @@ class SecurityPlan:
             user for user in self.super_users.split(";") if user != authorization.ANONYMOUS
         )
 
-    def _broker_moves(self) -> Iterable[Move]:
+    def _broker_moves(self) -> Iterable[ListenerMigration]:
         return (move for move in self.moves if not move.is_controller)
 
 
@@ -429,7 +434,7 @@ def security_plan(cluster: Cluster) -> SecurityPlan | None:
         return None
     is_known = all(map(_shows_listeners, nodes))
     planned = moves(cluster) if is_known else ()
-    by_node: dict[Node, list[Move]] = {node: [] for node in nodes}
+    by_node: dict[Node, list[ListenerMigration]] = {node: [] for node in nodes}
     for move in planned:
         by_node[move.old.node].append(move)
     quorum = tuple(move for move in planned if move.is_controller)

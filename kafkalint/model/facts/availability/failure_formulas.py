@@ -24,7 +24,7 @@ def is_durable(rf: int, m: int, unclean: bool) -> bool:
     return min(m, rf) >= 2 and not unclean
 
 
-def worst_zone(rf: int, brokers_by_zone: Sequence[int]) -> int:
+def max_replicas_per_zone(rf: int, brokers_by_zone: Sequence[int]) -> int:
     """Return the highest number of replicas that rack-aware placement puts into one zone.
 
     Replicas go one by one to the zone that has the fewest and still has a broker to spare.
@@ -50,7 +50,7 @@ def quorum_continues(voters: int, lost: int) -> bool:
     return voters - lost >= majority(voters)
 
 
-def quorum_survives_each(votes_by_domain: Sequence[int]) -> bool:
+def quorum_survives_domain_loss(votes_by_domain: Sequence[int]) -> bool:
     """Return whether the quorum survives the loss of any one failure domain."""
     total = sum(votes_by_domain)
     return all(quorum_continues(total, votes) for votes in votes_by_domain)

@@ -29,7 +29,7 @@ from kafkalint.model.facts.nodes import (
     brokers,
     controllers,
     copies,
-    described,
+    described_process_count,
     is_combined,
     zookeepers,
 )
@@ -176,7 +176,7 @@ def _zone_concentration(topic: Topic) -> Value[list[tuple[int, int]]]:
     sizes, rf = list(zones.need().values()), replicas.need()
     if sum(sizes) < rf:
         raise Undecided("there are fewer brokers than replicas", *all_origins((zones, replicas)))
-    return known([(rf, failure.worst_zone(rf, sizes))], *all_origins((zones, replicas)))
+    return known([(rf, failure.max_replicas_per_zone(rf, sizes))], *all_origins((zones, replicas)))
 
 
 @fact
@@ -203,7 +203,7 @@ def votes_by_zone(quorum: Quorum) -> Value[dict[str, int]]:
 def _voting_nodes(quorum: Quorum) -> tuple[Node, ...]:
     """Return the nodes of the quorum, or none unless all of them are described."""
     members = (zookeepers if quorum.kind == "zookeeper" else controllers)(quorum.cluster)
-    return members if quorum.size.or_else(None) == described(members) else ()
+    return members if quorum.size.or_else(None) == described_process_count(members) else ()
 
 
 @fact
@@ -226,13 +226,17 @@ def survives_zone_loss(quorum: Quorum) -> Value[bool]:
     confined = possible_zones(_voting_nodes(quorum))
     if len(confined.or_else(())) in (1, 2):
         return confined.with_data(False)
-    return votes_by_zone(quorum).map(lambda zones: failure.quorum_survives_each([*zones.values()]))
+    return votes_by_zone(quorum).map(
+        lambda zones: failure.quorum_survives_domain_loss([*zones.values()])
+    )
 
 
 def is_concentrated(quorum: Quorum) -> bool:
     """Return whether the loss of one zone or machine certainly leaves no majority of the voters."""
     hosts = [*votes_by_host(quorum).or_else({}).values()]
-    return not (survives_zone_loss(quorum).or_else(True) and failure.quorum_survives_each(hosts))
+    return not (
+        survives_zone_loss(quorum).or_else(True) and failure.quorum_survives_domain_loss(hosts)
+    )
 
 
 class Outcome(NamedTuple):

@@ -23,9 +23,9 @@ from kafkalint.model.facts.managed import platform_of
 from kafkalint.model.facts.nodes import (
     brokers,
     copies,
-    described,
+    described_process_count,
     has_one_broker,
-    is_confined,
+    is_fully_described,
     shown_broker_count,
 )
 from kafkalint.model.facts.settings.resolution import effective
@@ -99,7 +99,7 @@ def brokers_without_rack(cluster: Cluster) -> Value[int]:
     members = brokers(cluster)
     lacking = any_of(map(lacks_rack, members))
     without = [node for node in members if lacks_rack(node).or_else(False)]
-    return lacking.map(lambda _: described(without))
+    return lacking.map(lambda _: described_process_count(without))
 
 
 @fact
@@ -135,7 +135,7 @@ def zone_count(cluster: Cluster) -> Value[int]:
             raise Undecided("the platform chooses the zones", *cluster.managed.zones.origins)
         return cluster.managed.zones
     members = brokers(cluster)
-    if described(members) < 3:
+    if described_process_count(members) < 3:
         shown_broker_count(cluster).need()
     racks = derive(lambda *names: len({*names}), *map(rack, members))
     zones = possible_zones(members).map(len)
@@ -148,7 +148,7 @@ def zone_count(cluster: Cluster) -> Value[int]:
 
 def are_spread(nodes: Sequence[Node]) -> bool:
     """Return whether Kubernetes must spread the pods of the nodes evenly over three zones."""
-    return described(nodes) >= 3 and all(
+    return described_process_count(nodes) >= 3 and all(
         node.zone_placement.is_spread.or_else(False)
         and (allowed_zones(node).is_absent or len(allowed_zones(node).or_else(())) >= 3)
         for node in nodes
@@ -184,7 +184,7 @@ def host_count(cluster: Cluster) -> Value[int]:
             reason = node.host.reason or "these files do not say which machine runs each broker"
             return unknown(reason, *node.host.origins)
     hosts = [node.host for node in members]
-    if cluster.unknown_nodes_reason and not is_confined(cluster):
+    if cluster.unknown_nodes_reason and not is_fully_described(cluster):
         return unknown(cluster.unknown_nodes_reason, *all_origins(hosts))
     places = dict.fromkeys((*all_origins(hosts), *(node.anchor for node in members)))
     return derive(lambda *names: len({*names}), *hosts).at(tuple(places))
@@ -202,5 +202,5 @@ def needs_racks(cluster: Cluster) -> bool:
     is_one_host = cluster.platform == "compose" and is_on_one_machine(cluster)
     without = brokers_without_rack(cluster).or_else(0)
     return not has_one_broker(cluster) and not (
-        is_one_host and without == described(brokers(cluster))
+        is_one_host and without == described_process_count(brokers(cluster))
     )

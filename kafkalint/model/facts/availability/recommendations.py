@@ -21,7 +21,7 @@ from kafkalint.model.facts.nodes import brokers, controllers
 from kafkalint.model.facts.quorum import quorum
 from kafkalint.model.facts.topics.resolution import min_isr
 
-ENOUGH = 3  # replicas with which a topic survives one loss and stays durable
+DURABLE_REPLICAS = 3  # replicas with which a topic survives one loss and stays durable
 
 _TEXTS = {
     "heal": "bring the replicas of {topics} back in sync",
@@ -36,7 +36,7 @@ _TEXTS = {
 """Message templates by kind of fix, cheapest first."""
 
 
-class Remedy(NamedTuple):
+class Recommendation(NamedTuple):
     """A change, and the losses that the cluster survives after it.
 
     `survives` are kinds of losses: "broker", "host", "rack". `moves` is how many replicas have to
@@ -61,7 +61,7 @@ class _Plan(NamedTuple):
 
 
 @fact
-def remedies(cluster: Cluster) -> tuple[Remedy, ...]:
+def remedies(cluster: Cluster) -> tuple[Recommendation, ...]:
     """Return the proposed changes, the cheapest first; empty if none is needed or possible."""
     if cluster.running is None or not brokers(cluster):
         return ()
@@ -79,7 +79,7 @@ def remedies(cluster: Cluster) -> tuple[Remedy, ...]:
         )
         partitions = sum(topic.partitions.or_else(0) for topic, _ in members)
         moves = sum(moves for _, moves in members)
-        changes.append(Remedy(plan.kind, text, plan.survives, names, partitions, moves))
+        changes.append(Recommendation(plan.kind, text, plan.survives, names, partitions, moves))
     order = list(_TEXTS)
     return tuple(
         sorted(changes, key=lambda change: (order.index(change.kind), change.moves, change.text))
@@ -109,7 +109,7 @@ def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
     worst, m = max((spread.here for spread in held), default=0), min(least, rf)
 
     def works(replicas: int, enforced: int) -> bool:
-        lost = max(failure.worst_zone(replicas, sizes), 1) if fails_rack else 1
+        lost = max(failure.max_replicas_per_zone(replicas, sizes), 1) if fails_rack else 1
         return enforced >= 2 and failure.writes_continue(replicas, enforced, lost)
 
     if not survives:
@@ -121,7 +121,7 @@ def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
     if fails_rack and works(rf, m):
         yield _Plan("spread", rf, m, survives), len(counts)  # one replica each, at least
         return
-    for more in range(max(rf + 1, ENOUGH), there + 1):
+    for more in range(max(rf + 1, DURABLE_REPLICAS), there + 1):
         enforced = min(max(least, 2), more)
         if works(more, enforced):
             moves = sum(more - count for count in counts)
@@ -129,11 +129,11 @@ def _plan(topic: Topic) -> Iterator[tuple[_Plan, int]]:
             return
     if fails_rack and len(sizes) < 3:
         yield _Plan("add-rack", 3, m, survives), 0
-    elif there < ENOUGH:
-        yield _Plan("add-brokers", ENOUGH - there, m, survives), 0
+    elif there < DURABLE_REPLICAS:
+        yield _Plan("add-brokers", DURABLE_REPLICAS - there, m, survives), 0
 
 
-def _for_quorum(cluster: Cluster) -> Iterator[Remedy]:
+def _for_quorum(cluster: Cluster) -> Iterator[Recommendation]:
     votes = quorum(cluster)
     if votes is None or not votes.size.is_known:
         return
@@ -142,7 +142,7 @@ def _for_quorum(cluster: Cluster) -> Iterator[Remedy]:
         is_combined = any(broker_id(node) in ids for node in controllers(cluster))
         more = "1 controller" if votes.size.data == 2 else f"{3 - votes.size.data} controllers"
         text = f"add {more}: three voters survive the loss of one"
-        yield Remedy("add-voters", text, ("broker" if is_combined else "host",))
-    elif not failure.quorum_survives_each([*votes_by_host(votes).or_else({}).values()]):
+        yield Recommendation("add-voters", text, ("broker" if is_combined else "host",))
+    elif not failure.quorum_survives_domain_loss([*votes_by_host(votes).or_else({}).values()]):
         text = "move controllers to separate machines: one machine has too many voters"
-        yield Remedy("add-voters", text, ("host",))
+        yield Recommendation("add-voters", text, ("host",))

@@ -21,7 +21,7 @@ from kafkalint.model.facts.health.running_cluster import is_lagging
 from kafkalint.model.facts.nodes import brokers, controllers
 from kafkalint.model.facts.topics.resolution import min_isr, unclean_election
 
-WORST = 10
+MAX_LISTED_TOPICS = 10
 
 FINE, REFUSES, OFFLINE = 0, 1, 2
 
@@ -71,7 +71,7 @@ class _Domain(NamedTuple):
     maybe: frozenset[int] = _NONE
 
 
-class Now(NamedTuple):
+class UnavailablePartitions(NamedTuple):
     """Number of partitions that are offline or reject acks=all without any further loss."""
 
     offline: int
@@ -111,9 +111,11 @@ def _current_states(cluster: Cluster) -> dict[int | None, Counter[str]]:
 
 
 @fact
-def unavailable_now(cluster: Cluster) -> Now:
+def unavailable_now(cluster: Cluster) -> UnavailablePartitions:
     """Return the partitions that are already offline or reject acks=all."""
-    return Now(_current_states(cluster)[OFFLINE].total(), _current_states(cluster)[REFUSES].total())
+    return UnavailablePartitions(
+        _current_states(cluster)[OFFLINE].total(), _current_states(cluster)[REFUSES].total()
+    )
 
 
 @fact
@@ -160,7 +162,7 @@ def _loss(
         refusing.total(),
         uncounted,
         _quorum_left(cluster, domain),
-        tuple(worst[:WORST]),
+        tuple(worst[:MAX_LISTED_TOPICS]),
     )
 
 

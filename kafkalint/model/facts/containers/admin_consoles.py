@@ -13,7 +13,7 @@ from kafkalint.core.values import Value, absent, known, unknown
 from kafkalint.knowledge import images
 from kafkalint.model import Container, Node, RelatedService
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.containers.service_ports import INTERFACES, listening_ports, usual_port
+from kafkalint.model.facts.containers.service_ports import INTERFACES, default_port, listening_ports
 
 _LOGIN_VARIABLE = regex(
     r"AUTHENTICATION_(?:METHOD|ROLES|REALM)|REST_EXTENSION_CLASSES|RESOURCE_EXTENSION_CLASS"
@@ -56,7 +56,7 @@ def _interface(
     if ports is None:
         return unknown("its listeners have no value in these files", *number.origins)
     return known(
-        role if number.data in (ports or {usual_port(related_service)}) else "", *number.origins
+        role if number.data in (ports or {default_port(related_service)}) else "", *number.origins
     )
 
 

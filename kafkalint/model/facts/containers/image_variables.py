@@ -17,7 +17,11 @@ from kafkalint.knowledge.images import Family, naming
 from kafkalint.model import Cluster, Entity, Node, Variable
 from kafkalint.model.addresses import QUORUM_KEYS
 from kafkalint.model.facts import fact, subject
-from kafkalint.model.facts.containers.misnamed_variables import COLON, FOR_TOPICS, right_name
+from kafkalint.model.facts.containers.misnamed_variables import (
+    COLON,
+    CREATE_TOPICS_VARIABLE,
+    corrected_variable_name,
+)
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.settings.resolution import effective, image_family
 from kafkalint.syntax.numbers import whole_number
@@ -124,7 +128,7 @@ def corrected_spelling(variable: EnvironmentVariable) -> str | None:
     container, family = variable.node.container, image_family(variable.node)
     if family is None or not family.is_known or container is None or container.is_built:
         return None
-    return right_name(variable.variable, variable.node, family)
+    return corrected_variable_name(variable.variable, variable.node, family)
 
 
 def conventional_key(variable: EnvironmentVariable, family: Family) -> str:
@@ -209,7 +213,7 @@ def _stops_writes(variable: EnvironmentVariable) -> bool:
 @fact
 def is_harmless(variable: EnvironmentVariable) -> bool:
     """Return whether the intended value applies anyway, or intended topics are auto-created."""
-    if variable.name == FOR_TOPICS:
+    if variable.name == CREATE_TOPICS_VARIABLE:
         return bool(effective(variable.node, "auto.create.topics.enable").or_else(False))
     key = intended_key(variable)
     if not key or not variable.value.is_known:

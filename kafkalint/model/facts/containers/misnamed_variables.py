@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import lru_cache
 
-from kafkalint.core.hosts import misspelt
+from kafkalint.core.hosts import intended_name
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.images import Family, family
 from kafkalint.model import Node, Variable
@@ -13,7 +13,7 @@ from kafkalint.model import Node, Variable
 _ZOOKEEPERS = ("cp-zookeeper", "zookeeper", "bitnami-zookeeper")
 COLON = regex(r"[A-Z][A-Z0-9_]+:")
 """Matches an environment list item written as `NAME: value` instead of `NAME=value`."""
-FOR_TOPICS = "KAFKA_CREATE_TOPICS"
+CREATE_TOPICS_VARIABLE = "KAFKA_CREATE_TOPICS"
 """A variable of wurstmeister/kafka that other images do not support."""
 _WITHOUT_TOPICS = ("apache", "bitnami", "cp_kafka")
 _PREFIX = regex(r"\AZOO(?:KEEPER)?_")
@@ -22,7 +22,7 @@ _DEFAULTS = {"clientPort": "2181", "myid": "1"}
 """Default values; an ignored variable with the same value is harmless."""
 
 
-def right_name(variable: Variable, node: Node, of_image: Family) -> str | None:
+def corrected_variable_name(variable: Variable, node: Node, of_image: Family) -> str | None:
     """Return the image's name for a misnamed variable, or None if the name is correct.
 
     "" if the image has no variable for it.
@@ -35,7 +35,7 @@ def right_name(variable: Variable, node: Node, of_image: Family) -> str | None:
     if name != name.strip():
         return name.strip()
     is_own_start = container is not None and container.command.is_absent
-    if name == FOR_TOPICS and is_own_start and of_image.behaviour in _WITHOUT_TOPICS:
+    if name == CREATE_TOPICS_VARIABLE and is_own_start and of_image.behaviour in _WITHOUT_TOPICS:
         return ""
     meant = _closest_name(name, frozenset({*of_image.own, of_image.cluster_id} - {""}))
     variables = container.variables if meant and container else ()
@@ -44,7 +44,7 @@ def right_name(variable: Variable, node: Node, of_image: Family) -> str | None:
 
 @lru_cache(maxsize=4096)
 def _closest_name(name: str, own: frozenset[str]) -> str:
-    return misspelt(name.lower(), own).upper()
+    return intended_name(name.lower(), own).upper()
 
 
 def _for_zookeeper(variable: Variable, node: Node, of_image: Family) -> str | None:

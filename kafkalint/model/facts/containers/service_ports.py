@@ -20,7 +20,7 @@ _KEYS = ("listeners", "rest.port")
 _CONFIG = regex(r"conf|/etc/|\.(?:ya?ml|properties|json|toml|sh|jar)\Z")
 
 
-def usual_port(related_service: RelatedService) -> int | None:
+def default_port(related_service: RelatedService) -> int | None:
     """Return the default port of the service's API or console; None if that is not known."""
     container = related_service.container
     image = container.image if isinstance(container, Container) else None
@@ -47,9 +47,9 @@ def listening_ports(related_service: RelatedService) -> set[int | None] | None:
     return numbers
 
 
-def answers_on(related_service: RelatedService, number: int) -> Value[bool]:
+def service_listens_on(related_service: RelatedService, number: int) -> Value[bool]:
     """Return whether the program answers on a port of its container."""
-    container, usual = related_service.container, usual_port(related_service)
+    container, usual = related_service.container, default_port(related_service)
     if not isinstance(container, Container) or container.is_built or usual is None:
         return unknown("the container's ports are not known", related_service.anchor)
     ports = listening_ports(related_service)

@@ -12,12 +12,12 @@ from kafkalint.model import Cluster, Directory, Node, Partition
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.partition_state import broker_id
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 
-NAMED = 3  # topics in a message
+MAX_LISTED_TOPICS = 3  # topics in a message
 
 
-class Shares(NamedTuple):
+class BrokerLoad(NamedTuple):
     """By broker: replicas, partitions with it as preferred leader, and those led elsewhere."""
 
     replicas: Counter[int]
@@ -26,11 +26,11 @@ class Shares(NamedTuple):
 
 
 @once
-def shares(cluster: Cluster) -> Shares:
+def broker_load(cluster: Cluster) -> BrokerLoad:
     """Count the replicas and leaders of each broker; empty if no placement is known."""
     topics = [topic.placement.or_else(None) or () for topic in cluster.declared_topics]
     held = chain.from_iterable(part.replicas for parts in topics for part in parts)
-    counts = Shares(Counter(held), Counter(), Counter())
+    counts = BrokerLoad(Counter(held), Counter(), Counter())
     for parts in topics:
         for part in parts:
             if not part.replicas or part.reassigning:
@@ -47,19 +47,19 @@ def replica_count(node: Node) -> Value[int]:
     """Return the number of replicas assigned to it."""
     if not node.is_up.is_known:
         return absent(node.anchor)
-    return known(shares(node.cluster).replicas[broker_id(node)], node.anchor)
+    return known(broker_load(node.cluster).replicas[broker_id(node)], node.anchor)
 
 
 @fact
 def leaders_elsewhere(node: Node) -> Value[int]:
     """Count the partitions that prefer this broker as leader but are led by another."""
-    return known(shares(node.cluster).led_elsewhere[broker_id(node)], node.anchor)
+    return known(broker_load(node.cluster).led_elsewhere[broker_id(node)], node.anchor)
 
 
 @fact
 def preferred_leaders(node: Node) -> Value[int]:
     """Return the number of partitions with it as preferred leader."""
-    return known(shares(node.cluster).preferred[broker_id(node)], node.anchor)
+    return known(broker_load(node.cluster).preferred[broker_id(node)], node.anchor)
 
 
 @fact
@@ -78,7 +78,7 @@ def mean_replicas(cluster: Cluster) -> Value[int]:
     up = [node for node in brokers(cluster) if node.is_up.or_else(False)]
     if not up:
         return absent(cluster.anchor)
-    total = sum(shares(cluster).replicas[broker_id(node)] for node in up)
+    total = sum(broker_load(cluster).replicas[broker_id(node)] for node in up)
     return known(round(total / len(up)), cluster.anchor)
 
 
@@ -106,7 +106,7 @@ def affected_topics(directory: Directory) -> tuple[str, ...]:
 
 def top_topics(counts: Counter[str]) -> tuple[str, ...]:
     """Return the few topics with the highest counts."""
-    return tuple(name for name, _ in counts.most_common(NAMED))
+    return tuple(name for name, _ in counts.most_common(MAX_LISTED_TOPICS))
 
 
 def count_partitions(cluster: Cluster, matches: Callable[[Partition], bool]) -> Counter[str]:
@@ -144,4 +144,4 @@ def has_known_state(directory: Directory) -> bool:
 @fact
 def free_space(directory: Directory) -> str:
     """Return the free space of the directory's disk as text: "12.3 GiB"."""
-    return shown_bytes(directory.usable.or_else(0))
+    return format_bytes(directory.usable.or_else(0))

@@ -6,9 +6,9 @@ from kafkalint.core.values import Value, all_origins, any_of, known, unknown
 from kafkalint.model import ConsumerGroup
 from kafkalint.model.facts import fact
 
-FEW, MUCH, VERY_MUCH = 100, 10_000, 10_000_000
+SMALL_LAG, LARGE_LAG, EXTREME_LAG = 100, 10_000, 10_000_000
 """Records: in flight at any time, written to a busy topic within seconds, and within hours."""
-SHARE = 1000  # a lag above this fraction of all records is more than a short delay
+LAG_SHARE_DIVISOR = 1000  # a lag above this fraction of all records is more than a short delay
 
 _PURGED_TOPIC_SUFFIX = "-repartition"
 """Kafka Streams deletes the records of such a topic as soon as it has read them."""
@@ -59,11 +59,11 @@ def _has_large_lag(group: ConsumerGroup, topic: str) -> Value[bool]:
     written: int | None = group.written[topic].or_else(None) if topic in group.written else None
 
     def decide(lag: int) -> bool:
-        if lag < FEW or lag >= VERY_MUCH:
-            return lag >= VERY_MUCH
+        if lag < SMALL_LAG or lag >= EXTREME_LAG:
+            return lag >= EXTREME_LAG
         if written is None:
-            return lag >= MUCH
-        return lag * 2 >= written or (lag >= MUCH and lag * SHARE >= written)
+            return lag >= LARGE_LAG
+        return lag * 2 >= written or (lag >= LARGE_LAG and lag * LAG_SHARE_DIVISOR >= written)
 
     return group.lag[topic].map(decide)
 
@@ -74,7 +74,7 @@ def endangered(group: ConsumerGroup) -> Value[int]:
     counts = [
         count
         for topic, count in group.near_start.items()
-        if not topic.endswith(_PURGED_TOPIC_SUFFIX) and count.or_else(0) >= FEW
+        if not topic.endswith(_PURGED_TOPIC_SUFFIX) and count.or_else(0) >= SMALL_LAG
     ]
     return known(sum(count.data for count in counts), group.anchor)
 

@@ -13,7 +13,7 @@ from kafkalint.model.facts.listeners.advertised_ports import (
     advertised_listeners,
     is_advertised_on_loopback,
 )
-from kafkalint.model.facts.listeners.named_addresses import asks_zookeeper
+from kafkalint.model.facts.listeners.named_addresses import discovers_through_zookeeper
 from kafkalint.model.facts.listeners.published_ports import has_own_network
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers, is_kraft, may_run_together
@@ -82,7 +82,7 @@ def connects_to(related_service: RelatedService, node: Node, bound: Iterable[Lis
     names = node.container.names if node.container else DOCKER_HOST
     addresses = {f"{name}:{port}".lower() for name in names for port in ports}
     values = (*(variable.value for variable in container.variables), container.command)
-    return asks_zookeeper(container) or any(
+    return discovers_through_zookeeper(container) or any(
         _mentions(value.data.lower(), addresses) for value in values if value.is_known
     )
 

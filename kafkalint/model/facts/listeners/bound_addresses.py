@@ -13,17 +13,17 @@ _DOCKER_ADDRESS = regex(r"172\.(?:1[6-9]|2\d|3[01])\.")
 """The addresses that Docker gives to containers by itself (and 192.168.0.0/16 when it runs out)."""
 
 
-def is_balanced(node: Node, host: str) -> bool:
+def is_virtual_host(node: Node, host: str) -> bool:
     """Return whether `host` resolves to a service's virtual IP instead of the container."""
     return node.container is not None and host.lower() in node.container.virtual_names
 
 
-def is_foreign(node: Node, point: Endpoint) -> bool:
+def binds_foreign_address(node: Node, point: Endpoint) -> bool:
     """Return whether the listener binds an address of another machine or container."""
     own = {name.lower() for name in node.container.names} if node.container else set()
     host = point.host.lower()
     if host in own or host == "0.0.0.0" or is_loopback(host):
-        return is_balanced(node, host)
+        return is_virtual_host(node, host)
     if node.pod is not None:
         return False
     if not _ADDRESS.match(host):

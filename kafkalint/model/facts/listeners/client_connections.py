@@ -29,13 +29,13 @@ def listeners_at(addresses: list[Address], cluster: Cluster) -> list[Listener]:
     return [
         listener
         for address in addresses
-        if (node := broker_called(address.host, cluster)) is not None
+        if (node := broker_by_host(address.host, cluster)) is not None
         for listener in listeners(node)
         if listener.port.or_else(None) == whole_number(address.port)
     ]
 
 
-def leads_to(address: Address, node: Node) -> bool:
+def is_address_of(address: Address, node: Node) -> bool:
     """Return whether the address is the node's container name, advertised address or host port."""
     port = whole_number(address.port)
     if address.host in container_names(node):
@@ -59,7 +59,7 @@ def container_names(node: Node) -> list[str]:
     return [name.lower() for name in node.container.names] if node.container else []
 
 
-def broker_called(host: str, cluster: Cluster) -> Node | None:
+def broker_by_host(host: str, cluster: Cluster) -> Node | None:
     """Return the broker with its own network that has this host name."""
     for node in cluster.nodes:
         if is_broker(node).or_else(False) and host in container_names(node):

@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core.values import Value, all_origins, known, unknown
 from kafkalint.model import Container, Node, RelatedService
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.containers.service_ports import NUMBER, answers_on, may_name_port
+from kafkalint.model.facts.containers.service_ports import NUMBER, may_name_port, service_listens_on
 from kafkalint.model.facts.listeners.advertised_ports import advertised_listeners
 from kafkalint.model.facts.listeners.published_ports import (
     PublishedPort,
@@ -42,7 +42,8 @@ def is_of_known_image(port: PublishedPort) -> bool:
 def _are_all_ports_closed(port: PublishedPort, related_service: RelatedService) -> bool:
     """Return whether all published ports are closed; a single closed one may be for a debugger."""
     answers = [
-        answers_on(related_service, mapping.target.or_else(0)) for mapping in port.container.ports
+        service_listens_on(related_service, mapping.target.or_else(0))
+        for mapping in port.container.ports
     ]
     return not any(answer.or_else(True) for answer in answers)
 
@@ -56,7 +57,7 @@ def is_open(port: PublishedPort) -> Value[bool]:
     if not number.is_known:
         return unknown(number.reason or "the port is not known", *number.origins)
     if port.related_service is not None:
-        answer = answers_on(port.related_service, number.data)
+        answer = service_listens_on(port.related_service, number.data)
         return answer.at((port.port.origin, *answer.origins))
     assert node is not None
     own = listener(port)

@@ -27,7 +27,7 @@ _OLD_DOCKER_HOST = "docker.for."
 """Prefix of Docker Desktop's legacy host names, which resolve only in containers."""
 
 
-class Split(NamedTuple):
+class ListenerSplit(NamedTuple):
     """An existing listener, and the new listener for clients on the Docker host."""
 
     present: Listener
@@ -75,7 +75,7 @@ def internal_listener(node: Node) -> Value[Listener]:
 
 
 @once
-def split(node: Node) -> Split | None:
+def split(node: Node) -> ListenerSplit | None:
     """Plan a second listener for clients on the host; None if unnecessary or ambiguous."""
     shown, container = advertised_listeners(node), node.container
     is_inside = internal_listener(node).is_known
@@ -91,7 +91,7 @@ def split(node: Node) -> Split | None:
     port = next(number for number in range(_FIRST_PORT, 65536) if number not in taken)
     host = "localhost" if is_inside else present.advertised_host.data
     address = f"{host}:{present.advertised_port.data}"
-    return Split(present, f"{present.name}_HOST", port, address)
+    return ListenerSplit(present, f"{present.name}_HOST", port, address)
 
 
 @fact

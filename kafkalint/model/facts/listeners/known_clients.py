@@ -23,7 +23,7 @@ def redirected_client(node: Node) -> tuple[Listener, str, Value[str]] | None:
     """
     if runs(node):
         return None
-    for sought in node.cluster.sought:
+    for sought in node.cluster.client_bootstrap_addresses:
         host, _, port = (sought.data or "").lower().partition(":")
         answering = [
             listener for listener in _all_listeners(node.cluster) if port in _ports(listener)

@@ -15,7 +15,7 @@ from kafkalint.model import Cluster, Container, Listener, Node
 from kafkalint.model.facts import once
 from kafkalint.model.facts.authentication.clients import requires_authentication
 from kafkalint.model.facts.encryption import uses_tls
-from kafkalint.model.facts.listeners.resolution import listeners, ports_of_own_vote
+from kafkalint.model.facts.listeners.resolution import listeners, voter_ports
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS
 from kafkalint.model.facts.settings.resolution import text_of
 from kafkalint.syntax.numbers import whole_number
@@ -24,7 +24,7 @@ MECHANISM = "SCRAM-SHA-512"
 
 
 @dataclass(frozen=True)
-class Move:
+class ListenerMigration:
     """An insecure listener and its successor on the same node.
 
     Attributes:
@@ -57,7 +57,7 @@ class Move:
 
 
 @once
-def moves(cluster: Cluster) -> tuple[Move, ...]:
+def moves(cluster: Cluster) -> tuple[ListenerMigration, ...]:
     """Return the successor of every listener that lacks TLS or authentication."""
     insecure = [
         (listener, _existing_successor(listener))
@@ -73,7 +73,7 @@ def moves(cluster: Cluster) -> tuple[Move, ...]:
     for old, existing in insecure:
         port = _port(old)
         if existing is not None:
-            result.append(Move(old, port, existing.name, _port(existing), existing))
+            result.append(ListenerMigration(old, port, existing.name, _port(existing), existing))
             continue
         if (old.name, port) not in ports:
             # An unknown port is usually 9092, or 9093 for a controller.
@@ -84,7 +84,9 @@ def moves(cluster: Cluster) -> tuple[Move, ...]:
         if old.name not in new_names:
             new_names[old.name] = next(name for name in _names(old) if name not in names)
             names.add(new_names[old.name])
-        result.append(Move(old, port, new_names[old.name], ports[old.name, port], None))
+        result.append(
+            ListenerMigration(old, port, new_names[old.name], ports[old.name, port], None)
+        )
     return tuple(result)
 
 
@@ -95,7 +97,7 @@ def _is_secure(listener: Listener) -> bool:
 def _port(listener: Listener) -> int:
     if listener.is_controller.or_else(False):
         names = text_of(listener.node, "controller.listener.names").or_else("") or ""
-        votes = ports_of_own_vote(listener.node).or_else(None)
+        votes = voter_ports(listener.node).or_else(None)
         if votes and names.partition(",")[0].strip().upper() == listener.name:
             return whole_number(min(votes)) or 0
     return listener.advertised_port.or_else(0) or listener.port.or_else(0) or 0

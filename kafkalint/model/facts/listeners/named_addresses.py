@@ -42,7 +42,7 @@ def starts_broker(container: Container) -> bool:
     )
 
 
-def asks_zookeeper(container: Container) -> bool:
+def discovers_through_zookeeper(container: Container) -> bool:
     """Return whether the program learns from ZooKeeper what the brokers advertise."""
     names = {variable.name for variable in container.variables}
     return any(name in names and first not in names for name, first in _ZOOKEEPER_INSTEAD.items())

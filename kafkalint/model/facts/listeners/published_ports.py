@@ -15,7 +15,7 @@ from kafkalint.model.facts.encryption import uses_tls
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers, is_broker
 
-EVERYWHERE = frozenset({"", "0.0.0.0", "::"})
+WILDCARD_ADDRESSES = frozenset({"", "0.0.0.0", "::"})
 
 
 class PublishedPort(Entity):
@@ -125,7 +125,7 @@ def is_public(port: PublishedPort) -> Value[bool]:
     own = listener(port)
     shown = own.advertised_host.origins if own is not None and misleads_others(port) else ()
     places = (port.port.origin, *shown)
-    return port.port.host_ip.map(lambda address: address in EVERYWHERE).at(places)
+    return port.port.host_ip.map(lambda address: address in WILDCARD_ADDRESSES).at(places)
 
 
 @fact

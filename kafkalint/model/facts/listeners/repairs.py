@@ -11,7 +11,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.model import Cluster, Container, Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.listeners.advertised_ports import is_overridable
-from kafkalint.model.facts.listeners.bound_addresses import is_foreign
+from kafkalint.model.facts.listeners.bound_addresses import binds_foreign_address
 from kafkalint.model.facts.listeners.controllers import rejected_wildcards
 from kafkalint.model.facts.listeners.protocol_entries import mapped_names
 from kafkalint.model.facts.listeners.published_ports import (
@@ -26,8 +26,8 @@ from kafkalint.model.facts.listeners.resolution import (
     controller_listener_names,
     endpoints,
     listeners,
-    listeners_by_own_vote,
-    ports_of_own_vote,
+    voter_listener_names,
+    voter_ports,
 )
 from kafkalint.model.facts.listeners.security_protocols import KEY, PROTOCOLS, protocol_map
 from kafkalint.model.facts.nodes import brokers, is_controller
@@ -58,12 +58,12 @@ def repaired_listeners(node: Node) -> str:
             continue
         is_refused = name in rejected_wildcards(node)
         entry = entry.replace("://0.0.0.0:", "://:") if is_refused else entry
-        foreign = [point for point in endpoints(entry) if is_foreign(node, point)]
+        foreign = [point for point in endpoints(entry) if binds_foreign_address(node, point)]
         is_bound = has_own_network(node.container) and foreign
         kept.append(entry.replace(f"://{foreign[0].host}:", "://:") if is_bound else entry)
     opened = {point.name: point.port for point in endpoints(written)}
     missing = [name for name in names.data if name not in opened]
-    ports = (ports_of_own_vote(node).data or {_DEFAULT_CONTROLLER_PORT}) - {*opened.values()}
+    ports = (voter_ports(node).data or {_DEFAULT_CONTROLLER_PORT}) - {*opened.values()}
     if missing and ports and is_controller(node).or_else(False):
         kept.append(f"{missing[0]}://:{min(ports)}")
     return ",".join(kept) if kept and kept != written.split(",") else ""
@@ -107,7 +107,7 @@ def missing_controller_names(node: Node) -> str:
     """Infer controller.listener.names from the node's voter entry or its listener names."""
     if is_set(node, "controller.listener.names") or not is_controller(node).or_else(False):
         return ""
-    names = listeners_by_own_vote(node)
+    names = voter_listener_names(node)
     if names is not None:
         return ",".join(names.data)
     return next(

@@ -70,7 +70,7 @@ def listeners(node: Node) -> tuple[Listener, ...]:
     by_name: dict[str, Listener] = {}
     for point in points:
         by_name.setdefault(point.name, _listener(node, point, bound, names))
-    unresolved = hidden_part(bound.data)
+    unresolved = unresolved_entry(bound.data)
     if unresolved:
         reason = f"{unresolved} in listeners has no value in these files"
         by_name["?"] = _unknown_listener(node, unknown(reason, *bound.origins))
@@ -202,7 +202,7 @@ def _advertised(node: Node, point: Endpoint, bound: Value[str]) -> tuple[Value[s
     for other in endpoints(shown.data):
         if other.name == point.name:
             return _part(other.host, shown), _port(other.port, shown)
-    unresolved = hidden_part(shown.data)
+    unresolved = unresolved_entry(shown.data)
     if unresolved:
         reason = f"{unresolved} in advertised.listeners has no value in these files"
         return unknown(reason, *shown.origins), unknown(reason, *shown.origins)
@@ -235,19 +235,19 @@ def controller_listener_names(node: Node) -> Value[tuple[str, ...]]:
     kraft = is_kraft(node)
     if names.is_absent or (kraft.is_known and not kraft.data):
         return known((), *(kraft.origins if kraft.is_known else (node.anchor,)))
-    return listeners_by_own_vote(node) or names
+    return voter_listener_names(node) or names
 
 
-def listeners_by_own_vote(node: Node) -> Value[tuple[str, ...]] | None:
+def voter_listener_names(node: Node) -> Value[tuple[str, ...]] | None:
     """Return the listener on the port that controller.quorum.voters has for this node."""
-    ports, bound = ports_of_own_vote(node), _text_value(node, "listeners")
+    ports, bound = voter_ports(node), _text_value(node, "listeners")
     if not ports.data or bound is None or not bound.is_known:
         return None
     names = tuple(point.name for point in endpoints(bound.data) if point.port in ports.data)
     return known(names, *all_origins((bound, ports))) if names else None
 
 
-def ports_of_own_vote(node: Node) -> Value[set[str]]:
+def voter_ports(node: Node) -> Value[set[str]]:
     """Return the node's ports in controller.quorum.voters; absent if the voters are unknown."""
     voters, own = node.settings.get("controller.quorum.voters"), effective(node, "node.id")
     if voters is None or not voters.is_known:
@@ -340,7 +340,7 @@ def endpoints(text: str | None) -> tuple[Endpoint, ...]:
 
 
 @lru_cache(maxsize=1024)
-def hidden_part(text: str) -> str | None:
+def unresolved_entry(text: str) -> str | None:
     """Return a placeholder that may stand for more listeners: `${MORE}` in `A://:9092,${MORE}`."""
     parts = (part.strip() for part in split_list(text))
     return next((placeholder(part) for part in parts if not _ENDPOINT.match(part)), None)

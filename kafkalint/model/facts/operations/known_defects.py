@@ -7,7 +7,7 @@ from kafkalint.knowledge import images
 from kafkalint.knowledge.release_defects import (
     Defect,
     fixed_in,
-    known_faults,
+    known_bugs,
     known_vulnerabilities,
 )
 from kafkalint.model import Node
@@ -58,7 +58,7 @@ def _applicable_bugs(node: Node) -> tuple[Defect, ...]:
     """Return the known bugs whose preconditions the node's settings meet."""
     return tuple(
         fault
-        for fault in known_faults()
+        for fault in known_bugs()
         if all(effective(node, key).or_else(None) == data for key, data in fault.needs.items())
     )
 

@@ -233,12 +233,12 @@ def memory_limit(node: Node) -> Value[int]:
 def has_logging_settings(node: Node) -> bool:
     """Return whether a log driver or option is set, or a platform delivers logs on demand."""
     container = node.container
-    if not managed.of(node.cluster).logs_delivered.is_absent:
+    if not managed.managed_settings(node.cluster).logs_delivered.is_absent:
         return True
     return bool(container and (not container.log_driver.is_absent or container.log_options))
 
 
-def published(container: Container | None, number: int) -> Value[bool]:
+def is_port_published(container: Container | None, number: int) -> Value[bool]:
     """Return whether the container's port `number` is published beyond this machine."""
     for port in container.ports if container else ():
         if port.target.or_else(0) == number and not is_loopback(port.host_ip.or_else("")):

@@ -18,8 +18,8 @@ from kafkalint.model.facts.settings.resolution import is_set
 from kafkalint.model.facts.settings.validity import (
     invalid_settings,
     is_harmless_leftover,
+    is_msk_node,
     is_of_confluent,
-    is_of_msk,
     is_only_topic_key,
     successor,
     variable_of,
@@ -45,12 +45,12 @@ def is_unknown_key(setting: Setting) -> bool:
     """
     key, container = setting.name, setting.node.container
     is_elsewhere = (
-        key.startswith("cfg.") or ":" in key or is_only_topic_key(key) or history.is_ancient(key)
+        key.startswith("cfg.") or ":" in key or is_only_topic_key(key) or history.predates_data(key)
     )
     if is_elsewhere or kafka_settings.exists_in_any_version(key) or unknown_keys.owner(key):
         return False
     is_checked = container is None or bool(container.image and container.image.family)
-    return is_checked and not is_of_msk(setting.node)
+    return is_checked and not is_msk_node(setting.node)
 
 
 @fact
@@ -158,7 +158,7 @@ def _accepts_value(setting: Setting, key: str, text: str) -> bool:
         return False
     if key == "log.cleanup.policy" and "compact" in text:  # topics using broker defaults lose data
         return False
-    return not validation.fault(key, text, newest)
+    return not validation.rejection_of(key, text, newest)
 
 
 @fact

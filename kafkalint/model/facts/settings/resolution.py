@@ -110,7 +110,7 @@ def variable_of(node: Node, key: str) -> str:
     return name if family.is_known or is_bitnami else name.replace("KAFKA_CFG_", "KAFKA_", 1)
 
 
-def has_own_file(node: Node) -> bool:
+def has_mounted_config(node: Node) -> bool:
     """Return whether a mounted file sets the container's listeners, overriding its variables."""
     written = node.settings.get("listeners")
     if node.container is None or written is None or written.provenance is not Provenance.EXPLICIT:

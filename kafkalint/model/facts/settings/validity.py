@@ -78,16 +78,16 @@ def _is_valid(key: str, text: str | None, possible: tuple[str, ...]) -> bool:
     if address_typo(key, text or "")[0]:
         return False
     deprecated = history.deprecated_in(key)
-    if deprecated and is_from(possible[-1], deprecated):
+    if deprecated and is_at_least(possible[-1], deprecated):
         return False
     is_literal = text is not None and placeholder(text) is None
     changed = {possible[0], *kafka_settings.history(key)}
     return all(
         kafka_settings.definition(key, version) is not None
         and not (
-            validation.fault(key, text or "", version)
+            validation.rejection_of(key, text or "", version)
             if is_literal
-            else validation.is_particular(key, version)
+            else validation.is_restricted(key, version)
         )
         for version in possible
         if version in changed
@@ -125,7 +125,7 @@ def version_origins(setting: Setting) -> tuple[Origin, ...]:
     return tuple(dict.fromkeys((setting.anchor, *version)))
 
 
-def is_of_msk(node: Node) -> bool:
+def is_msk_node(node: Node) -> bool:
     """Return whether MSK validates the settings before any broker reads them."""
     return node.cluster.platform.startswith("msk")
 
@@ -139,20 +139,20 @@ def is_of_confluent(node: Node) -> bool:
     return any(key.startswith(_CONFLUENT_PREFIXES) for key in node.settings)
 
 
-def is_from(version: str, lowest: str) -> bool:
+def is_at_least(version: str, lowest: str) -> bool:
     """Return whether `version` is `lowest` or later."""
     return (versions.parts(version) or versions.FIRST) >= (versions.parts(lowest) or versions.FIRST)
 
 
-def came_later(setting: Setting) -> bool:
+def is_too_new(setting: Setting) -> bool:
     """Return whether the node's version is too old for the key, not too new."""
     came = kafka_settings.since(setting.name)
-    return bool(came) and not is_from(possible_versions(setting.node)[-1], came)
+    return bool(came) and not is_at_least(possible_versions(setting.node)[-1], came)
 
 
 def successor(setting: Setting) -> str:
     """Return the replacement of the setting; "" if there is none."""
-    if came_later(setting):
+    if is_too_new(setting):
         return history.predecessor(setting.name, possible_versions(setting.node)[-1])
     return history.advice(setting.name).instead
 
@@ -163,7 +163,7 @@ def is_harmless_leftover(setting: Setting) -> bool:
     advice = history.advice(setting.name)
     successors = {word for word in advice.instead.split() if "." in word or word == "listeners"}
     are_set = bool(successors) and successors <= setting.node.settings.keys()
-    return not came_later(setting) and (advice.is_harmless or are_set)
+    return not is_too_new(setting) and (advice.is_harmless or are_set)
 
 
 @fact
@@ -172,7 +172,7 @@ def is_of_minor_importance(setting: Setting) -> bool:
     name = kafka_settings.base_key(setting.name)
     if name.startswith(_SECURITY_PREFIXES):
         return False
-    if came_later(setting) or history.is_ancient(name):
+    if is_too_new(setting) or history.predates_data(name):
         return True
     gone = kafka_settings.removed_in(name)
     definition = kafka_settings.definition(name, versions.before(gone) if gone else versions.NEWEST)

@@ -5,7 +5,7 @@ from __future__ import annotations
 _TIMES = (("day", 86_400_000), ("hour", 3_600_000), ("minute", 60_000), ("second", 1000))
 
 
-def shown_time(milliseconds: int) -> str:
+def format_duration(milliseconds: int) -> str:
     """Return the time in the largest unit that divides it: "7 days"."""
     for unit, size in _TIMES:
         if milliseconds and milliseconds % size == 0:
@@ -14,7 +14,7 @@ def shown_time(milliseconds: int) -> str:
     return f"{milliseconds} ms"
 
 
-def shown_bytes(size: int) -> str:
+def format_bytes(size: int) -> str:
     """Return the size in a readable unit: "1.5 GiB"."""
     amount, units = float(size), ["bytes", "KiB", "MiB", "GiB", "TiB"]
     while amount >= 1024 and len(units) > 1:

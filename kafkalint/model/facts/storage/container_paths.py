@@ -7,12 +7,12 @@ from functools import lru_cache
 
 
 @lru_cache(maxsize=1024)
-def normal(path: str) -> str:
+def normalize_path(path: str) -> str:
     """Return the path in its shortest form; the root for an empty path."""
     return posixpath.normpath(path) if path else "/"
 
 
 def is_within(path: str, folder: str) -> bool:
     """Return whether a path is `directory` itself or below it."""
-    path, folder = normal(path), normal(folder)
+    path, folder = normalize_path(path), normalize_path(folder)
     return path == folder or path.startswith(folder.rstrip("/") + "/")

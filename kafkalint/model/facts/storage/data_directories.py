@@ -13,14 +13,14 @@ from kafkalint.model import Cluster, Container, Directory, Mount, Node
 from kafkalint.model.facts import fact, once, subject
 from kafkalint.model.facts.nodes import copies
 from kafkalint.model.facts.settings.resolution import effective
-from kafkalint.model.facts.storage.container_paths import is_within, normal
+from kafkalint.model.facts.storage.container_paths import is_within, normalize_path
 from kafkalint.syntax.placeholders import placeholder
 
 TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
 _LOG_FILE_PATH = regex(
     r"/var/log(?:/|\Z)|/(?:opt|usr/local|usr/share|home/[\w.-]+)/kafka[^/]*/logs(?:/|\Z)"
 )
-KEPT = frozenset({"volume", "bind"})
+PERSISTENT_MOUNT_KINDS = frozenset({"volume", "bind"})
 _AUXILIARY = (
     "secret",
     "cert",
@@ -115,13 +115,13 @@ def is_temporary(directory: Directory) -> Value[bool]:
         return known(False, mount.origin)
     if mount is not None and mount.kind == "bind":
         return known(bool(_cleared_source(mount)), mount.origin)
-    return path.map(is_cleared)
+    return path.map(is_temporary_path)
 
 
 def _cleared_source(mount: Mount) -> str:
     """Return the source of a bind mount if it is a temporary host directory, otherwise ""."""
     source = str(mount.source.or_else("")) if mount.kind == "bind" else ""
-    return source if source and is_cleared(source) else ""
+    return source if source and is_temporary_path(source) else ""
 
 
 @fact
@@ -131,7 +131,7 @@ def temporary_path(directory: Directory) -> str:
     return (_cleared_source(mount) if mount else "") or shown_path(directory)
 
 
-def is_cleared(path: str) -> bool:
+def is_temporary_path(path: str) -> bool:
     """Return whether the system cleans up `path`, at a reboot or after some days."""
     return any(is_within(path, folder) for folder in TEMPORARY)
 
@@ -141,7 +141,7 @@ def is_among_log_files(directory: Directory) -> Value[bool]:
     """Return whether the path is in /var/log or the `logs` directory of a Kafka installation."""
     if directory.node.container is not None:
         return known(False, directory.anchor)
-    return directory.path.map(lambda path: _LOG_FILE_PATH.match(normal(path)) is not None)
+    return directory.path.map(lambda path: _LOG_FILE_PATH.match(normalize_path(path)) is not None)
 
 
 @fact
@@ -178,12 +178,12 @@ def storage_kind(directory: Directory) -> Value[str]:
 
 
 def _container_storage(directory: Directory, container: Container) -> Value[str]:
-    path = innermost(directory)
+    path = data_file_path(directory)
     mount = mount_of(directory)
     image = [volume for volume in container.volumes_from_image if is_within(path, volume)]
     deepest = max(image, key=len, default="")
     for folder in container.emptied:
-        if is_within(path, normal(folder.data)):
+        if is_within(path, normalize_path(folder.data)):
             return known("emptied", *folder.origins, *([mount.origin] if mount else ()))
     if mount is None and container.partial:
         return unknown(container.partial, directory.node.anchor)
@@ -194,7 +194,7 @@ def _container_storage(directory: Directory, container: Container) -> Value[str]
         # where a mount would be written
         beside = [other.origin for other in container.mounts[:1]] or _image_line(container)
         return known(text, directory.node.anchor, *_written_origins(directory), *beside)
-    if len(deepest) > len(normal(mount.target.data)):
+    if len(deepest) > len(normalize_path(mount.target.data)):
         return known("hidden", mount.origin, directory.node.anchor)
     if mount.kind == "tmpfs":
         return known("memory", mount.origin)
@@ -231,15 +231,17 @@ def _has_one_mount(directory: Directory, container: Container) -> bool:
     folder = directory.folder
     if not folder or any(not mount.target.is_known for mount in container.mounts):
         return False
-    targets = [normal(mount.target.data) for mount in container.mounts]
-    return all(target == normal(folder) or not is_within(target, folder) for target in targets)
+    targets = [normalize_path(mount.target.data) for mount in container.mounts]
+    return all(
+        target == normalize_path(folder) or not is_within(target, folder) for target in targets
+    )
 
 
 def _storage_of_unknown_path(directory: Directory, container: Container) -> Value[str]:
     """Return "container" if nothing persistent is mounted, otherwise an unknown value."""
     if container.partial:
         return unknown(container.partial, directory.node.anchor)
-    if not any(mount.kind in KEPT for mount in container.mounts):
+    if not any(mount.kind in PERSISTENT_MOUNT_KINDS for mount in container.mounts):
         return known("container", directory.node.anchor)
     return unknown(directory.path.reason, *directory.path.origins)
 
@@ -259,14 +261,14 @@ def mount_of(directory: Directory) -> Mount | None:
             continue
         if not mount.target.is_known:
             continue
-        target = normal(mount.target.data)
-        is_deeper = deepest is None or len(target) >= len(normal(deepest.target.data))
-        if is_within(innermost(directory), target) and is_deeper:
+        target = normalize_path(mount.target.data)
+        is_deeper = deepest is None or len(target) >= len(normalize_path(deepest.target.data))
+        if is_within(data_file_path(directory), target) and is_deeper:
             deepest = mount
     return deepest
 
 
-def innermost(directory: Directory) -> str:
+def data_file_path(directory: Directory) -> str:
     """Return the directory with the files: for ZooKeeper, version-2 inside (FileTxnSnapLog)."""
     path: str = directory.path.data if directory.path.is_known else directory.folder
     return posixpath.join(path, "version-2") if directory.node.software == "zookeeper" else path
@@ -285,11 +287,11 @@ def misplaced_mount(directory: Directory) -> Value[str]:
     own = directories(node)
     if any(not other.path.is_known for other in own):
         return known("", node.anchor)
-    targets = [innermost(other) for other in own]
+    targets = [data_file_path(other) for other in own]
     for mount in container.mounts:
-        if mount.kind not in KEPT or not mount.target.is_known:
+        if mount.kind not in PERSISTENT_MOUNT_KINDS or not mount.target.is_known:
             continue
-        target = normal(mount.target.data)
+        target = normalize_path(mount.target.data)
         if storage_kind(directory).data == "hidden" and mount_of(directory) is mount:
             return known(target, mount.origin)
         is_exchange = str(mount.source.data) in _shared_host_directories(node.cluster)

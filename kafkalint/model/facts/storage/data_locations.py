@@ -12,7 +12,7 @@ from kafkalint.model.facts import once
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.quorum import node_id
 from kafkalint.model.facts.storage.data_directories import directories, mount_of, storage_kind
-from kafkalint.model.facts.storage.shared_directories import place
+from kafkalint.model.facts.storage.shared_directories import storage_identity
 
 _PERSISTENT = ("volume", "host", "disk")
 
@@ -34,7 +34,7 @@ class DataLocation(NamedTuple):
 
 
 @once
-def data_places(cluster: Cluster) -> Mapping[DataLocation, Value[str]]:
+def broker_ids_by_location(cluster: Cluster) -> Mapping[DataLocation, Value[str]]:
     """Map the brokers' data locations to broker IDs; empty if any location is unknown.
 
     Another namespace of Kubernetes or another name in Amazon MSK is another cluster.
@@ -56,7 +56,11 @@ def data_places(cluster: Cluster) -> Mapping[DataLocation, Value[str]]:
             places[key] = known("", directory.node.anchor)
             continue
         path = directory.path.or_else("")
-        if (location := place(directory)) is None and path and not directory.kept_by.is_absent:
+        if (
+            (location := storage_identity(directory)) is None
+            and path
+            and not directory.kept_by.is_absent
+        ):
             location = "host", "", f"{directory.node.name}:{path}"
         if location is None:
             return {}

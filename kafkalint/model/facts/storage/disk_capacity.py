@@ -17,7 +17,7 @@ from kafkalint.model.facts.storage.retention import (
     retention_ms,
 )
 from kafkalint.model.facts.topics.resolution import (
-    agreed,
+    common_broker_value,
     partition_count,
     replication_factor,
     topic_setting,
@@ -137,7 +137,7 @@ def _bytes_of_a_replica(topic: Topic) -> Value[Any]:
     Compaction leaves the open segment alone, and one group that commits often fills it.
     """
     if topic.name == "__consumer_offsets" and topic.placement.is_absent:
-        return agreed(topic.cluster, "offsets.topic.segment.bytes")
+        return common_broker_value(topic.cluster, "offsets.topic.segment.bytes")
     if topic.kind == "internal" or (topic.kind == "default" and topic.cluster.running is not None):
         return absent(topic.anchor)
     policy, kept = cleanup_policy(topic), retention_bytes(topic)

@@ -8,7 +8,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, derive, known
 from kafkalint.model import Directory
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.storage.container_paths import is_within, normal
+from kafkalint.model.facts.storage.container_paths import is_within, normalize_path
 from kafkalint.model.facts.storage.data_directories import directories, mount_of
 
 _SHARE = regex(r"/(nfs|efs|cifs|smb|glusterfs|cephfs)(?![a-z])")
@@ -39,7 +39,7 @@ def _mounts(directory: Directory) -> dict[str, Value[str]]:
     """Return the types of the host file systems that contain the directory, by mount point."""
     path = str(directory.path.or_else("") or "")
     return {
-        normal(mount_point): value.at((*value.origins, *directory.path.origins))
+        normalize_path(mount_point): value.at((*value.origins, *directory.path.origins))
         for service in directory.node.cluster.related_services
         for mount_point, value in service.host_setup.file_systems.items()
         if path and is_within(path, mount_point)
@@ -56,11 +56,11 @@ def is_volume_root(directory: Directory) -> Value[bool]:
     if directory.node.software != "kafka" or directory.purpose != "log" or not path:
         return known(False, directory.anchor)
     if directory.node.container is None:
-        kind = _mounts(directory).get(normal(path), known("", directory.anchor))
+        kind = _mounts(directory).get(normalize_path(path), known("", directory.anchor))
         return kind.map(lambda name: _WITH_LOST_FILES.fullmatch(name) is not None)
     if mount is None or mount.kind != "volume" or mount.file_server.is_known:
         return known(False, mount.origin if mount else directory.anchor)
-    is_top = normal(path) == normal(mount.target.or_else("") or "")
+    is_top = normalize_path(path) == normalize_path(mount.target.or_else("") or "")
     is_disk = directory.node.pod is not None or _WITH_LOST_FILES.fullmatch(mount.file_system)
     return mount.source.map(lambda source: bool(is_top and is_disk and "/" not in source)).at(
         (mount.origin,)

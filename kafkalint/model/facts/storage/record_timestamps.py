@@ -6,7 +6,7 @@ from kafkalint.core.values import Value, absent, any_of
 from kafkalint.knowledge import versions
 from kafkalint.model import Node, Topic
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.nodes import agreed
+from kafkalint.model.facts.nodes import check_possible_versions
 from kafkalint.model.facts.settings.resolution import effective, is_set
 
 AHEAD = "log.message.timestamp.after.max.ms"
@@ -24,7 +24,7 @@ def refuses_future_records(node: Node) -> Value[bool]:
     written = [effective(node, key) for key in _KEYS if is_set(node, key)]
     if written:
         return any_of([limit.map(_is_short) for limit in written])
-    is_open = agreed(
+    is_open = check_possible_versions(
         node, lambda version: "" if (versions.parts(version) or ()) >= (4, 0) else "open"
     )
     chosen = node.settings.get("log.message.timestamp.type", absent()).origins  # by the producer

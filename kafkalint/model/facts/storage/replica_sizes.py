@@ -9,7 +9,7 @@ from kafkalint.model import Cluster, Directory, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.health.broker_balance import free_percent
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.storage.amounts import shown_bytes
+from kafkalint.model.facts.storage.amounts import format_bytes
 from kafkalint.model.facts.storage.data_directories import directories
 from kafkalint.model.facts.storage.retention import cleanup_policy
 from kafkalint.model.facts.topics.resolution import topic_setting
@@ -35,7 +35,7 @@ def uncompacted_replicas(node: Node) -> Value[tuple[str, ...]]:
         if _is_uncompacted(replica, size, topics.get(replica.rpartition("-")[0]))
     }
     largest = sorted(grown, key=grown.__getitem__, reverse=True)
-    texts = tuple(f"{replica} ({shown_bytes(grown[replica])})" for replica in largest)
+    texts = tuple(f"{replica} ({format_bytes(grown[replica])})" for replica in largest)
     return known(texts, node.anchor)
 
 
@@ -73,7 +73,7 @@ def largest_topics(directory: Directory) -> str:
     for replica, size in directory.sizes.items():
         sizes[replica.rpartition("-")[0]] += size
     return ", ".join(
-        f"{name} ({shown_bytes(size)})" for name, size in sizes.most_common(_MAX_LISTED)
+        f"{name} ({format_bytes(size)})" for name, size in sizes.most_common(_MAX_LISTED)
     )
 
 

@@ -10,8 +10,8 @@ from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.settings.resolution import effective, is_set
-from kafkalint.model.facts.storage.amounts import shown_time
-from kafkalint.model.facts.topics.resolution import agreed, topic_setting
+from kafkalint.model.facts.storage.amounts import format_duration
+from kafkalint.model.facts.topics.resolution import common_broker_value, topic_setting
 
 LEGAL_NAME = regex(r"[a-zA-Z0-9._-]{1,249}")
 _DAY = 86_400_000
@@ -48,7 +48,7 @@ def segment_ms(topic: Topic) -> Value[int]:
 @fact
 def retention_time(topic: Topic) -> str:
     """Return `retention_ms` as text, such as "7 days"."""
-    return shown_time(retention_ms(topic).or_else(0))
+    return format_duration(retention_ms(topic).or_else(0))
 
 
 @fact
@@ -67,7 +67,7 @@ def intended_retention_ms(topic: Topic) -> int:
 @fact
 def intended_retention_time(topic: Topic) -> str:
     """Return `intended_retention_ms` as text, such as "7 days"."""
-    return shown_time(intended_retention_ms(topic))
+    return format_duration(intended_retention_ms(topic))
 
 
 @fact
@@ -112,7 +112,7 @@ def deletes_in_time(topic: Topic) -> Value[bool]:
     return retention_ms(topic).map(lambda age: 0 <= age < _CENTURY)
 
 
-def written(value: Value[Any]) -> tuple[Origin, ...]:
+def explicit_origins(value: Value[Any]) -> tuple[Origin, ...]:
     """Return the locations at which a value is set, or none for a default."""
     return () if value.is_default else value.origins
 
@@ -133,12 +133,12 @@ def _duration(cluster: Cluster, stem: str) -> Value[Any]:
     units = ("ms", "minutes", "hours") if stem == "log.retention" else ("ms", "hours")
     for unit in units:
         if any(is_set(node, f"{stem}.{unit}") for node in brokers(cluster)):
-            return _scaled(agreed(cluster, f"{stem}.{unit}"), unit)
+            return _scaled(common_broker_value(cluster, f"{stem}.{unit}"), unit)
     for unit in units:
         values = [effective(node, f"{stem}.{unit}") for node in brokers(cluster)]
         if values and not values[0].is_absent:
-            return _scaled(agreed(cluster, f"{stem}.{unit}"), unit)
-    return agreed(cluster, f"{stem}.hours")
+            return _scaled(common_broker_value(cluster, f"{stem}.{unit}"), unit)
+    return common_broker_value(cluster, f"{stem}.hours")
 
 
 def _scaled(value: Value[Any], unit: str) -> Value[Any]:

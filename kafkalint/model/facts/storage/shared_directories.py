@@ -8,22 +8,27 @@ from kafkalint.core.values import Value, all_origins, known
 from kafkalint.model import Directory, Node
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import may_run_together
-from kafkalint.model.facts.storage.container_paths import normal
-from kafkalint.model.facts.storage.data_directories import KEPT, directories, innermost, mount_of
+from kafkalint.model.facts.storage.container_paths import normalize_path
+from kafkalint.model.facts.storage.data_directories import (
+    PERSISTENT_MOUNT_KINDS,
+    data_file_path,
+    directories,
+    mount_of,
+)
 
 
 @fact
 def shared_with(directory: Directory) -> Value[str]:
     """Return another node with the same data directory; "" if there is none."""
     node = directory.node
-    mine = place(directory)
+    mine = storage_identity(directory)
     if mine is None:
         return known("", directory.node.anchor)
     for other_node in directory.node.cluster.nodes:
         if other_node is node or not may_run_together(node, other_node):
             continue
         for other in directories(other_node):
-            theirs = place(other)
+            theirs = storage_identity(other)
             if theirs == mine and not _has_own_machine(directory, other_node):
                 origins = all_origins([_place_value(directory), _place_value(other)])
                 return known(other_node.name, *origins)
@@ -45,18 +50,18 @@ def _constraints(node: Node) -> set[str]:
     return {" ".join(str(constraint.data).split()) for constraint in written}
 
 
-def place(directory: Directory) -> tuple[str, str, str] | None:
+def storage_identity(directory: Directory) -> tuple[str, str, str] | None:
     """Return a comparable (storage kind, host or volume, path) identity of a directory."""
     node = directory.node
     if not directory.path.is_known or node.cluster.running is not None:
         return None  # running nodes lock their directories
     if node.container is None:
         host = node.host.or_else("")
-        return ("host", host, normal(directory.path.data)) if host else None
+        return ("host", host, normalize_path(directory.path.data)) if host else None
     mount = mount_of(directory)
-    if mount is None or mount.kind not in KEPT or not mount.source.is_known:
+    if mount is None or mount.kind not in PERSISTENT_MOUNT_KINDS or not mount.source.is_known:
         return None
-    inside = posixpath.relpath(innermost(directory), normal(mount.target.data))
+    inside = posixpath.relpath(data_file_path(directory), normalize_path(mount.target.data))
     if "$" in inside:
         return None
     if mount.kind == "bind":

@@ -8,12 +8,12 @@ from kafkalint.core.values import Value, absent, known
 from kafkalint.knowledge import images
 from kafkalint.model import Directory, Node
 from kafkalint.model.facts import fact
-from kafkalint.model.facts.storage.container_paths import is_within, normal
+from kafkalint.model.facts.storage.container_paths import is_within, normalize_path
 from kafkalint.model.facts.storage.data_directories import (
     directories,
     has_one_copy,
-    is_cleared,
     is_temporary,
+    is_temporary_path,
     misplaced_mount,
     mount_of,
     storage_kind,
@@ -53,7 +53,9 @@ def kept_path(directory: Directory) -> Value[str]:
         return absent(node.anchor)
     image = container.image
     family = images.recognise(image.repository) if image and image.repository else None
-    own = [path for path in family.data_directories if not is_cleared(path)] if family else []
+    own = (
+        [path for path in family.data_directories if not is_temporary_path(path)] if family else []
+    )
     if usual_path(directory) in container.volumes_from_image:
         own.append(usual_path(directory))
     path = misplaced_mount(directory).or_else("") or next(iter(own), "")
@@ -75,7 +77,7 @@ def new_mount(directory: Directory) -> Value[str]:
         or not (is_disk and _keeps_volumes(node))
     ):
         return absent(node.anchor)
-    if not path or is_cleared(path) or not has_one_copy(node).data:
+    if not path or is_temporary_path(path) or not has_one_copy(node).data:
         return absent(node.anchor)
     above = [volume for volume in container.volumes_from_image if is_within(path, volume)]
     return known(_own_volume(node, max(above, key=len, default=path)), node.anchor)
@@ -89,7 +91,7 @@ def _keeps_volumes(node: Node) -> bool:
 
 def _own_volume(node: Node, target: str) -> str:
     """Return a Compose volume entry for one node, such as "kafka-1-data:/var/lib/kafka/data"."""
-    folder = posixpath.basename(normal(target))
+    folder = posixpath.basename(normalize_path(target))
     return f"{node.name}-{'data' if folder in node.name else folder}:{target}"
 
 

@@ -10,7 +10,7 @@ from kafkalint.core.values import Value
 from kafkalint.model import Cluster, Node, Topic
 from kafkalint.model.facts import fact, once
 from kafkalint.model.facts.settings.resolution import effective
-from kafkalint.model.facts.storage.amounts import shown_time
+from kafkalint.model.facts.storage.amounts import format_duration
 from kafkalint.model.facts.storage.retention import duration
 
 
@@ -136,7 +136,7 @@ def offsets_retention_ms(node: Node) -> Value[int]:
 @fact
 def offsets_retention_time(node: Node) -> str:
     """Return `offsets_retention_ms` as text, such as "1 day"."""
-    return shown_time(offsets_retention_ms(node).or_else(0))
+    return format_duration(offsets_retention_ms(node).or_else(0))
 
 
 @fact

@@ -10,7 +10,7 @@ from kafkalint.knowledge.definitions import settings
 from kafkalint.model import Cluster, Entity
 from kafkalint.model.facts import fact, subject
 from kafkalint.model.facts.nodes import brokers
-from kafkalint.model.facts.topics.resolution import agreed, topic_setting
+from kafkalint.model.facts.topics.resolution import common_broker_value, topic_setting
 
 _REQUEST = "producer.max.request.size"
 _ACCEPTED = "message.max.bytes"
@@ -34,11 +34,13 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
     """Yield the flows from MirrorMaker and from producers with a known request size limit."""
     if not brokers(cluster):
         return
-    accepted = agreed(cluster, _ACCEPTED)
+    accepted = common_broker_value(cluster, _ACCEPTED)
     for mirror in cluster.mirrors:
         if brokers(mirror.source):
             sent, request = _largest_record(mirror.source), _size(mirror.largest_request)
-            is_of_topic = sent.or_else(0) > agreed(mirror.source, _ACCEPTED).or_else(_UNKNOWN)
+            is_of_topic = sent.or_else(0) > common_broker_value(mirror.source, _ACCEPTED).or_else(
+                _UNKNOWN
+            )
             yield RecordFlow(
                 mirror.name,
                 mirror.anchor,
@@ -67,7 +69,7 @@ def record_flows(cluster: Cluster) -> Iterable[RecordFlow]:
 
 def _largest_record(cluster: Cluster) -> Value[int]:
     """Return the largest record size that the brokers or any declared topic accept."""
-    own = [agreed(cluster, _ACCEPTED)]
+    own = [common_broker_value(cluster, _ACCEPTED)]
     for topic in cluster.declared_topics if own[0].is_known else ():
         if (size := topic_setting(topic, "max.message.bytes")).is_known:
             own.append(size)

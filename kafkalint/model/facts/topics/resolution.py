@@ -127,7 +127,9 @@ def replication_factor(topic: Topic) -> Value[int]:
         if kept.is_unknown or kept.or_else("").strip().lower() == "true":
             return unknown(kept.reason or "a diskless topic is in object storage", *kept.origins)
     if _is_not_created_yet(topic):
-        return _cap_legacy_replicas(topic, agreed(topic.cluster, INTERNAL[topic.name][0]))
+        return _cap_legacy_replicas(
+            topic, common_broker_value(topic.cluster, INTERNAL[topic.name][0])
+        )
     if topic.replicas.is_unknown or (topic.replicas.is_known and topic.replicas.data != -1):
         return topic.replicas
     return _default_number(topic, "default.replication.factor")
@@ -152,8 +154,10 @@ def _default_number(topic: Topic, key: str) -> Value[int]:
     Automatic creation uses the brokers' value (AutoTopicCreationManager). In KRaft, topics that are
     created deliberately get the controllers' value.
     """
-    value = agreed(topic.cluster, key)
-    return decided(topic.cluster, key, value, since="") if topic.kind == "declared" else value
+    value = common_broker_value(topic.cluster, key)
+    return (
+        controller_value(topic.cluster, key, value, since="") if topic.kind == "declared" else value
+    )
 
 
 @fact
@@ -163,10 +167,12 @@ def min_isr(topic: Topic) -> Value[int]:
     With eligible leader replicas (new clusters since 4.1) the controllers decide it (KIP-966).
     """
     key = min_isr_key(topic)
-    value = topic_setting(topic, key) if key == _MIN_ISR else agreed(topic.cluster, key)
+    value = (
+        topic_setting(topic, key) if key == _MIN_ISR else common_broker_value(topic.cluster, key)
+    )
     if key != _MIN_ISR or _MIN_ISR in topic.settings or topic.cluster.running is not None:
         return value  # a running leader reports what it enforces
-    return decided(topic.cluster, _MIN_ISR, value, since="4.1")
+    return controller_value(topic.cluster, _MIN_ISR, value, since="4.1")
 
 
 def _is_not_created_yet(topic: Topic) -> bool:
@@ -188,7 +194,7 @@ def unclean_election(topic: Topic) -> Value[bool]:
     ]
     if enabled and not _is_set_for_all_brokers(value):
         return enabled[0].at(all_origins(enabled))
-    return decided(topic.cluster, _UNCLEAN, value, since="")
+    return controller_value(topic.cluster, _UNCLEAN, value, since="")
 
 
 @fact
@@ -198,7 +204,7 @@ def partition_count(topic: Topic) -> Value[int]:
         return topic.partitions
     if _is_not_created_yet(topic):
         key = INTERNAL[topic.name][0].replace("replication.factor", "num.partitions")
-        return agreed(topic.cluster, key)
+        return common_broker_value(topic.cluster, key)
     return _default_number(topic, "num.partitions")
 
 
@@ -228,11 +234,11 @@ def _inherited(cluster: Cluster, key: str) -> Value[Any]:
     if value is None:
         synonyms = kafka_settings.synonyms(key) or (key,)
         written = (s for s in synonyms if any(is_set(node, s) for node in brokers(cluster)))
-        value = cluster.memo[memo_key] = agreed(cluster, next(written, synonyms[-1]))
+        value = cluster.memo[memo_key] = common_broker_value(cluster, next(written, synonyms[-1]))
     return value
 
 
-def decided(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[Any]:
+def controller_value(cluster: Cluster, key: str, value: Value[Any], since: str) -> Value[Any]:
     """Return the effective value of a key that controllers decide, while brokers have `value`.
 
     Controllers decide it in clusters created with version `since` or later, or always if `since` is
@@ -263,7 +269,7 @@ def _is_set_for_all_brokers(value: Value[Any]) -> bool:
     return bool(value.origins) and value.origins[0].logical.startswith("all brokers · ")
 
 
-def agreed(cluster: Cluster, key: str) -> Value[Any]:
+def common_broker_value(cluster: Cluster, key: str) -> Value[Any]:
     """Return the brokers' value of `key`: the lowest if they differ, unknown if one is unknown.
 
     Replica counts cannot be lower than 1, so a known 1 decides even if others are unknown.

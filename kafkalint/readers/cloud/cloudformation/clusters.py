@@ -11,7 +11,10 @@ from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.cloudformation import parameter_files
 from kafkalint.readers.cloud.cloudformation.evaluation import UNDEFINED
-from kafkalint.readers.cloud.cloudformation.stack_resources import build_stack, left_out
+from kafkalint.readers.cloud.cloudformation.stack_resources import (
+    build_stack,
+    disabled_cluster_notices,
+)
 from kafkalint.readers.cloud.cloudformation.stacks import StackLoader
 from kafkalint.readers.cloud.cloudformation.template import read
 from kafkalint.readers.cloud.resource import Stack
@@ -60,7 +63,7 @@ def read_stacks(
             scopes = opener.open(template, {**beside, **parameters})
             stack = build_stack(scopes)
             has_cluster = any(resource.type in _CLUSTERS for resource in stack.resources)
-            absent = () if has_cluster else left_out(scopes)
+            absent = () if has_cluster else disabled_cluster_notices(scopes)
             opened.append((path, stack, [*opener.notices, *absent]))
         except InputError as problem:
             broken.append(Notice("unreadable", path, problem.line, problem.message))

@@ -16,10 +16,10 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, all_of, any_of, negate, unknown
-from kafkalint.readers.cloud.assembled_text import assembled, filled, written
+from kafkalint.readers.cloud.assembled_text import concatenate, interpolate, located_text
 from kafkalint.readers.cloud.cloudformation.stacks import Scope
 from kafkalint.readers.cloud.cloudformation.template import scalar_text
-from kafkalint.readers.cloud.resource import Reference, either, plain, snake, used_at
+from kafkalint.readers.cloud.resource import Reference, merge_alternatives, plain, snake, used_at
 from kafkalint.syntax.numbers import whole_number
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 
@@ -48,17 +48,17 @@ class NoValue:
 NO_VALUE = NoValue()
 
 
-class Place(NamedTuple):
+class Location(NamedTuple):
     """The origins, logical path and nesting depth of a value."""
 
     origins: tuple[Origin, ...]
     logical: str
     depth: int = 0
 
-    def inner(self, node: Node, *origins: Origin) -> Place:
+    def inner(self, node: Node, *origins: Origin) -> Location:
         """Return the location of a nested value; `origins` default to the node's position."""
         origins = origins or (Origin(node.path, node.span, self.logical),)
-        return Place(origins, self.logical, self.depth + 1)
+        return Location(origins, self.logical, self.depth + 1)
 
 
 def call_of(node: Node) -> tuple[str, Node] | None:
@@ -74,7 +74,7 @@ def call_of(node: Node) -> tuple[str, Node] | None:
     return None
 
 
-def evaluate(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def evaluate(node: Node, scope: Scope, place: Location) -> Value[Any]:
     """Evaluate a template node to nested Values."""
     scope.budget.spend()
     if place.depth > MAX_DEPTH:
@@ -83,18 +83,18 @@ def evaluate(node: Node, scope: Scope, place: Place) -> Value[Any]:
     if call is not None:
         pass
 
-        return result(*call, scope, place.inner(node, *place.origins))
+        return call_intrinsic(*call, scope, place.inner(node, *place.origins))
     origins = place.origins or (Origin(node.path, node.span, place.logical),)
     if isinstance(node, Scalar):
         text = scalar_text(node)
         if "{{resolve:" in text:
             reason = "resolved from Parameter Store or Secrets Manager at deployment"
             return unknown(reason, *origins)
-        return Value(None if node.is_null else written(node, text, place.logical), origins)
+        return Value(None if node.is_null else located_text(node, text, place.logical), origins)
     if isinstance(node, Sequence):
         items = []
         for index, item in enumerate(node.items):
-            at = Place((), f"{place.logical}[{index}]", place.depth + 1)
+            at = Location((), f"{place.logical}[{index}]", place.depth + 1)
             value = evaluate(item, scope, at)
             via = node.via.get(index)
             items.append(value.at((*value.origins, via)) if via else value)
@@ -105,12 +105,14 @@ def evaluate(node: Node, scope: Scope, place: Place) -> Value[Any]:
         if name.startswith(("Fn::Transform", "Fn::ForEach::")):
             return unknown(f"{name} can extend it at deployment", *origins)
         logical = f"{place.logical}.{name}"
-        at = Place((entry.origin._replace(logical=logical), *entry.via), logical, place.depth + 1)
+        at = Location(
+            (entry.origin._replace(logical=logical), *entry.via), logical, place.depth + 1
+        )
         members[name] = evaluate(entry.value, scope, at)
     return Value({k: v for k, v in members.items() if v.data is not NO_VALUE}, origins)
 
 
-def named(name: str, scope: Scope, place: Place) -> Value[Any]:
+def resolve_name(name: str, scope: Scope, place: Location) -> Value[Any]:
     """Resolve the target of `Ref` or `Fn::GetAtt`, such as "Cluster.Arn".
 
     An undefined name is unknown and adds a notice.
@@ -135,7 +137,7 @@ def named(name: str, scope: Scope, place: Place) -> Value[Any]:
     return unknown(f"the template has no {resource}", *place.origins)
 
 
-def _output(inner: Scope | None, name: str, place: Place) -> Value[Any]:
+def _output(inner: Scope | None, name: str, place: Location) -> Value[Any]:
     """Evaluate an output of a nested stack."""
     if inner is None:
         return unknown("the template of the nested stack is not in these files", *place.origins)
@@ -144,7 +146,7 @@ def _output(inner: Scope | None, name: str, place: Place) -> Value[Any]:
     if entry is None or value is None:
         return unknown(f"the nested stack has no output {name}", *place.origins)
     logical = f"Outputs.{name}"
-    at = Place((entry.origin._replace(logical=logical),), logical, place.depth + 1)
+    at = Location((entry.origin._replace(logical=logical),), logical, place.depth + 1)
     return used_at(evaluate(value, inner, at), *place.origins)
 
 
@@ -160,7 +162,7 @@ class Encoded(str):
         return encoded
 
 
-def result(name: str, argument: Node, scope: Scope, place: Place) -> Value[Any]:
+def call_intrinsic(name: str, argument: Node, scope: Scope, place: Location) -> Value[Any]:
     """Evaluate an intrinsic function; the result is unknown if it needs a deployment."""
     if name in _NODE_FUNCTIONS:
         return _NODE_FUNCTIONS[name](argument, scope, place)
@@ -168,7 +170,7 @@ def result(name: str, argument: Node, scope: Scope, place: Place) -> Value[Any]:
         reason = _DEPLOY_TIME_REASONS.get(name, "not a supported function")
         return unknown(f"{name} {reason}", *place.origins)
     count, function = _VALUE_FUNCTIONS[name]
-    values = [evaluate(argument, scope, Place((), place.logical, place.depth))]
+    values = [evaluate(argument, scope, Location((), place.logical, place.depth))]
     if count > 1:
         values = [*values[0].data] if isinstance(values[0].data, tuple) else []
     if len(values) != count:
@@ -196,7 +198,7 @@ def _join(delimiter: Value[Any], items: Value[Any]) -> Value[Any] | None:
         parts += [(Value(delimiter.data), "")] if parts else []
         shown = item.data if isinstance(item.data, (str, Reference)) else "?"
         parts.append((item, f"${{{shown}}}" if isinstance(shown, Reference) else shown))
-    return assembled(parts, (), Origin(""))
+    return concatenate(parts, (), Origin(""))
 
 
 def _split(delimiter: Value[Any], text: Value[Any]) -> Value[Any] | None:
@@ -243,51 +245,55 @@ def _length(items: Value[Any]) -> Value[Any] | None:
 # Functions with unevaluated arguments.
 
 
-def _ref(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def _ref(node: Node, scope: Scope, place: Location) -> Value[Any]:
     if not isinstance(node, Scalar):
         return unknown("Ref has no name", *place.origins)
-    value = used_at(named(node.text, scope, place), *place.origins)
+    value = used_at(resolve_name(node.text, scope, place), *place.origins)
     is_open = value.is_unknown and value.data is None
     return value.with_data(f"${{{node.text}}}") if is_open else value
 
 
-def _get_att(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def _get_att(node: Node, scope: Scope, place: Location) -> Value[Any]:
     parts = node.items if isinstance(node, Sequence) else [node]
     names = [evaluate(part, scope, place) for part in parts]
     if not all(isinstance(name.data, str) for name in names):
         return unknown("the arguments of Fn::GetAtt are unknown", *place.origins)
-    return named(".".join(name.data for name in names), scope, place)
+    return resolve_name(".".join(name.data for name in names), scope, place)
 
 
-def _sub(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def _sub(node: Node, scope: Scope, place: Location) -> Value[Any]:
     """Evaluate `Fn::Sub`; its variable map takes precedence over names in the template."""
     text, variables = node, {}
     if isinstance(node, Sequence) and node.items:
         text = node.items[0]
         if len(node.items) > 1 and isinstance(node.items[1], Mapping):
-            variables = evaluate(node.items[1], scope, Place((), place.logical, place.depth)).data
+            variables = evaluate(
+                node.items[1], scope, Location((), place.logical, place.depth)
+            ).data
     if not isinstance(text, Scalar):
         return unknown("Fn::Sub needs a string", *place.origins)
-    inner = Place(place.origins[:1], place.logical, place.depth)
+    inner = Location(place.origins[:1], place.logical, place.depth)
 
     def value(match: re.Match[str], _: Origin) -> Value[Any] | str:
         name = match[2].strip()
         if match[1]:  # ${!Literal}
             return f"${{{name}}}"
-        return variables[name] if name in variables else named(name, scope, inner)
+        return variables[name] if name in variables else resolve_name(name, scope, inner)
 
-    parts = [part for part in filled(text, place.logical, _VARIABLE, value) if part[0].data != ""]
+    parts = [
+        part for part in interpolate(text, place.logical, _VARIABLE, value) if part[0].data != ""
+    ]
     if len(parts) == 2 and parts[0][1] == "${AWS::Region}" and parts[0][0].is_unknown:
         letter = parts[1][0].data  # it identifies a zone, whatever the region will be
         if isinstance(letter, str) and _LETTER.fullmatch(letter):
             zones = "data.aws_availability_zones.AWS::Region"
             return Value(Reference(zones, f"names[{letter}]"), place.origins)
-    return assembled(parts, place.origins, place.origins[0])
+    return concatenate(parts, place.origins, place.origins[0])
 
 
-def _find_in_map(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def _find_in_map(node: Node, scope: Scope, place: Location) -> Value[Any]:
     items = node.items if isinstance(node, Sequence) else []
-    keys = [evaluate(item, scope, Place((), place.logical, place.depth)) for item in items]
+    keys = [evaluate(item, scope, Location((), place.logical, place.depth)) for item in items]
     if len(keys) < 3:
         return unknown("Fn::FindInMap needs a mapping and two keys", *place.origins)
     undecided = next((key for key in keys[:3] if not key.is_known), None)
@@ -302,7 +308,7 @@ def _find_in_map(node: Node, scope: Scope, place: Place) -> Value[Any]:
             for item in inner
             if not key.is_known or item.key.text == key.data
         ]
-    candidates = [evaluate(found, scope, Place((), f"Mappings.{name}")) for found in level]
+    candidates = [evaluate(result, scope, Location((), f"Mappings.{name}")) for result in level]
     if undecided is None and not candidates:
         if len(keys) > 3 and isinstance(keys[3].data, dict) and "DefaultValue" in keys[3].data:
             return used_at(keys[3].data["DefaultValue"], *place.origins)
@@ -311,11 +317,15 @@ def _find_in_map(node: Node, scope: Scope, place: Place) -> Value[Any]:
         scope.tell(message, place.origins[0], "unreadable")
         return unknown("the mapping has no such key", *place.origins)
     why = undecided or unknown("the key of the mapping is unknown")
-    value = reduce(lambda one, other: either(one, other, why), candidates) if candidates else why
+    value = (
+        reduce(lambda one, other: merge_alternatives(one, other, why), candidates)
+        if candidates
+        else why
+    )
     return used_at(value.with_data(None) if value is why else value, *place.origins)
 
 
-def _if(node: Node, scope: Scope, place: Place) -> Value[Any]:
+def _if(node: Node, scope: Scope, place: Location) -> Value[Any]:
     """Evaluate `Fn::If`; for an unknown condition, keep the parts equal in both branches."""
     if not isinstance(node, Sequence) or len(node.items) != 3:
         return unknown("Fn::If needs a condition and two values", *place.origins)
@@ -326,7 +336,7 @@ def _if(node: Node, scope: Scope, place: Place) -> Value[Any]:
         return value.at((*value.origins, *decided.origins))
     reason = f"condition {name.text if isinstance(name, Scalar) else ''} is unknown"
     why = unknown(f"{reason}: {decided.reason}", *place.origins)
-    return either(evaluate(first, scope, place), evaluate(second, scope, place), why)
+    return merge_alternatives(evaluate(first, scope, place), evaluate(second, scope, place), why)
 
 
 # Conditions: true, false or unknown.
@@ -338,11 +348,11 @@ def condition(name: str, scope: Scope) -> Value[bool]:
     if entry is None:
         return unknown(f"the template has no condition {name}", scope.template.anchor)
     logical = f"Conditions.{name}"
-    place = Place((entry.origin._replace(logical=logical),), logical)
+    place = Location((entry.origin._replace(logical=logical),), logical)
     return scope.once("Conditions", name, lambda: _evaluate_condition(entry.value, scope, place))
 
 
-def _evaluate_condition(node: Node, scope: Scope, place: Place) -> Value[bool]:
+def _evaluate_condition(node: Node, scope: Scope, place: Location) -> Value[bool]:
     scope.budget.spend()
     if isinstance(node, Mapping) and isinstance(inner := node.get("Condition"), Scalar):
         return condition(inner.text, scope)
@@ -359,7 +369,7 @@ def _evaluate_condition(node: Node, scope: Scope, place: Place) -> Value[bool]:
         return all_of(parts) if name == "Fn::And" else any_of(parts)
     if name != "Fn::Equals" or len(items) != 2:
         return unknown(f"{name or 'it'} is an unsupported condition", *place.origins)
-    one, other = (evaluate(item, scope, Place((), "", place.depth)) for item in items)
+    one, other = (evaluate(item, scope, Location((), "", place.depth)) for item in items)
     for value in (one, other):
         if not value.is_known:
             return unknown(value.reason, *place.origins, *value.origins)
@@ -370,7 +380,7 @@ def _evaluate_condition(node: Node, scope: Scope, place: Place) -> Value[bool]:
     return Value(is_same, (*place.origins, *one.origins, *other.origins))
 
 
-_NODE_FUNCTIONS: dict[str, Callable[[Node, Scope, Place], Value[Any]]] = {
+_NODE_FUNCTIONS: dict[str, Callable[[Node, Scope, Location], Value[Any]]] = {
     "Ref": _ref,
     "Fn::GetAtt": _get_att,
     "Fn::Sub": _sub,

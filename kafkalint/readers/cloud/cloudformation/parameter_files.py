@@ -22,7 +22,7 @@ from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence, plain
-from kafkalint.workspace.environment_files import NAMES, for_production
+from kafkalint.workspace.environment_files import PRODUCTION_NAMES, for_production
 
 _SAM = "samconfig"
 _SETS = regex(r"Parameter|template-file-path|\[\s*\"\w+=")
@@ -49,7 +49,7 @@ def parameter_values(folder: str, workspace: Workspace) -> Values:
             workspace.leave_out(path, problem)
             return {}
 
-    supplied = supplied_values.beside(folder, workspace.list, read)
+    supplied = supplied_values.load_nearby(folder, workspace.list, read)
     return {**supplied.others, **supplied.production}
 
 
@@ -89,10 +89,14 @@ def _sam_parameters(text: Text) -> dict[str, Values]:
     environments = dict(_overrides(text))
     is_named = for_production(environments, "")
     for name, overrides in environments.items():
-        purpose = NAMES[0] if name == "default" and not is_named else name  # SAM's default
+        purpose = (
+            PRODUCTION_NAMES[0] if name == "default" and not is_named else name
+        )  # SAM's default
         start, values = text.content.find(name), files.setdefault(f"{text.path}/{purpose}", {})
         for pair in map(_pair, _PAIR.finditer(overrides)):
-            place = next((found.span() for found in places[pair] if found.start() > start), (0, 1))
+            place = next(
+                (result.span() for result in places[pair] if result.start() > start), (0, 1)
+            )
             values[pair[0]] = Value(pair[1], (lines.origin(*place),))
     return files
 

@@ -9,7 +9,7 @@ from typing import Any
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.readers.cloud import aws_shapes
-from kafkalint.readers.cloud.cloudformation.evaluation import Encoded, Place, condition, evaluate
+from kafkalint.readers.cloud.cloudformation.evaluation import Encoded, Location, condition, evaluate
 from kafkalint.readers.cloud.cloudformation.stacks import Scope
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.syntax.tree_node import Mapping
@@ -80,7 +80,7 @@ def _evaluate_attribute(scope: Scope, body: Mapping, name: str, anchor: Origin) 
     if entry is None:
         return Value({}, (anchor,))
     at = entry.origin._replace(logical=f"{anchor.logical}.{name}")
-    return evaluate(entry.value, scope, Place((at,), at.logical))
+    return evaluate(entry.value, scope, Location((at,), at.logical))
 
 
 def _decoded(name: str, value: Value[Any]) -> Value[Any]:
@@ -90,7 +90,7 @@ def _decoded(name: str, value: Value[Any]) -> Value[Any]:
     return value
 
 
-def left_out(scopes: Iterable[Scope]) -> Iterator[Notice]:
+def disabled_cluster_notices(scopes: Iterable[Scope]) -> Iterator[Notice]:
     """Yield a notice for each cluster that a false condition disables."""
     for scope in scopes:
         for entry in scope.template.sections["Resources"]:

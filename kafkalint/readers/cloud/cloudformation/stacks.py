@@ -147,12 +147,12 @@ def _nested_parameters(scope: Scope, body: Mapping) -> Callable[[str], Value[Any
     """Return a function that lazily evaluates the parameters passed to a nested stack."""
 
     def parameter(name: str) -> Value[Any] | None:
-        from kafkalint.readers.cloud.cloudformation.evaluation import Place, evaluate
+        from kafkalint.readers.cloud.cloudformation.evaluation import Location, evaluate
 
         entry = body.entry("Properties", "Parameters", name)
         if entry is None:
             return None
-        return evaluate(entry.value, scope, Place((entry.origin,), f"Parameters.{name}"))
+        return evaluate(entry.value, scope, Location((entry.origin,), f"Parameters.{name}"))
 
     return parameter
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from kafkalint.core.errors import SyntaxProblem
 from kafkalint.core.values import Origin, Provenance, Value, unknown
 from kafkalint.readers.cloud.cloudformation.files import is_json, is_template
-from kafkalint.readers.cloud.supplied_values import before_default
+from kafkalint.readers.cloud.supplied_values import reconcile_with_default
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -60,7 +60,7 @@ class Template:
             origin = default.origin._replace(logical=declared.logical)
             value = Value[object](scalar_text(default.value), (origin,), Provenance.EXPLICIT)
         if argument is not None:
-            argument = before_default(argument, value)
+            argument = reconcile_with_default(argument, value)
             value = argument.at((*argument.origins, declared))
         if value is None:
             return unknown(f"the parameter {name} has no default", declared)

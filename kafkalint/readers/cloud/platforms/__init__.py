@@ -54,9 +54,9 @@ def clusters(stack: Stack) -> Reading:
         if not types.isdisjoint(platform.TYPES):
             reading.clusters.extend(platform.clusters(stack))
     if types & {"kafka_topic", "kafka_acl", "kafka_quota"}:
-        from kafkalint.readers.cloud.platforms.kafka_provider import with_their_topics
+        from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topics
 
-        reading.clusters[:] = with_their_topics(stack, reading.clusters)
+        reading.clusters[:] = merge_provider_topics(stack, reading.clusters)
     for resource in stack.of_type(*_UNREAD):
         message = f"{_UNREAD[resource.type]} is not checked"
         reading.notices.append(

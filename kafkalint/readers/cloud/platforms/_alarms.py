@@ -27,7 +27,7 @@ _COMPARISONS = {
 }
 
 
-def of(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> dict[str, Any]:
+def alarm_fields(stack: Stack, named: Value[str], cluster: Resource, alone: bool) -> dict[str, Any]:
     """Return the `Cluster` fields for the CloudWatch alarms that monitor a cluster."""
     alerts = tuple(
         _alert(resource, part, _composite(stack, resource))

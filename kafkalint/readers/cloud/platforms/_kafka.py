@@ -139,7 +139,9 @@ def by_platform(data: Any, reason: str, *origins: Origin) -> Value[Any]:
     return Value(data, origins, Provenance.PLATFORM, reason)
 
 
-def elsewhere(stack: Stack, title: str, platform: str, parts: Sequence[Resource]) -> dict[str, Any]:
+def external_cluster_fields(
+    stack: Stack, title: str, platform: str, parts: Sequence[Resource]
+) -> dict[str, Any]:
     """Return the identifying `Cluster` fields for a cluster defined outside this stack."""
     return {
         "name": title,
@@ -150,7 +152,7 @@ def elsewhere(stack: Stack, title: str, platform: str, parts: Sequence[Resource]
     }
 
 
-def with_logins(
+def with_provider_credentials(
     stack: Stack, provider: str, platform: str, clusters: Iterable[Cluster]
 ) -> Iterator[Cluster]:
     """Yield the clusters, attaching the provider's credentials to the first.
@@ -167,7 +169,9 @@ def with_logins(
         yield from others
     elif any(v.is_known and v.sensitive for holder in holders for v in holder.settings.values()):
         yield Cluster(
-            **elsewhere(stack, f"the cluster of {holders[0].name}", f"provider.{provider}", logins),
+            **external_cluster_fields(
+                stack, f"the cluster of {holders[0].name}", f"provider.{provider}", logins
+            ),
             platform=platform,
             related_services=holders,
         )

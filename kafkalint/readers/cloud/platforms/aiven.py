@@ -22,7 +22,7 @@ _REMOTE = "remote.log.storage.system.enable"  # of tiered_storage, with whatever
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
     """Return the Aiven clusters, plus one for topics and ACLs of an external cluster."""
-    return _kafka.with_logins(stack, "aiven", _SERVICE, _clusters(stack))
+    return _kafka.with_provider_credentials(stack, "aiven", _SERVICE, _clusters(stack))
 
 
 def _clusters(stack: Stack) -> Iterator[Cluster]:
@@ -39,7 +39,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
     if left:
         title = "an Aiven cluster that is described elsewhere"
         yield Cluster(
-            **_kafka.elsewhere(stack, title, _SERVICE, left),
+            **_kafka.external_cluster_fields(stack, title, _SERVICE, left),
             **_topics_and_acls(left),
             platform=_SERVICE,
             managed=Managed(_SERVICE),
@@ -60,7 +60,7 @@ def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster
         node,
         version=version.map(versions.minor),
         partial="Aiven's defaults are not known",
-        open_keys=platforms.described(_SERVICE).keys | {_REMOTE},
+        open_keys=platforms.platform_or_empty(_SERVICE).keys | {_REMOTE},
     )
     cluster = Cluster(
         name=str(text(resource.value("service_name")).or_else(resource.address)),

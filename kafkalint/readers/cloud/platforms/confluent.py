@@ -34,7 +34,7 @@ _ACL = (
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
     """Return the Confluent Cloud clusters, plus one for resources of an external cluster."""
-    return _kafka.with_logins(stack, "confluent", _SERVICE, _clusters(stack))
+    return _kafka.with_provider_credentials(stack, "confluent", _SERVICE, _clusters(stack))
 
 
 def _clusters(stack: Stack) -> Iterator[Cluster]:
@@ -52,7 +52,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
     if left:
         title = "a Confluent Cloud cluster that is described elsewhere"
         yield Cluster(
-            **_kafka.elsewhere(stack, title, _SERVICE, left),
+            **_kafka.external_cluster_fields(stack, title, _SERVICE, left),
             **_topics_and_acls(left),
             platform=_SERVICE,
             managed=Managed(_SERVICE, grants=_grants(left), credentials=_credentials(stack, left)),
@@ -60,7 +60,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
 
 
 def _cluster(stack: Stack, resource: Resource, parts: list[Resource]) -> Cluster:
-    platform = platforms.described(_SERVICE)
+    platform = platforms.platform_or_empty(_SERVICE)
     tier = _tier(resource)
     availability = text(resource.value("availability"))
     settings = platforms.settings(platform, absent(), absent(), resource.anchor)

@@ -29,7 +29,7 @@ _OWNER = ("acl_principal", "acl_permission_type", "acl_operation")
 
 def clusters(stack: Stack) -> Iterator[Cluster]:
     """Return the cluster to which the provider connects."""
-    return _kafka.with_logins(stack, "kafka", "kafka", _clusters(stack))
+    return _kafka.with_provider_credentials(stack, "kafka", "kafka", _clusters(stack))
 
 
 def _clusters(stack: Stack) -> Iterator[Cluster]:
@@ -39,7 +39,9 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
         is_confluents = any(
             ".confluent.cloud" in (text(address).or_else("") or "") for address in _addresses(stack)
         )
-        named = _kafka.elsewhere(stack, "the cluster of these topics and ACLs", "kafka", resources)
+        named = _kafka.external_cluster_fields(
+            stack, "the cluster of these topics and ACLs", "kafka", resources
+        )
         yield Cluster(
             **{**named, "unknown_nodes_reason": "the brokers are described elsewhere"},
             platform=_CONFLUENT if is_confluents else "kafka",
@@ -57,7 +59,7 @@ def _clusters(stack: Stack) -> Iterator[Cluster]:
         )
 
 
-def with_their_topics(stack: Stack, clusters: Sequence[Cluster]) -> list[Cluster]:
+def merge_provider_topics(stack: Stack, clusters: Sequence[Cluster]) -> list[Cluster]:
     """Merge the Kafka provider's topics and ACLs into the stack's only cluster.
 
     They stay separate if the provider has explicit bootstrap addresses.

@@ -15,7 +15,7 @@ from kafkalint.knowledge import hardware
 from kafkalint.model import UNSEEN_BROKERS, Cluster, Machine
 from kafkalint.readers.cloud.platforms import _firewalls, _kafka
 from kafkalint.readers.cloud.platforms.msk import network
-from kafkalint.readers.cloud.resource import Resource, Stack, inside
+from kafkalint.readers.cloud.resource import Resource, Stack, walk_values
 from kafkalint.readers.cloud.typed_arguments import integer, items, name, refers_to, text
 
 _GROUP = "aws_security_group"
@@ -56,9 +56,14 @@ def clusters(stack: Stack) -> Iterable[Cluster]:
     )
     groups = [resource for resource in broker_resources if resource.type == _GROUP]
     firewalls = [resource for resource in broker_resources if resource.type in _firewalls.TYPES]
-    ingress = (*network.of_groups(stack, groups, known(True)), *_firewalls.ingress(firewalls))
+    ingress = (
+        *network.security_group_ingress(stack, groups, known(True)),
+        *_firewalls.ingress(firewalls),
+    )
     if machines or ingress:
-        named = _kafka.elsewhere(stack, "the machines of Kafka", "machines", broker_resources)
+        named = _kafka.external_cluster_fields(
+            stack, "the machines of Kafka", "machines", broker_resources
+        )
         yield Cluster(
             **{**named, "unknown_nodes_reason": UNSEEN_BROKERS},
             related_services=machines,
@@ -121,7 +126,7 @@ def _explicit_properties(machine: Resource) -> Iterator[tuple[str, Value[Any]]]:
 def _arguments(machine: Resource) -> Iterator[tuple[str, Value[str], int]]:
     """Yield each text argument at any depth, with the disk size in its block in gigabytes."""
     system = {id(block.data) for block in machine.blocks("root_block_device")}
-    for held in inside(known(machine.arguments, machine.anchor)):
+    for held in walk_values(known(machine.arguments, machine.anchor)):
         if isinstance(held.data, dict) and id(held.data) not in system:
             sizes = (integer(held.data[key]).or_else(0) for key in _SIZES if key in held.data)
             size = next(sizes, 0) or 0

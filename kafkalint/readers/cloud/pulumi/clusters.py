@@ -10,7 +10,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.pulumi import exported_stacks
-from kafkalint.readers.cloud.pulumi.files import is_project, speaks_of_kafka
+from kafkalint.readers.cloud.pulumi.files import is_project, mentions_kafka
 from kafkalint.readers.cloud.pulumi.programs import Program
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
@@ -67,7 +67,7 @@ def read_stacks(
 
 def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:
     """Return whether the project or an adjacent program mentions Kafka or a Kafka service."""
-    if speaks_of_kafka(project.content.encode()):
+    if mentions_kafka(project.content.encode()):
         return True
     for path in workspace.list(posixpath.dirname(project.path)):
         if path.endswith(_PROGRAMS):
@@ -75,7 +75,7 @@ def _project_mentions_kafka(project: Text, workspace: Workspace) -> bool:
                 text = workspace.read(path)
             except InputError:
                 continue
-            if text is not None and speaks_of_kafka(text.plain.encode()):
+            if text is not None and mentions_kafka(text.plain.encode()):
                 return True
     return False
 

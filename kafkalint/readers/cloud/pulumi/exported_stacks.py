@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.values import Origin, Provenance, Value, known, unknown
 from kafkalint.knowledge.secrets.detection import is_sensitive
-from kafkalint.readers.cloud.assembled_text import written
-from kafkalint.readers.cloud.json_documents import inside, listed, load, parts
+from kafkalint.readers.cloud.assembled_text import located_text
+from kafkalint.readers.cloud.json_documents import as_list, get_path, load, object_sources
 from kafkalint.readers.cloud.pulumi.names import resource_arguments, terraform_type
 from kafkalint.readers.cloud.resource import Reference, Resource, identities, snake
 from kafkalint.syntax import json, scalar
@@ -59,23 +59,23 @@ def read(text: Text) -> list[State]:
     top = load(text)
     steps = (
         step
-        for step in listed(inside(top, "steps"))
-        if str(inside(step, "op")) not in _DELETE_OPERATIONS
+        for step in as_list(get_path(top, "steps"))
+        if str(get_path(step, "op")) not in _DELETE_OPERATIONS
     )
     described: list[tuple[Any, tuple[str, ...]]] = [
-        (inside(step, "newState"), ("inputs",))
+        (get_path(step, "newState"), ("inputs",))
         for step in steps  # outputs are guesses
     ]
     for path in (("deployment", "resources"), ("checkpoint", "latest", "resources")):
-        described += [(data, ("inputs", "outputs")) for data in listed(inside(top, *path))]
+        described += [(data, ("inputs", "outputs")) for data in as_list(get_path(top, *path))]
     wanted = [
         (data, [data[name] for name in names if isinstance(data.get(name), dict)])
         for data, names in described
-        if isinstance(inside(data, "inputs"), dict)
+        if isinstance(get_path(data, "inputs"), dict)
         and not (data.get("delete") or data.get("external"))
         and terraform_type(str(data.get("type", "")))
     ]
-    texts = iter(parts(text, [part for _, held in wanted for part in held]))
+    texts = iter(object_sources(text, [part for _, held in wanted for part in held]))
     return [
         State(
             str(data.get("urn", "")),
@@ -153,4 +153,6 @@ def _value(node: Node, origin: Origin, sources: list[State]) -> Value[Any]:
         return unknown("known only after deployment", origin)
     if not node.style:
         return Value(scalar.data(node), (origin,))
-    return Value(written(node, node.text, origin.logical), (origin,), sensitive=is_sensitive(name))
+    return Value(
+        located_text(node, node.text, origin.logical), (origin,), sensitive=is_sensitive(name)
+    )

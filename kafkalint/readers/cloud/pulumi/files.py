@@ -19,10 +19,10 @@ def may_be_pulumi(path: str, content: bytes) -> bool:
     head = content[:64].lstrip(b"\xef\xbb\xbf \t\r\n")
     if head[:1] != b"{" or not any(mark in content for mark in _STATE_MARKS):
         return False
-    return speaks_of_kafka(content)
+    return mentions_kafka(content)
 
 
-def speaks_of_kafka(content: bytes) -> bool:
+def mentions_kafka(content: bytes) -> bool:
     """Return whether the content mentions Kafka or a managed Kafka service."""
     lower = content.lower()
     return any(word in lower for word in _KAFKA_MARKERS)

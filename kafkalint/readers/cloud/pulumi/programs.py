@@ -14,7 +14,7 @@ from kafkalint.core.errors import LimitExceeded
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.knowledge.secrets.detection import is_sensitive
-from kafkalint.readers.cloud.assembled_text import assembled, filled, written
+from kafkalint.readers.cloud.assembled_text import concatenate, interpolate, located_text
 from kafkalint.readers.cloud.pulumi.names import resource_arguments, terraform_type
 from kafkalint.readers.cloud.resource import Reference, Resource, identities, snake, used_at
 from kafkalint.syntax import scalar
@@ -111,12 +111,14 @@ class Program:
             def value(match: re.Match[str], origin: Origin) -> Value[Any] | str:
                 return match[0][1:] if match[1] else self.named(match[2].strip(), origin)
 
-            return assembled(filled(node, logical, _INTERPOLATION, value), origins, origins[0])
+            return concatenate(
+                interpolate(node, logical, _INTERPOLATION, value), origins, origins[0]
+            )
         data = scalar.data(node)
         if not isinstance(data, str):
             return Value(data, origins)
         secret = is_sensitive(logical.rpartition(".")[2])
-        return Value(written(node, data, logical), origins, sensitive=secret)
+        return Value(located_text(node, data, logical), origins, sensitive=secret)
 
     def named(self, expression: str, origin: Origin) -> Value[Any]:
         """Resolve `${expression}` to a resource output, variable or configuration value."""

@@ -12,7 +12,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
 from kafkalint.readers.cloud import platforms
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.cloud.terraform import (
     helm_releases,
@@ -22,12 +22,12 @@ from kafkalint.readers.cloud.terraform import (
     terragrunt,
     unset_variables,
 )
-from kafkalint.readers.cloud.terraform.files import is_unit, local_calls, speaks_of_kafka
+from kafkalint.readers.cloud.terraform.files import is_unit, local_calls, mentions_kafka
 from kafkalint.readers.cloud.terraform.module_files import configuration_files
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax.text import Text
-from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, telling_word
+from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
 
 RECURSION = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
@@ -68,7 +68,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
 def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
     """Return the files included in `server_properties`, which are not standalone broker files."""
     written = [held.value("server_properties").data for held in stack.resources]
-    lines = [line for text in written if isinstance(text, Written) for line in text.lines]
+    lines = [line for text in written if isinstance(text, LocatedText) for line in text.lines]
     return {origin.path for origin in lines} & root.read.keys()
 
 
@@ -86,7 +86,7 @@ def read_stacks(
     """
     loader = ModuleLoader(workspace)
     chosen = supplied_variables.variables(workspace)
-    folders = Folders(workspace)
+    folders = ModuleGraph(workspace)
     unit_files = [file for file in files if is_unit(file.path)]
     units = [
         unit
@@ -131,7 +131,7 @@ def _non_root_directories(units: Sequence[terragrunt.Unit], named: Collection[st
 
 
 def _is_production(folder: str) -> bool:
-    return telling_word(folder).lower() in PRODUCTION
+    return environment_word(folder).lower() in PRODUCTION
 
 
 def _build_stack(root: RootModule) -> Stack | None:
@@ -143,7 +143,7 @@ def _build_stack(root: RootModule) -> Stack | None:
         return None
 
 
-def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
+def root_folders(files: Sequence[SourceFile], folders: ModuleGraph) -> list[str]:
     """Return the Kafka-related module directories that no other module calls.
 
     A production directory remains a root if only examples or tests call it.
@@ -153,13 +153,13 @@ def root_folders(files: Sequence[SourceFile], folders: Folders) -> list[str]:
     called: set[str] = set()
     for folder in named:  # In a call cycle, the first directory is the root.
         if folder not in called:
-            is_trial = telling_word(folder).lower() in DEVELOPMENT
+            is_trial = environment_word(folder).lower() in DEVELOPMENT
             others = reached[folder] - {folder}
             called |= {callee for callee in others if not (is_trial and _is_production(callee))}
     return [folder for folder in named if folder not in called and folders.leads_to_kafka(folder)]
 
 
-class Folders:
+class ModuleGraph:
     """The call graph of module directories, built by scanning files without parsing."""
 
     def __init__(self, workspace: Workspace) -> None:
@@ -187,7 +187,7 @@ class Folders:
             content = b"\n".join(text.plain.encode("utf-8", "replace") for text in texts)
             named = local_calls(content)
             called = tuple(module_calls.folder(folder, source) for source in named)
-            self.seen[folder] = (speaks_of_kafka(content), called)
+            self.seen[folder] = (mentions_kafka(content), called)
         return self.seen[folder]
 
     def _texts(self, folder: str) -> Iterator[Text]:

@@ -54,10 +54,10 @@ def may_be_terraform(path: str, content: bytes) -> bool:
         return calls or path.rpartition("/")[2] == UNIT
     if not is_configuration(path):
         return False
-    return speaks_of_kafka(content) or _LOCAL_CALL.search(content) is not None
+    return mentions_kafka(content) or _LOCAL_CALL.search(content) is not None
 
 
-def speaks_of_kafka(content: bytes) -> bool:
+def mentions_kafka(content: bytes) -> bool:
     """Return whether the content mentions Kafka or a managed Kafka service."""
     return _KAFKA_MARKERS.search(content) is not None
 

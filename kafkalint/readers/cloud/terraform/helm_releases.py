@@ -8,7 +8,7 @@ from typing import Any
 from kafkalint.core.errors import InputError
 from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
-from kafkalint.readers.cloud.assembled_text import Encoded, Written
+from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
 from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
@@ -63,7 +63,9 @@ def _document(text: Value[Any]) -> Node | None:
     if not isinstance(text.data, str):
         return None
     first = (
-        text.data.line(1, text.origins[0]) if isinstance(text.data, Written) else text.origins[0]
+        text.data.line(1, text.origins[0])
+        if isinstance(text.data, LocatedText)
+        else text.origins[0]
     )
     line, column, _, _ = first.span or _ANYWHERE
     try:

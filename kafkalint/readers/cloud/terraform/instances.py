@@ -55,7 +55,7 @@ def expand(body: Body, scope: Scope) -> Expansion:
 
 
 def _counted(value: Value[Any]) -> tuple[Instance, ...]:
-    number = tf.to_whole(value.data)
+    number = tf.to_integer(value.data)
     _limit(number)
     return tuple(
         Instance(f"[{index}]", index, {"count": tf.known_from({"index": Value(index)}, value)})

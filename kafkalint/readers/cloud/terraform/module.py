@@ -7,13 +7,13 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct, is_sensitive
-from kafkalint.readers.cloud.resource import Reference, changed, inside, used_at
-from kafkalint.readers.cloud.supplied_values import before_default
+from kafkalint.readers.cloud.resource import Reference, map_values, used_at, walk_values
+from kafkalint.readers.cloud.supplied_values import reconcile_with_default
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation import type_constraints
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.scope import Scope, Surroundings
+from kafkalint.readers.cloud.terraform.evaluation.scope import EvaluationContext, Scope
 from kafkalint.readers.cloud.terraform.instances import Expansion, expand
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.cloud.terraform.root_module import (
@@ -21,7 +21,7 @@ from kafkalint.readers.cloud.terraform.root_module import (
     RootModule,
     UnreadableModule,
 )
-from kafkalint.readers.cloud.terraform.supplied_variables import private
+from kafkalint.readers.cloud.terraform.supplied_variables import as_uncommitted
 from kafkalint.syntax.hcl.tree import Attribute, Block, Body, Literal
 from kafkalint.syntax.text import Text
 
@@ -39,7 +39,7 @@ class Argument(NamedTuple):
     scope: Scope
 
 
-class Module(Surroundings):
+class Module(EvaluationContext):
     """A module instance.
 
     `related` holds the origins of the calls that lead here, innermost first. The source of a
@@ -131,7 +131,7 @@ class Module(Surroundings):
                 return value
         if kind == "resource" or name in _REFERRED_TO.get(type_, ()):
             return Value(wanted)
-        return tf.unknown_from(tf.known_later(wanted))
+        return tf.unknown_from(tf.deferred_reason(wanted))
 
     def file(self, path: str) -> Text | None:
         """Return the text of a file relative to the root module, or None."""
@@ -143,7 +143,7 @@ class Module(Surroundings):
 
     def conceal(self, value: Value[Any]) -> None:
         """Register the strings and map keys in `value` for redaction."""
-        for held in inside(value):
+        for held in walk_values(value):
             if isinstance(held.data, (str, dict)):
                 names = held.data if isinstance(held.data, dict) else (held.data,)
                 self.root.loader.workspace.concealed.update(names)
@@ -193,7 +193,7 @@ class Module(Surroundings):
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
         elif value is not None and self.call_arguments is None:
-            value = before_default(value, self._default(name, default) if default else None)
+            value = reconcile_with_default(value, self._default(name, default) if default else None)
         if value is None:
             why = f"{self.published} may change it" if self.published else ""
             reason = why or f"var.{name} is set when Terraform runs"
@@ -213,7 +213,7 @@ class Module(Surroundings):
         if not self.published:
             return value.at((default.origin, *self.related[:1]))  # the call, which leaves it out
         reason, at = f"{self.published} sets {name}", self.shown_at
-        return changed(
+        return map_values(
             value,
             lambda held: (
                 Value(held.data, at, Provenance.PLATFORM, reason) if held.is_known else held.at(at)
@@ -232,7 +232,7 @@ class Module(Surroundings):
         if attribute is None or name in self.root.supplied.overriding:
             return self.root.supplied_value(name)
         value = evaluate_or_unknown(attribute.value, self.scope).at((attribute.origin,))
-        return private(value) if name in self.configuration.private else value
+        return as_uncommitted(value) if name in self.configuration.private else value
 
     def _local(self, name: str) -> Value[Any]:
         attribute = self.configuration.locals.get(name)
@@ -248,13 +248,13 @@ class Module(Surroundings):
             return self._missing(f"output {name} of {self.prefix.rstrip('.')}")
         value = evaluate_or_unknown(expression, self.scope)
         if self.published:
-            return published_modules.conceal(value, self.published, self.shown_at)
+            return published_modules.relocate_to_call(value, self.published, self.shown_at)
         return _mark_sensitive(value, block)
 
     @property
     def shown_at(self) -> tuple[Origin, ...]:
         """The origin of the innermost module call in the user's own files."""
-        return tuple(filter(published_modules.is_shown, self.related))[:1]
+        return tuple(filter(published_modules.is_user_source, self.related))[:1]
 
     def _place(self, piece: Block | Attribute) -> tuple[Origin, ...]:
         return self.shown_at if self.published else (piece.origin,)
@@ -321,5 +321,5 @@ def _has_flag(body: Body, name: str, what: bool) -> bool:
 def _mark_sensitive(value: Value[Any], block: Block) -> Value[Any]:
     """Mark the value as secret if its block is `sensitive` or `ephemeral`."""
     if _has_flag(block.body, "sensitive", True) or _has_flag(block.body, "ephemeral", True):
-        return changed(value, Value.as_secret)
+        return map_values(value, Value.as_secret)
     return value

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
 from kafkalint.readers.cloud.terraform import published_modules
-from kafkalint.readers.cloud.terraform.files import speaks_of_kafka
+from kafkalint.readers.cloud.terraform.files import mentions_kafka
 from kafkalint.readers.cloud.terraform.root_module import MAX_MODULES, UnreadableModule
 from kafkalint.syntax.hcl.tree import Block, Literal
 
@@ -122,7 +122,7 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
 def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
     """Return an unreadable module, adding a notice if it may define a cluster."""
     words = " ".join([source(block), *block.body.attributes])
-    may_be_cluster = "broker" in words or speaks_of_kafka(words.encode("utf-8", "replace"))
+    may_be_cluster = "broker" in words or mentions_kafka(words.encode("utf-8", "replace"))
     inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
     if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
         module.root.partial = module.root.partial or why

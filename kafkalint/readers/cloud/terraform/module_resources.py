@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Span, Value
-from kafkalint.readers.cloud.resource import LOGINS, Resource, Stack, identities
+from kafkalint.readers.cloud.resource import PROVIDER_TYPES, Resource, Stack, identities
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
@@ -88,7 +88,7 @@ def _providers(module: Module) -> Iterator[Resource]:
     """Yield the configurations of Kafka-related providers as resources."""
     for number, block in enumerate(module.configuration.providers):
         type_ = f"provider.{block.labels[0]}"
-        if type_ in LOGINS:
+        if type_ in PROVIDER_TYPES:
             arguments = bodies.arguments(block.body, module.scope)
             address = f"{module.prefix}{type_}[{number}]"
             yield Resource(type_, address, block.origin, arguments, related=module.related)
@@ -105,11 +105,13 @@ def _resource(module: Module, block: Block, address: str, scope: Scope) -> Resou
     anchor, related = block.origin, module.related
     if module.published:
         arguments = {
-            name: published_modules.conceal(value, module.published, module.shown_at)
+            name: published_modules.relocate_to_call(value, module.published, module.shown_at)
             for name, value in arguments.items()
         }
         anchor = module.shown_at[0]
-        related = tuple(o for o in module.related if published_modules.is_shown(o) and o != anchor)
+        related = tuple(
+            o for o in module.related if published_modules.is_user_source(o) and o != anchor
+        )
     return Resource(
         type=block.labels[0],
         address=address,

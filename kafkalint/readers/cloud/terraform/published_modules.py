@@ -13,7 +13,7 @@ from typing import Any
 from kafkalint.core.package_data import read_data
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text
@@ -61,18 +61,18 @@ def find(source: str) -> tuple[Configuration, str] | None:
     return (_load(file), named) if file is not None else None
 
 
-def conceal(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
+def relocate_to_call(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
     """Drop origins inside a published module; values without others become defaults at `at`."""
-    origins = tuple(origin for origin in value.origins if is_shown(origin))
+    origins = tuple(origin for origin in value.origins if is_user_source(origin))
     data = value.data
     if isinstance(data, dict):
-        data = {key: conceal(item, name, origins or at) for key, item in data.items()}
-    elif isinstance(data, Written):
+        data = {key: relocate_to_call(item, name, origins or at) for key, item in data.items()}
+    elif isinstance(data, LocatedText):
         here = (origins or at)[:1]
-        lines = (line if is_shown(line) or not here else here[0] for line in data.lines)
-        data = Written(str(data), tuple(lines))
+        lines = (line if is_user_source(line) or not here else here[0] for line in data.lines)
+        data = LocatedText(str(data), tuple(lines))
     elif isinstance(data, tuple):
-        data = type(data)(conceal(item, name, origins or at) for item in data)
+        data = type(data)(relocate_to_call(item, name, origins or at) for item in data)
     provenance, reason = value.provenance, value.reason
     is_plain = not isinstance(data, (dict, tuple)) and data is not None
     if not origins and provenance is Provenance.EXPLICIT and is_plain:
@@ -80,6 +80,6 @@ def conceal(value: Value[Any], name: str, at: tuple[Origin, ...]) -> Value[Any]:
     return Value(data, origins or at, provenance, reason, value.sensitive)
 
 
-def is_shown(origin: Origin) -> bool:
+def is_user_source(origin: Origin) -> bool:
     """Return whether an origin is in the user's files, not in a bundled or downloaded module."""
     return not origin.path.startswith(_BUNDLED_PREFIX) and f"/{FETCHED}/" not in f"/{origin.path}"

@@ -11,7 +11,7 @@ from kafkalint.knowledge.secrets.detection import (
     describes_deployment,
     is_secret,
     is_sensitive,
-    stand_in,
+    placeholder_for,
     without_secret,
 )
 from kafkalint.readers.cloud import supplied_values
@@ -52,7 +52,7 @@ def variables(workspace: Workspace) -> SuppliedVariables:
         value = _without_secrets(
             name, Value(_data(text), (), Provenance.SUPPLIED), is_withheld=False
         )
-        if text == stand_in(name) and not is_sensitive(name):
+        if text == placeholder_for(name) and not is_sensitive(name):
             value = tf.unknown_from(f"the value of {name} may be a secret")
         if name.startswith(PREFIX):
             last[name.removeprefix(PREFIX)] = value
@@ -75,10 +75,10 @@ def with_production(
         return chosen
     files = {
         path: _load_file(path, workspace)
-        for path in environment_files.alternatives(folder, workspace.list)
+        for path in environment_files.candidate_files(folder, workspace.list)
         if path.endswith(_ENDINGS) and not is_variables(path)
     }
-    selected = supplied_values.chosen(folder, files)
+    selected = supplied_values.select_by_environment(folder, files)
     overriding = selected.production | chosen.overriding
     return SuppliedVariables(overriding, selected.others | chosen.fallback, selected.files)
 
@@ -95,7 +95,7 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     if unit.is_overridden:
         values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
     offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
-    inputs = supplied_values.agreed([unit.inputs, offered])
+    inputs = supplied_values.merge_alternative_files([unit.inputs, offered])
     return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
 
 
@@ -113,7 +113,7 @@ def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Value
     }
     if not workspace.is_ignored(path):
         return values
-    return {name: private(value) for name, value in values.items()}
+    return {name: as_uncommitted(value) for name, value in values.items()}
 
 
 def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str = "") -> Value[Any]:
@@ -135,15 +135,19 @@ def _without_secrets(name: str, value: Value[Any], is_withheld: bool, key: str =
         )
     if not isinstance(data, str):
         is_number = type(data) in (int, float)
-        return value.with_data(stand_in(name)) if is_number and is_sensitive(key or name) else value
-    if stand_in(name) == without_secret(name, data) or (key and is_secret(key, data)):
-        return value.with_data(stand_in(name))
+        return (
+            value.with_data(placeholder_for(name))
+            if is_number and is_sensitive(key or name)
+            else value
+        )
+    if placeholder_for(name) == without_secret(name, data) or (key and is_secret(key, data)):
+        return value.with_data(placeholder_for(name))
     if is_withheld and not describes_deployment(data):
         return tf.unknown_from(f"the value of {name} is kept from pull requests")
     return value
 
 
-def private(value: Value[Any]) -> Value[Any]:
+def as_uncommitted(value: Value[Any]) -> Value[Any]:
     """Mark a value from a Git-ignored file as supplied rather than committed."""
     if not value.is_known:
         return value

@@ -22,14 +22,14 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge.secrets.detection import is_sensitive
-from kafkalint.readers.cloud.resource import inside
+from kafkalint.readers.cloud.resource import walk_values
 from kafkalint.readers.cloud.supplied_values import Values
 from kafkalint.readers.cloud.terraform import module_calls
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
-from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, Scope, Surroundings
+from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, EvaluationContext, Scope
 from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
-from kafkalint.readers.cloud.terraform.files import UNIT, is_hidden, speaks_of_kafka
-from kafkalint.readers.interface import SourceFile, Workspace, readable
+from kafkalint.readers.cloud.terraform.files import UNIT, is_hidden, mentions_kafka
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
 from kafkalint.syntax.text import Text
@@ -120,7 +120,7 @@ def _unit(unit_file: _File) -> Unit:
     return Unit(files, module, inputs, paths, not (layers or is_overridden), is_overridden)
 
 
-class _File(Surroundings):
+class _File(EvaluationContext):
     """A Terragrunt file, evaluated on its own or as an include of the unit `by`."""
 
     def __init__(
@@ -152,7 +152,7 @@ class _File(Surroundings):
 
     def _read(self, path: Value[Any]) -> Text | None:
         named = self.path_of(path)
-        return readable(self._workspace, named) if named else None
+        return read_or_none(self._workspace, named) if named else None
 
     def name(self, root: str, name: str) -> Value[Any]:
         elsewhere = unknown_from(f"{root}.{name} is set when Terragrunt runs")
@@ -277,7 +277,9 @@ class _File(Surroundings):
         attributes = (attribute for block in blocks for attribute in block.body.attributes.values())
         written = [attribute.value for attribute in attributes if attribute.name not in _VAR_FILES]
         written += filter(None, [other])
-        values = (held.data for expression in written for held in inside(self.value(expression)))
+        values = (
+            held.data for expression in written for held in walk_values(self.value(expression))
+        )
         return [
             *(expression.source for expression in written),
             *(x for x in values if isinstance(x, str)),
@@ -302,7 +304,7 @@ def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
     """Yield a notice for each unevaluated file that appears to call a Kafka module."""
     for file in files:
         calls = [match[0] for match in _MODULE.finditer(file.text.content)]
-        if speaks_of_kafka(" ".join([*calls, *_folder(file)]).encode()):
+        if mentions_kafka(" ".join([*calls, *_folder(file)]).encode()):
             yield Notice("unresolved", file.path, 1, _UNREAD)
 
 

@@ -62,7 +62,7 @@ def read(reader: Reader, image: Image | None) -> Build | None:
     target = plain(node.get("target"))
     inline = node.get("dockerfile_inline")
     if isinstance(inline, Scalar):
-        return _parsed(reader, inline.read_on(), folder, arguments, target)
+        return _parsed(reader, inline.embedded_text(), folder, arguments, target)
     return _from_file(reader, folder, plain(node.get("dockerfile")), arguments, target)
 
 
@@ -113,7 +113,7 @@ def _parsed(
 ) -> Build | None:
     from kafkalint.syntax import dockerfile
 
-    if not reader.project.affords_reading(text):
+    if not reader.project.try_spend_on_file(text):
         return None
     try:
         stage = dockerfile.read(text, target, arguments)

@@ -10,7 +10,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value
 from kafkalint.knowledge import versions
 from kafkalint.model import Mount
-from kafkalint.model.client_security import FORMER
+from kafkalint.model.client_security import OBSOLETE_CONNECTOR_SETTING
 from kafkalint.readers.containers.compose import services, volumes
 from kafkalint.readers.containers.compose.service_options import Reader
 from kafkalint.readers.containers.files import join
@@ -72,7 +72,7 @@ def connectors(reader: Reader) -> Iterator[Text]:
             yield text
 
 
-def of_connectors(reader: Reader, texts: Iterable[Text]) -> dict[str, Value[str]]:
+def connector_settings(reader: Reader, texts: Iterable[Text]) -> dict[str, Value[str]]:
     """Return the bootstrap servers, loopback addresses and obsolete keys in connector files."""
     settings = dict[str, Value[str]]()
     for text in texts:
@@ -86,7 +86,9 @@ def of_connectors(reader: Reader, texts: Iterable[Text]) -> dict[str, Value[str]
             settings[f"connector.{len(settings)}.{match['key']}"] = Value(match["text"], (place,))
         old = _FORMER.search(text.content) if _is_debezium_2(reader) else None
         if old:
-            settings[FORMER] = Value(old[1], (Lines(text).origin(*old.span(1)),))
+            settings[OBSOLETE_CONNECTOR_SETTING] = Value(
+                old[1], (Lines(text).origin(*old.span(1)),)
+            )
     return settings
 
 

@@ -156,7 +156,7 @@ def _described(reader: Reader) -> DescribedContainer | None:
     elif role.name not in SERVERS:
         variables = {**applications.read(reader, texts), **variables}
     connectors = tuple(client_files.connectors(reader)) if role.name == "connect" else ()
-    variables = {**client_files.of_connectors(reader, connectors), **variables}
+    variables = {**client_files.connector_settings(reader, connectors), **variables}
     return DescribedContainer(
         reader.name,
         reader.anchor,

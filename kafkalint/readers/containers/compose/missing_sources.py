@@ -24,7 +24,7 @@ _PUNCTUATION = regex(r"[^a-z0-9]")
 _MIN_SIMILARITY = 0.93
 
 
-def neighbour(documents: Documents, path: str) -> str:
+def similar_path(documents: Documents, path: str) -> str:
     """Return the existing path that a missing `path` is probably a misspelling of, or ""."""
     folder, name = posixpath.split(path)
     if documents.workspace.list(path) or documents.has(path):

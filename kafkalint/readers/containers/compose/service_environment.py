@@ -11,7 +11,7 @@ from kafkalint.core.values import Origin, Value, unknown
 from kafkalint.readers.containers.compose.projects import env_files
 from kafkalint.readers.containers.compose.projects.interpolation import Variables, VariableValue
 from kafkalint.readers.containers.compose.projects.merge import PERHAPS_RESET, pairs
-from kafkalint.readers.containers.compose.projects.project import Project, place
+from kafkalint.readers.containers.compose.projects.project import Project, entry_origin
 from kafkalint.readers.containers.compose.scalars import boolean, stringified
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -52,7 +52,7 @@ def _variable(
     """Return a variable's name and value; list items are interpolated before being split."""
     name, value = item.key.text, item.value
     if "$" in name and isinstance(value, Scalar) and value.span == item.key.span:
-        origins = (place(item, logical + name), *item.via, *via)
+        origins = (entry_origin(item, logical + name), *item.via, *via)
         whole = project.text(f"{name}={value.text}" if value.style else name, value, origins)
         expanded, equals, text = (whole.data or "").partition("=")
         if equals and expanded and "$" not in expanded:
@@ -77,7 +77,7 @@ def _over_env_file(name: str, value: Value[str], below: Value[str] | None) -> Va
 
 def _value(project: Project, item: Entry, logical: str, via: tuple[Origin, ...]) -> Value[str]:
     value = item.value
-    origins = (place(item, logical), *item.via, *via)
+    origins = (entry_origin(item, logical), *item.via, *via)
     if value.tag == PERHAPS_RESET:
         return unknown("!reset may not remove a variable that is in a list or merged", *origins)
     if type(value) is Scalar and (value.text or value.style) and not value.is_null:
@@ -168,6 +168,6 @@ def _load_env_file(
             variables[key] = unknown(reason, used_by)
             continue
         first, *rest = value.origins
-        place = Origin(first.path, first.span, logical)
-        variables[key] = Value(value.text, (place, *rest, used_by))
+        entry_origin = Origin(first.path, first.span, logical)
+        variables[key] = Value(value.text, (entry_origin, *rest, used_by))
     return ""

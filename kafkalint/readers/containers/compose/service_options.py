@@ -7,7 +7,7 @@ from typing import Any
 
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.readers.containers.compose.projects.merge import pairs, scalars
-from kafkalint.readers.containers.compose.projects.project import Project, place
+from kafkalint.readers.containers.compose.projects.project import Project, entry_origin
 from kafkalint.readers.containers.compose.scalars import stringified
 from kafkalint.syntax.placeholders import literal, typed
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -82,7 +82,7 @@ class Reader:
         values = {}
         for item in pairs(entry.value):
             if isinstance(item.value, Scalar):
-                origins = (place(item, logical + item.key.text), *item.via, *entry.via, *via)
+                origins = (entry_origin(item, logical + item.key.text), *item.via, *entry.via, *via)
                 text = stringified(item.value)
                 values[item.key.text] = literal(self.project.text(text, item.value, origins))
         return values

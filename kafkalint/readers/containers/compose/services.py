@@ -44,7 +44,7 @@ def container(
         names=tuple(dict.fromkeys(filter(None, resolvable_names.names(reader)))),
         virtual_names=resolvable_names.virtual(reader) if reader.project.stack else frozenset(),
         resolves=resolvable_names.read(reader),
-        awaited_by=reader.project.programs_after(reader.name),
+        awaited_by=reader.project.built_dependents(reader.name),
         healthy_for=reader.project.awaited(reader.name, "service_healthy"),
         waits_for_readiness=_waits_for_readiness(reader),
         is_built="build" in reader.node,

@@ -18,7 +18,7 @@ _TASK_TEMPLATE = regex(r"\{\{\s*\.(?:Node|Task|Service)\.")
 _UPDATES = frozenset({"update_config", "rollback_config"})
 _TEMPLATED = ("hostname", "environment", "volumes")
 """The options in which `docker service create` fills in templates."""
-THE_HOST = "the Docker host"
+SINGLE_HOST = "the Docker host"
 
 
 def is_stack(project: Project, services: Sequence[Mapping]) -> bool:
@@ -74,7 +74,7 @@ def host(project: Project, container: Container, anchor: Origin) -> Value[str]:
     """Return the host that a service runs on; Docker Compose uses one host for all services."""
     if not project.stack:
         place = project.headings.get(anchor.path, anchor)
-        return known(THE_HOST, place, reason="Docker Compose uses a single host")
+        return known(SINGLE_HOST, place, reason="Docker Compose uses a single host")
     for constraint in container.constraints:
         match = _MACHINE.match(constraint.data) if constraint.is_known else None
         if match:

@@ -10,7 +10,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model import Mount
-from kafkalint.readers.containers.compose.missing_sources import neighbour
+from kafkalint.readers.containers.compose.missing_sources import similar_path
 from kafkalint.readers.containers.compose.projects.merge import scalars
 from kafkalint.readers.containers.compose.projects.project import Project
 from kafkalint.readers.containers.compose.scalars import boolean
@@ -118,7 +118,7 @@ def _bind(
 ) -> Mount:
     absolute = source[:1] in ("/", "~") or _WINDOWS.match(source)
     path = source if absolute else project.path(source, node)
-    near = "" if absolute or placeholder(source) else neighbour(project.documents, path)
+    near = "" if absolute or placeholder(source) else similar_path(project.documents, path)
     where = literal(Value(path, origins))
     return Mount("bind", where, target, origins[0], read_only, neighbour=near)
 
@@ -264,8 +264,8 @@ class ProjectFiles:
     def properties(self, source: str) -> list[Property] | None:
         """Parse a properties file or inline config; return None if it is missing or invalid."""
         inline = self.project.inline.get(source)
-        text = inline.read_on() if inline is not None else self.project.documents.text(source)
-        if text is None or not self.project.affords_reading(text):
+        text = inline.embedded_text() if inline is not None else self.project.documents.text(source)
+        if text is None or not self.project.try_spend_on_file(text):
             return None
         try:
             entries = properties.read(text)

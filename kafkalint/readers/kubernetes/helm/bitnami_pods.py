@@ -109,8 +109,8 @@ def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
     ):
         return absent(probe.place)
     if first.get("enabled").boolean().or_else(False):
-        return node_parts.patience(first, 30)
-    return node_parts.patience(probe, 10)
+        return node_parts.probe_timeout(first, 30)
+    return node_parts.probe_timeout(probe, 10)
 
 
 def _image(values: ChartValues) -> Image:

@@ -12,7 +12,7 @@ from kafkalint.core.values import Value, known, unknown
 from kafkalint.model import Node
 from kafkalint.readers.kubernetes.helm import bitnami_pods
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
-from kafkalint.readers.kubernetes.node_parts import ListenerSpec, by_name, supplied
+from kafkalint.readers.kubernetes.node_parts import ListenerSpec, join_pairs, supplied
 
 _PURPOSES = {
     "client": "client",
@@ -135,10 +135,10 @@ def _settings(
 ) -> dict[str, Value[str]]:
     """Return the server.properties settings that the chart generates."""
     settings = {
-        "listeners": by_name(
+        "listeners": join_pairs(
             "://:", ((listener.name.upper(), listener.port) for listener in listeners)
         ),
-        "listener.security.protocol.map": by_name(
+        "listener.security.protocol.map": join_pairs(
             ":", ((listener.name.upper(), listener.protocol) for listener in listeners)
         ),
         "inter.broker.listener.name": values.text("listeners.interbroker.name"),

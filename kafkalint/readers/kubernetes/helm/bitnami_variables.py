@@ -12,7 +12,7 @@ from kafkalint.knowledge import images
 from kafkalint.model import Node
 from kafkalint.readers.kubernetes.helm import bitnami_pods
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
-from kafkalint.readers.kubernetes.node_parts import ListenerSpec, listed
+from kafkalint.readers.kubernetes.node_parts import ListenerSpec, comma_separated
 
 _PROTOCOLS = {"plaintext": "PLAINTEXT", "tls": "SSL", "mtls": "SSL", "sasl": "SASL_PLAINTEXT"}
 _PROTOCOLS["sasl_tls"] = "SASL_SSL"
@@ -66,7 +66,7 @@ def _settings(values: ChartValues, is_kraft: Value[bool]) -> dict[str, Value[str
     }
     listeners = values.field("listeners").items()
     if listeners:
-        settings["listeners"] = listed(item.text() for item in listeners)
+        settings["listeners"] = comma_separated(item.text() for item in listeners)
     protocols = values.written("listenerSecurityProtocolMap")
     if protocols:
         settings["listener.security.protocol.map"] = protocols

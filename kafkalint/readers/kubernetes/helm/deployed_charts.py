@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Span
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.interface import Workspace, readable
+from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm.chart_values import merged
 from kafkalint.readers.kubernetes.kustomize import nested
@@ -113,7 +113,7 @@ def _inline(field: Field) -> Iterator[Layer]:
     """Yield the inline values. Argo CD prefers `valuesObject` to `values`."""
     for key in ("valuesObject", "values"):
         node = field.get(key).node
-        layer = yaml.mapping(node.read_on()) if isinstance(node, Scalar) else node
+        layer = yaml.mapping(node.embedded_text()) if isinstance(node, Scalar) else node
         if isinstance(layer, Mapping):
             yield "", layer
             return
@@ -127,10 +127,10 @@ def _at(path: str, value: Node) -> Mapping:
 def _file(name: str, path: str, workspace: Workspace) -> Layer:
     shared = _SOURCE_REFERENCE.match(name)
     place = name[shared.end() :] if shared else posixpath.join(path, name)
-    return name, values_in(readable(workspace, posixpath.normpath(place)))
+    return name, parse_values(read_or_none(workspace, posixpath.normpath(place)))
 
 
-def values_in(text: Text | None) -> Mapping | None:
+def parse_values(text: Text | None) -> Mapping | None:
     """Parse a values file and merge its documents, or return None if it has none."""
     documents = yaml.mappings(text)
     return reduce(merged, documents) if documents else None
@@ -141,7 +141,7 @@ def _referenced(reference: Field, namespace: str, workspace: Workspace) -> Layer
     kind, name = reference.get("kind").word, reference.get("name").word
     folder = posixpath.dirname(reference.place.path)
     for path in workspace.list(folder or "."):
-        text = readable(workspace, path) if path.endswith((".yaml", ".yml")) else None
+        text = read_or_none(workspace, path) if path.endswith((".yaml", ".yml")) else None
         for resource in objects.read(text).objects if text and name in text.plain else ():
             is_near = not namespace or resource.namespace in ("", namespace)
             if (resource.kind, resource.name) == (kind, name) and is_near:
@@ -149,5 +149,5 @@ def _referenced(reference: Field, namespace: str, workspace: Workspace) -> Layer
                 held = data.get(reference.get("valuesKey").word or "values.yaml").node
                 if isinstance(held, Scalar):
                     target = reference.get("targetPath").word
-                    return name, _at(target, held) if target else yaml.mapping(held.read_on())
+                    return name, _at(target, held) if target else yaml.mapping(held.embedded_text())
     return f"{kind} {name}", None

@@ -15,7 +15,7 @@ from kafkalint.knowledge import charts, images
 from kafkalint.knowledge.charts import Chart
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.interface import SourceFile, Workspace, readable
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm import (
     bundled_charts,
@@ -83,7 +83,7 @@ def values_for(
 ) -> Iterator[ChartValues]:
     """Yield the values bound to `chart` if its version is known or follows from the keys."""
     if chart is not None and not chart.is_dated:
-        chart = charts.of_keys(written.entries)
+        chart = charts.infer_from_keys(written.entries)
     if chart is None:
         return
     files = tuple(dict.fromkeys((place.path, written.path, *beside)))
@@ -211,7 +211,11 @@ class _Folder:
                     below, place = bundle.complete(below, place)
                 for release in () if is_off else values_for(chart, below, place, *beside):
                     is_recognised = True
-                    marks = (bundled_charts.KEY,) if bundle else charts.marks(release.chart.name)
+                    marks = (
+                        (bundled_charts.KEY,)
+                        if bundle
+                        else charts.identifying_paths(release.chart.name)
+                    )
                     outside = tuple(self._outside(both, marks)) if key else ()
                     yield release._replace(key=key, outside=outside)
             if not is_recognised:
@@ -325,7 +329,7 @@ class _Folder:
         return posixpath.join(self._path, name)
 
     def _read(self, name: str) -> Text | None:
-        return readable(self._workspace, self._join(name))
+        return read_or_none(self._workspace, self._join(name))
 
 
 def _share_image(*layers: Mapping) -> bool:

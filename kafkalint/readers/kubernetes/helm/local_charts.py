@@ -14,7 +14,7 @@ from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.regex import regex
 from kafkalint.readers.kubernetes.helm import helmignore
 from kafkalint.syntax import yaml
-from kafkalint.syntax.go_templates.data import WrittenText, of_node, to_yaml
+from kafkalint.syntax.go_templates.data import WrittenText, from_node, to_yaml
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.map_functions import copied, merged
 from kafkalint.syntax.go_templates.syntax import (
@@ -197,7 +197,7 @@ class _Renderer:
 
     def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
         """Return the output of each template that renders identically in all releases."""
-        written = [of_node(release, self._marks) for release in releases]
+        written = [from_node(release, self._marks) for release in releases]
         texts, *others = (dict(self._release(folder, values)) for values in written or [{}])
         for other in others:
             paths = {*texts, *other}
@@ -264,7 +264,7 @@ class _Renderer:
             raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
         except InputError:
             return {}
-        documents = (of_node(root, self._marks) for root in roots if isinstance(root, Mapping))
+        documents = (from_node(root, self._marks) for root in roots if isinstance(root, Mapping))
         return reduce(merged, documents, dict(next(documents, {})))
 
     def _chart(

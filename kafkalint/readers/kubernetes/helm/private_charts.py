@@ -15,7 +15,7 @@ from kafkalint.model import Container, Node
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.readers.kubernetes import node_parts
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
-from kafkalint.readers.kubernetes.node_parts import by_name
+from kafkalint.readers.kubernetes.node_parts import join_pairs
 from kafkalint.syntax.tree_node import Mapping
 
 _MIN_BROKER_KEYS = 2
@@ -69,7 +69,7 @@ def nodes(values: ChartValues) -> Iterator[Node]:
         supplied=_SUPPLIED,
         version=node_parts.kafka_version(image),
         container=Container(service="kafka", image=image, partial=_ELSEWHERE),
-        replicas=node_parts.counted(values.number(count)),
+        replicas=node_parts.replicas_or_unknown(values.number(count)),
         settings_anchor=values.place,
         files=values.files,
     )
@@ -98,8 +98,8 @@ def _listeners(field: Field) -> dict[str, Value[str]]:
         for key in ("port", "protocol")
     )
     return {
-        "listeners": by_name("://:", ports),
-        "listener.security.protocol.map": by_name(":", protocols),
+        "listeners": join_pairs("://:", ports),
+        "listener.security.protocol.map": join_pairs(":", protocols),
     }
 
 

@@ -15,7 +15,7 @@ from kafkalint.readers.kubernetes.helm import deployed_charts
 from kafkalint.syntax import yaml
 from kafkalint.syntax.tree_node import Mapping
 from kafkalint.workspace.discovery import Discovery
-from kafkalint.workspace.environment_files import DEVELOPMENT, chart_values, telling_word
+from kafkalint.workspace.environment_files import DEVELOPMENT, chart_values, environment_word
 from kafkalint.workspace.workspace import Files
 
 
@@ -38,7 +38,7 @@ def deployed(
             continue
         if files.trust_group(file.path):  # keep trusted values away from untrusted templates
             continue
-        is_for_development = telling_word(file.path).lower() in DEVELOPMENT
+        is_for_development = environment_word(file.path).lower() in DEVELOPMENT
         with (
             crashes.contained(notices, "reading what it installs", file.path),
             suppress(InputError),
@@ -52,7 +52,7 @@ def deployed(
     return by_chart
 
 
-def judged(folder: str, releases: Sequence[Release], files: Files) -> Sequence[Release]:
+def releases_to_audit(folder: str, releases: Sequence[Release], files: Files) -> Sequence[Release]:
     """Select the releases of a chart to audit.
 
     If no release uses a production values file, each such file counts as a release, regardless
@@ -69,7 +69,7 @@ def _releases_from_files(paths: Sequence[str], files: Files) -> Iterator[Release
     for path in paths:
         try:
             text = files.read(path)
-            values = text and yaml.read(text) and deployed_charts.values_in(text)
+            values = text and yaml.read(text) and deployed_charts.parse_values(text)
         except InputError as problem:
             files.leave_out(path, problem)
             continue

@@ -28,7 +28,7 @@ def render_charts(
     Returns:
         The charts, and a (reader name, file) pair for every claim of a rendered manifest.
     """
-    folders = {files.chart_around(file.path) for file in discovered.files}
+    folders = {files.enclosing_chart(file.path) for file in discovered.files}
     if folders <= {None}:
         return [], []
     from kafkalint.readers.kubernetes.helm import local_charts
@@ -44,7 +44,9 @@ def render_charts(
         with crashes.contained(notices, "rendering its templates", folder):
             if not local_charts.has_server(folder, files.read, files.below):
                 continue
-            releases = chart_releases.judged(folder, by_chart.get(folder or ".", []), files)
+            releases = chart_releases.releases_to_audit(
+                folder, by_chart.get(folder or ".", []), files
+            )
             values = [release.values for release in releases]
             chart = local_charts.render(folder, files.read, files.below, cut_short, values)
             value_files = frozenset().union(*(release.files for release in releases))

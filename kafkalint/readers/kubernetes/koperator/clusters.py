@@ -72,7 +72,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
     )
     settings["node.id" if is_kraft else "broker.id"] = identity
     if is_kraft:
-        written = node_parts.listed(role.text() for role in roles.items())
+        written = node_parts.comma_separated(role.text() for role in roles.items())
         settings["process.roles"] = written.map(lambda x: x or "broker").at((roles.place,))
     else:
         settings["zookeeper.connect"] = supplied("zookeeper", spec.get("zkAddresses").place, _WHY)
@@ -104,7 +104,7 @@ def _node(item: Field, spec: Field, resource: KubernetesObject) -> Node:
         zone_placement=node_parts.zone_placement(
             group if config.is_absent else config,
             _pod_labels(resource),
-            node_parts.listed(label.text() for label in zones.get("labels").items()),
+            node_parts.comma_separated(label.text() for label in zones.get("labels").items()),
         ),
         pod=Pod(workload=known("Pod", item.place), evictable=_budget(spec)),
         settings_anchor=spec.get("readOnlyConfig").place,

@@ -11,7 +11,7 @@ from kafkalint.model.client_routes import BootstrapService, Routes
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.kubernetes.strimzi import StrimziListener
-from kafkalint.model.kubernetes.strimzi_index import Resources, share_namespace
+from kafkalint.model.kubernetes.strimzi_index import StrimziIndex, share_namespace
 from kafkalint.readers.containers.image_references import parse_image
 
 KINDS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
@@ -20,8 +20,8 @@ _OTHER_CONFIG_FIELDS = ("command", "args", "envFrom", "volumeMounts")
 """Container fields other than `env` that may configure TLS."""
 
 
-def misled(
-    kafka: KubernetesObject, resources: Resources, listeners: Sequence[StrimziListener]
+def misconfigured_clients(
+    kafka: KubernetesObject, resources: StrimziIndex, listeners: Sequence[StrimziListener]
 ) -> Iterator[RelatedService]:
     """Yield the containers that use the wrong namespace, port or protocol for `kafka`.
 

@@ -11,7 +11,7 @@ from kafkalint.core.values import Value, absent, known
 from kafkalint.model import RelatedService
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.model.kubernetes.strimzi_index import Resources, distance
+from kafkalint.model.kubernetes.strimzi_index import StrimziIndex, distance
 
 _ROLES = {"KafkaConnect": "connect", "KafkaMirrorMaker2": "connect", "KafkaBridge": "rest-proxy"}
 _HOST = regex(r"[a-z0-9.-]+?-kafka-bootstrap(?:\.[a-z0-9.-]+)?(?=:|$)")
@@ -27,7 +27,7 @@ class KafkaClient(NamedTuple):
     target: Field
 
 
-def clients(kafka: KubernetesObject | None, resources: Resources) -> list[KafkaClient]:
+def clients(kafka: KubernetesObject | None, resources: StrimziIndex) -> list[KafkaClient]:
     """Return the client resources that connect to the bootstrap Service of `kafka`.
 
     If `kafka` is None, return the clients of clusters that these files do not define.

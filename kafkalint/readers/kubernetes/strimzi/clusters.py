@@ -23,13 +23,13 @@ from kafkalint.model.kubernetes.strimzi import (
     UnownedResource,
 )
 from kafkalint.model.kubernetes.strimzi_index import (
-    CLOSE,
     CLUSTER_LABEL,
     GROUP,
-    Resources,
+    NEARBY_DISTANCE,
+    StrimziIndex,
     distance,
 )
-from kafkalint.readers.containers.clusters import of_clients
+from kafkalint.readers.containers.clusters import client_only_cluster
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.kubernetes import operator_manifests
@@ -49,7 +49,7 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     kinds = ("ConfigMap", "StorageClass", *applications.KINDS, *operator_releases.KINDS)
     by_folder, customized = operator_manifests.read(files, workspace, reading, GROUP, kinds)
     labelled = {path for folder in customized.labelled for path in workspace.list(folder)}
-    resources = Resources(
+    resources = StrimziIndex(
         [resource for group in by_folder.values() for resource in group], labelled
     )
     reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
@@ -57,15 +57,15 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
         service = strimzi_clients.related_service(client)
         declared, *connectors = _client_resources(client, None, resources)
         if is_auditable_alone(service) or connectors or client.resource.has("version"):
-            cluster = of_clients([service], "strimzi", (service.anchor.path,))
+            cluster = client_only_cluster([service], "strimzi", (service.anchor.path,))
             reading.clusters.append(replace(cluster, resources=(declared, *connectors)))
-    for name, members in resources.of_clusters_elsewhere().items():
+    for name, members in resources.external_cluster_members().items():
         reading.clusters.append(_external_cluster(name, members, resources))
     return reading
 
 
 def _client_resources(
-    client: KafkaClient, kafka: DescribedKafka | None, index: Resources
+    client: KafkaClient, kafka: DescribedKafka | None, index: StrimziIndex
 ) -> Iterator[DeclaredResource]:
     manifest, operators = client.resource, operator_releases.installed(client.resource, index)
     yield StrimziClient.of(
@@ -81,7 +81,7 @@ def _cluster_resources(
     kafka: DescribedKafka,
     members: Sequence[KubernetesObject],
     clients: Sequence[KafkaClient],
-    index: Resources,
+    index: StrimziIndex,
 ) -> Iterator[DeclaredResource]:
     manifest, operators = kafka.resource, operator_releases.installed(kafka.resource, index)
     resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operators=operators)
@@ -97,12 +97,12 @@ def _cluster_resources(
     for client in clients:
         yield from _client_resources(client, kafka, index)
     for other in index.unowned():
-        if distance(other, manifest) <= CLOSE:
+        if distance(other, manifest) <= NEARBY_DISTANCE:
             yield UnownedResource.of(other, cluster_name=manifest.name, kafka=manifest, index=index)
 
 
 def _member_resources(
-    name: str, members: Sequence[KubernetesObject], index: Resources
+    name: str, members: Sequence[KubernetesObject], index: StrimziIndex
 ) -> Iterator[DeclaredResource]:
     files = {member.root.path for member in members}
     for member in members:
@@ -113,7 +113,7 @@ def _member_resources(
 
 
 def _external_cluster(
-    name: str, members: Sequence[KubernetesObject], resources: Resources
+    name: str, members: Sequence[KubernetesObject], resources: StrimziIndex
 ) -> Cluster:
     """Build a cluster from topics and users whose `Kafka` is not in these files."""
     place, users = (
@@ -141,7 +141,7 @@ def _is_managed(resource: KubernetesObject) -> bool:
     )
 
 
-def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
+def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
     members = resources.members(resource, "KafkaNodePool")
     pools = tuple(map(read_pool, members))
     described = describe(resource, pools)
@@ -153,7 +153,7 @@ def _cluster(resource: KubernetesObject, resources: Resources) -> Cluster:
     namespace = fields.root(resource).get("metadata", "namespace").text()
     inline_pools = [Pool(ALL_BROKERS, kafka, known(("broker",), kafka.place), {})]
     programs = [*strimzi_clients.related_services(clients)]
-    programs += applications.misled(resource, resources, described.listeners)
+    programs += applications.misconfigured_clients(resource, resources, described.listeners)
     if exporter.is_known:
         programs.insert(0, RelatedService("Kafka Exporter", exporter.place, role="exporter"))
     return Cluster(

@@ -79,7 +79,7 @@ def _is_private_range(text: str) -> bool:
     return any(network.subnet_of(IPv4Network(private)) for private in _PRIVATE_RANGES)
 
 
-def of_node(
+def node_listeners(
     listeners: list[StrimziListener], roles: Collection[str], kafka: KubernetesObject, place: Origin
 ) -> Iterator[ListenerSpec]:
     """Yield the listeners of a node with `roles`; generated ones are located at `place`."""

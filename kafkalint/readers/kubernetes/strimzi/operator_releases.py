@@ -8,7 +8,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.model.kubernetes.strimzi_index import Resources, distance
+from kafkalint.model.kubernetes.strimzi_index import StrimziIndex, distance
 
 KINDS = ("Application", "Deployment", "HelmRelease", "Kustomization")
 """The resource kinds that can install the operator."""
@@ -18,7 +18,7 @@ _DOWNLOAD = regex(r"strimzi-kafka-operator/(?:releases/download/|\S*[?&]ref=)([\
 _RELEASE = regex(r"v?(\d{1,3}\.\d{1,3})(?:\.(?:\d{1,3}|x|\*))?\Z")
 
 
-def installed(resource: KubernetesObject, resources: Resources) -> dict[str, Origin]:
+def installed(resource: KubernetesObject, resources: StrimziIndex) -> dict[str, Origin]:
     """Return the operator releases ("0.45") installed nearest to `resource`, with locations."""
     releases = [
         (distance(installer, resource), release[1], field.place)

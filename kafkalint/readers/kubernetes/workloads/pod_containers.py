@@ -164,7 +164,7 @@ def _started(
     name, container_name = pod.workload.resource.name, item.get("name").word
     if pod.workload.is_stateful and roles.is_called_kafka(container_name):
         name = container_name
-        if start.runs == "one_off" and not command_lines.only_ends(start):
+        if start.runs == "one_off" and not command_lines.starts_no_server(start):
             start = start._replace(runs="unknown")  # setup.sh may do more than its name says
     role = roles.assign(name, image, variables, start, family, is_awaited=pod.workload.is_job)
     if not role.name:
@@ -243,7 +243,7 @@ def _container(
     names = pod_network.names(pod, resources, described.environment.values())
     service_ports = pod_network.service_ports(pod, resources, described.environment)
     if described.role not in SERVERS:
-        service_ports |= pod_network.nobody_beside(pod)
+        service_ports |= pod_network.closed_loopback_ports(pod)
     return Container(
         service=described.name,
         image=described.image,

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.fields import Field
-from kafkalint.readers.kubernetes.workloads.pods import MADE_UP, Pod
+from kafkalint.readers.kubernetes.workloads.pods import GENERATED_NAME_REASON, Pod
 from kafkalint.readers.kubernetes.workloads.resources import Resources
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Scalar
@@ -183,7 +183,11 @@ def _downward_api_value(field: Field, pod: Pod) -> Value[str]:
     path = field.word
     if path == "metadata.name":
         is_stable = pod.workload.is_stateful
-        return pod.hostname.at((field.place,)) if is_stable else unknown(MADE_UP, field.place)
+        return (
+            pod.hostname.at((field.place,))
+            if is_stable
+            else unknown(GENERATED_NAME_REASON, field.place)
+        )
     if path == "metadata.namespace" and pod.namespace:
         return known(pod.namespace, field.place)
     if path == _POD_INDEX and pod.workload.is_stateful:

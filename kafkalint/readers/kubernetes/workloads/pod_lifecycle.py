@@ -111,7 +111,7 @@ def _startup_timeout(container: Field) -> Value[int]:
         probe = container.get(name)
         if not probe.is_absent:
             is_needed = not _port(container, name).is_absent
-            return node_parts.patience(probe) if is_needed else absent(probe.place)
+            return node_parts.probe_timeout(probe) if is_needed else absent(probe.place)
     return absent(container.place)
 
 

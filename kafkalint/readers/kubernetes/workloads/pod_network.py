@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, known, unknown
 from kafkalint.model import Port
-from kafkalint.model.addresses import mentioned
+from kafkalint.model.addresses import find_addresses
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.kubernetes.workloads import pods as workloads
@@ -69,7 +69,7 @@ def service_ports(
     value's reason.
     """
     written = {name: str(value.or_else("") or "") for name, value in variables.items()}
-    hosts = {address.host for text in written.values() for address in mentioned(text)}
+    hosts = {address.host for text in written.values() for address in find_addresses(text)}
     hosts |= {text for name, text in written.items() if name.endswith("HOST_NAME") and text}
     by_host: dict[str, Value[tuple[int, ...]]] = {}
     is_served = bool(services(pod, resources)) and pod.workload.pod.get("hostAliases").is_absent
@@ -95,7 +95,7 @@ def service_ports(
     return by_host
 
 
-def nobody_beside(pod: Pod) -> dict[str, Value[tuple[int, ...]]]:
+def closed_loopback_ports(pod: Pod) -> dict[str, Value[tuple[int, ...]]]:
     """Map the loopback hosts to an empty port list if the pod has only one container."""
     itself = pod.workload.pod
     is_alone = len(itself.get("containers").items()) == 1 and itself.get("hostNetwork").is_absent

@@ -98,7 +98,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Volumes:
             claim = claimed[name].get("spec")
             kind, source = "volume", known(f"{name}-{pod.name}", claimed[name].place)
             storage_class = claim.get("storageClassName").text()
-            server = resources.server_of_class(storage_class)
+            server = resources.storage_file_server(storage_class)
             disk_type = resources.disk_type(storage_class)
             size = claim.get("resources", "requests", "storage").quantity()
         elif volume is None:
@@ -158,7 +158,7 @@ def _copies(
             continue
         texts = {source: entry.text for source, entry in at.items()}
         called = [text.content for source, text in texts.items() if source in script]
-        script = copied_files.settled("\n".join([script, *called]))
+        script = copied_files.with_moves_applied("\n".join([script, *called]))
         script = pod_scripts.Shell(_literals(container, pod), pod.name).run(script)
         for target in copied_files.targets(script, texts):
             text = copied_files.copied(script, target, texts.get)

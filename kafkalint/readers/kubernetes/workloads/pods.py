@@ -15,7 +15,7 @@ WORKLOADS = (
     *("StatefulSet", "Deployment", "DaemonSet", "ReplicaSet", "ReplicationController"),
     *("DeploymentConfig", "Pod", "Job", "CronJob"),
 )
-MADE_UP = "Kubernetes makes up the name of the pod"
+GENERATED_NAME_REASON = "Kubernetes makes up the name of the pod"
 MAX_PODS = 50
 """Maximum pods per workload that are modelled individually."""
 
@@ -116,10 +116,18 @@ def pods(workload: Workload) -> Iterator[Pod]:
     represented = workload.replicas if count == 1 else known(1, *workload.replicas.origins)
     host = workload.pod.get("hostname").text()
     if host.is_absent:
-        host = known(name, place) if workload.resource.kind == "Pod" else unknown(MADE_UP, place)
+        host = (
+            known(name, place)
+            if workload.resource.kind == "Pod"
+            else unknown(GENERATED_NAME_REASON, place)
+        )
     for ordinal in range(first, first + count):
         title = name if count == 1 else f"{name} (pod {ordinal - first + 1})"
         if workload.is_stateful:
             title = f"{name}-{ordinal}"
-            host = known(title, place) if workload.resource.name else unknown(MADE_UP, place)
+            host = (
+                known(title, place)
+                if workload.resource.name
+                else unknown(GENERATED_NAME_REASON, place)
+            )
         yield Pod(workload, title, ordinal, host, represented)

@@ -14,7 +14,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.kubernetes.kustomize import Customized
+from kafkalint.readers.kubernetes.kustomize import Overlays
 from kafkalint.syntax.scalar import is_text
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
@@ -50,7 +50,7 @@ class Resources:
     def __init__(
         self,
         objects: Sequence[KubernetesObject],
-        customized: Customized,
+        customized: Overlays,
         notices: list[Notice],
     ) -> None:
         self.objects = objects
@@ -103,7 +103,7 @@ class Resources:
             self.notices.append(Notice("unreadable", place.path, place.line, message))
         return services
 
-    def server_of_class(self, storage_class: Value[str]) -> Value[str]:
+    def storage_file_server(self, storage_class: Value[str]) -> Value[str]:
         """Return the type of network file system behind a storage class, if any.
 
         It is inferred from the class's name, provisioner or PersistentVolumes.
@@ -159,7 +159,7 @@ def _entries(field: Field, is_encoded: bool, is_secret: bool) -> Iterator[tuple[
     for key, entry in field.entries():
         if not isinstance(entry.node, Scalar):
             continue
-        text = entry.node.read_on()
+        text = entry.node.embedded_text()
         if is_encoded:
             text = _decoded(entry.node)
         place = entry.place

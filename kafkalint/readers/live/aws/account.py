@@ -125,7 +125,7 @@ class ClusterReader:
         resources += self._watched()
         stack = Stack(
             f"{self.region.name}",
-            place(self.name),
+            logical_origin(self.name),
             tuple(resources),
             partial="; ".join(notice.message for notice in self.notices),
         )
@@ -185,7 +185,7 @@ class ClusterReader:
             return ()
         name = arn.split("/")[1] if "/" in arn else arn
         described = {"Arn": arn, "Name": name}
-        return (api.configuration(described, answer, place(f"configuration {name}")),)
+        return (api.configuration(described, answer, logical_origin(f"configuration {name}")),)
 
     def _secrets(self, provisioned: dict[str, Any]) -> Iterable[Resource]:
         sasl = (provisioned.get("ClientAuthentication") or {}).get("Sasl") or {}
@@ -207,7 +207,7 @@ class ClusterReader:
             for secret in described
             if secret is not None
         ]
-        return [api.scram_secrets(self.arn, listed, place(self.name)), *held]
+        return [api.scram_secrets(self.arn, listed, logical_origin(self.name)), *held]
 
     def _policy(self) -> Iterable[Resource]:
         try:
@@ -217,7 +217,7 @@ class ClusterReader:
                 lost = f"{self.name}: the accounts that can connect are unknown"
                 self.notices.append(_notice(refused, lost))
             return ()
-        return (api.cluster_policy(self.arn, answer, place(f"policy of {self.name}")),)
+        return (api.cluster_policy(self.arn, answer, logical_origin(f"policy of {self.name}")),)
 
     def _topics(self) -> Iterable[Resource]:
         lost = "its topics are unknown"
@@ -228,7 +228,7 @@ class ClusterReader:
     def _topic(self, seen: dict[str, Any]) -> Resource:
         """Fetch a topic's settings, marking the resource as partial on failure."""
         name = str(seen.get("TopicName", ""))
-        here = place(f"topic {name}")
+        here = logical_origin(f"topic {name}")
         try:
             seen = self.region.fetch("topic", ClusterArn=self.arn, TopicName=name)
         except Refused as refused:
@@ -245,13 +245,13 @@ class ClusterReader:
             answers = self.region.pages(call, ServiceNamespace="kafka")
             return [answer for answer in answers if answer.get("ResourceId") == self.arn]
 
-        here = place(self.arn)
+        here = logical_origin(self.arn)
         targets = [api.scalable_target(answer, here) for answer in for_cluster("targets")]
         policies = for_cluster("policies") if targets else []
         return [*targets, *(api.scaling_policy(answer, here) for answer in policies)]
 
     def _place(self, answer: dict[str, Any], name: str) -> Origin:
-        return place(str(answer.get(name, "")))
+        return logical_origin(str(answer.get(name, "")))
 
     def _bootstrap(self) -> dict[str, str]:
         answer = self._try(
@@ -270,7 +270,9 @@ def _alarms(region: Region) -> list[Resource]:
     single = region.pages("alarms", AlarmTypes=["MetricAlarm"])
     composite = region.pages("composite alarms", AlarmTypes=["CompositeAlarm"])
     watching = [alarm for alarm in single if _KAFKA.search(str(alarm))]
-    alarms = [api.alarm(alarm, place(f"alarm {alarm.get('AlarmName')}")) for alarm in watching]
+    alarms = [
+        api.alarm(alarm, logical_origin(f"alarm {alarm.get('AlarmName')}")) for alarm in watching
+    ]
     return [*alarms, *map(composite_alarm, composite)]
 
 
@@ -280,14 +282,14 @@ NO_GUARD = (
 _KAFKA = regex(r"(?i)AWS/(Kafka|MSK)\b")
 
 
-def place(owner: str) -> Origin:
+def logical_origin(owner: str) -> Origin:
     """Return the logical origin of an AWS resource."""
     return Origin("", None, owner)
 
 
 def cluster(info: dict[str, Any], keys: dict[str, str]) -> Resource:
     """Convert a DescribeClusterV2 response; `keys` maps KMS keys to their managers."""
-    resource = aws_responses.cluster(info, place(str(info.get("ClusterName", ""))), keys)
+    resource = aws_responses.cluster(info, logical_origin(str(info.get("ClusterName", ""))), keys)
     resource.guards["prevent_destroy"] = unknown(NO_GUARD, resource.anchor)
     return resource
 
@@ -295,7 +297,7 @@ def cluster(info: dict[str, Any], keys: dict[str, str]) -> Resource:
 def composite_alarm(answer: dict[str, Any]) -> Resource:
     """Convert a CloudWatch composite alarm to a resource."""
     name = str(answer.get("AlarmName", ""))
-    here = place(f"alarm {name}")
+    here = logical_origin(f"alarm {name}")
     rule = str(answer.get("AlarmRule", ""))
     arguments = {"alarm_name": Value(name, (here,)), "alarm_rule": Value(rule, (here,))}
     return Resource("aws_cloudwatch_composite_alarm", name, here, arguments)

@@ -7,7 +7,7 @@ import json
 import time
 
 from kafkalint.readers.live.client import limited_files
-from kafkalint.readers.live.client.connection_settings import LOGINS, Tokens
+from kafkalint.readers.live.client.connection_settings import SENT_CREDENTIALS, Tokens
 
 SECONDS = 10
 LIFETIME = 300
@@ -27,7 +27,7 @@ def token(tokens: Tokens) -> str:
         "msk": _from_aws,
         "unsecured": _unsecured,
     }
-    LOGINS.append(bearer := makers[tokens.source](tokens))
+    SENT_CREDENTIALS.append(bearer := makers[tokens.source](tokens))
     return bearer
 
 
@@ -58,7 +58,7 @@ def _from_endpoint(tokens: Tokens) -> str:
         urllib.parse.urlencode(form).encode(),
         {"Accept": "application/json"},
     )
-    LOGINS.append(basic := base64.b64encode(login.encode()).decode())
+    SENT_CREDENTIALS.append(basic := base64.b64encode(login.encode()).decode())
     request.add_header("Authorization", f"Basic {basic}")
     try:
         context = ssl.create_default_context(cadata=tokens.authorities)

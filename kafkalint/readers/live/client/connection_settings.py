@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import msgspec
 
 SHORTEST_SECRET = 3  # shorter strings occur in ordinary words
-LOGINS: list[str] = []
+SENT_CREDENTIALS: list[str] = []
 """Tokens and encoded authentication messages that were sent and must be redacted."""
 PROTOCOLS = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
 
@@ -87,7 +87,7 @@ class Settings(SecretSettings, frozen=True):
 
     def secrets(self) -> Iterator[str]:
         """Return all strings that must be redacted."""
-        texts = [self.tls.key, *self.hidden, *LOGINS]
+        texts = [self.tls.key, *self.hidden, *SENT_CREDENTIALS]
         if self.sasl:
             texts.append(self.sasl.password)
             texts += [self.sasl.tokens.client_secret] if self.sasl.tokens else []

@@ -71,7 +71,7 @@ def read(data: bytes, password: str | None) -> Store:
     return Store(tuple(keys), tuple(trusted))
 
 
-def uncover(key: Key, password: str) -> bytes:
+def decrypt_key(key: Key, password: str) -> bytes:
     """Decrypt a private key to PKCS#8 DER. Raises BadPasswordError or BadStoreError."""
     outer = _Cursor(*_element(_Cursor(key.covered, 0), 0x30))
     _element(outer, 0x30)  # algorithm identifier; JKS has only one

@@ -30,11 +30,11 @@ def ssl_context(tls: Tls) -> ssl.SSLContext:
     elif tls.authorities.strip():
         context.load_verify_locations(cadata=tls.authorities)
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # Java trusts what is in the store
-    show_own(context, tls)
+    load_client_certificate(context, tls)
     return context
 
 
-def show_own(context: ssl.SSLContext, tls: Tls) -> None:
+def load_client_certificate(context: ssl.SSLContext, tls: Tls) -> None:
     """Load the client certificate, if any, into the context.
 
     OpenSSL takes a key from files alone: a temporary one that only this user can read.

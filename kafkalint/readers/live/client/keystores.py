@@ -123,7 +123,7 @@ def _jks_client_certificate(
     if secret is None:
         raise KeystoreProblem("its key is encrypted", "Set ssl.key.password.")
     try:
-        key = load_der_private_key(jks.uncover(store.keys[0], secret), None)
+        key = load_der_private_key(jks.decrypt_key(store.keys[0], secret), None)
     except jks.BadPasswordError as problem:
         raise KeystoreProblem(str(problem), "Check ssl.key.password.") from None
     except (jks.BadStoreError, ValueError):

@@ -20,7 +20,7 @@ from kafka.protocol.parser import KafkaProtocol
 from kafka.protocol.sasl import SaslAuthenticateRequest, SaslHandshakeRequest
 
 from kafkalint.readers.live.client import kafka_clients
-from kafkalint.readers.live.client.connection_settings import LOGINS, Settings
+from kafkalint.readers.live.client.connection_settings import SENT_CREDENTIALS, Settings
 from kafkalint.readers.live.client.scram import StrictScram
 
 MAX_ANSWER = 100_000_000
@@ -66,7 +66,7 @@ class Address(NamedTuple):
         return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
 
 
-def reach(address: Address, seconds: float) -> socket.socket:
+def open_socket(address: Address, seconds: float) -> socket.socket:
     """Open a TCP connection. Raises UnresolvedError, TimeoutError or another OSError."""
     deadline = time.monotonic() + seconds
     last: OSError = TimeoutError("no answer")
@@ -132,7 +132,7 @@ class BrokerConnection:
         self.versions: dict[int, tuple[int, int]] = {}
         self.size = 0  # bytes that were read
         self._protocol = KafkaProtocol(client_id=client_id, receive_message_max_bytes=MAX_ANSWER)
-        self._socket = reach(address, seconds)
+        self._socket = open_socket(address, seconds)
         if context is not None:
             plain = self._socket
             try:
@@ -166,7 +166,7 @@ class BrokerConnection:
         """The encrypted connection, None where it is not."""
         return self._socket if isinstance(self._socket, ssl.SSLSocket) else None
 
-    def learn_versions(self) -> dict[int, tuple[int, int]]:
+    def fetch_api_versions(self) -> dict[int, tuple[int, int]]:
         """Fetch and store the supported version range of each API key."""
         answer = self.fetch(ApiVersionsRequest[0]())
         if answer.error_code:
@@ -233,7 +233,7 @@ class BrokerConnection:
         while not mechanism.is_done():
             message = mechanism.auth_bytes()
             if not sasl.mechanism.startswith("SCRAM"):  # SCRAM never sends the password
-                LOGINS.append(base64.b64encode(message).decode())
+                SENT_CREDENTIALS.append(base64.b64encode(message).decode())
             answer = self.fetch(SaslAuthenticateRequest(auth_bytes=message))
             if answer.error_code:
                 raise SaslRefusedError(answer.error_code, answer.error_message or "", offered)

@@ -17,7 +17,7 @@ from kafkalint.readers.live.snapshot_files import storable
 P = TypeVar("P", bound=Plain)
 
 
-def of_each_broker(
+def query_brokers(
     reader: Reader,
     brokers: Sequence[Broker],
     call: str,

@@ -8,7 +8,7 @@ from typing import Any
 import kafka.errors as kafka_errors
 import kafka.protocol.admin as messages
 
-from kafkalint.readers.live.collection import of_each_broker
+from kafkalint.readers.live.collection import query_brokers
 from kafkalint.readers.live.collection.config_requests import (
     BROKER,
     configs_request,
@@ -23,7 +23,7 @@ LARGEST = 1000  # replicas of a log directory whose sizes are kept, beside those
 
 def fetch_configs(reader: Reader, cluster: Snapshot) -> Snapshot:
     """Fetch each broker's settings and the dynamic cluster-wide defaults."""
-    brokers, refusals = of_each_broker(
+    brokers, refusals = query_brokers(
         reader,
         cluster.brokers or (),
         "DescribeConfigs",
@@ -56,7 +56,7 @@ def fetch_log_dirs(reader: Reader, cluster: Snapshot) -> Snapshot:
         log_dirs = tuple(_log_dir(result, answer.API_VERSION >= 4) for result in answer.results)
         return Broker(broker.id, log_dirs=log_dirs)
 
-    brokers, refusals = of_each_broker(
+    brokers, refusals = query_brokers(
         reader, cluster.brokers or (), "DescribeLogDirs", lambda _: request, read
     )
     return Snapshot(brokers=tuple(brokers), refusals=refusals)

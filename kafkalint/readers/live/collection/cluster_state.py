@@ -9,8 +9,8 @@ from kafka.admin import ACLOperation
 from kafka.protocol.api_key import ApiKey
 from kafka.protocol.metadata import ApiVersionsRequest, MetadataRequest
 
-from kafkalint.readers.live.collection import of_each_broker
-from kafkalint.readers.live.read_only_client import Reader, called
+from kafkalint.readers.live.collection import query_brokers
+from kafkalint.readers.live.read_only_client import Reader, enum_name
 from kafkalint.readers.live.refused_calls import check
 from kafkalint.readers.live.snapshot import (
     Broker,
@@ -65,7 +65,7 @@ def operation_names(answer: Any) -> tuple[str, ...] | None:
     """Convert ACL operation codes to names; return None if none were reported."""
     if not isinstance(answer, (set, frozenset, list, tuple)) or not answer:
         return None
-    return tuple(called(ACLOperation, number) for number in sorted(answer))
+    return tuple(enum_name(ACLOperation, number) for number in sorted(answer))
 
 
 def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
@@ -78,13 +78,13 @@ def fetch_versions(reader: Reader, cluster: Snapshot) -> Snapshot:
     def read(broker: Broker, answer: Any) -> Broker:
         if answer.API_VERSION >= 3:
             features.append(_features(answer))
-        spoken = {called(ApiKey, api.api_key): api for api in answer.api_keys}
+        spoken = {enum_name(ApiKey, api.api_key): api for api in answer.api_keys}
         return Broker(
             broker.id,
             api_versions={name: (api.min_version, api.max_version) for name, api in spoken.items()},
         )
 
-    brokers, refusals = of_each_broker(
+    brokers, refusals = query_brokers(
         reader, cluster.brokers or (), "ApiVersions", lambda _: request, read
     )
     return Snapshot(
@@ -112,7 +112,7 @@ def fetch_quorum(reader: Reader, cluster: Snapshot) -> Snapshot:
         return Snapshot()
     topic = messages.DescribeQuorumRequest.TopicData
     partition = topic.PartitionData(partition_index=0)
-    answer = reader.fetch_of_controller(
+    answer = reader.fetch_from_controller(
         messages.DescribeQuorumRequest(
             topics=[topic(topic_name=METADATA_TOPIC, partitions=[partition])]
         )
@@ -164,7 +164,7 @@ def fetch_reassignments(reader: Reader, cluster: Snapshot) -> Snapshot:
         timeout_ms=int(reader.seconds_left * 1000), topics=None
     )
     if reader.speaks("DescribeQuorum"):
-        answer = reader.fetch_of_controller(request)
+        answer = reader.fetch_from_controller(request)
     else:
         answer = reader.fetch(request, cluster.controller_id)
     check(answer.error_code, answer.error_message)

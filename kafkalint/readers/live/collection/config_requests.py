@@ -9,7 +9,7 @@ import kafka.protocol.admin as messages
 from kafka.admin import ConfigSourceType
 
 from kafkalint.knowledge.secrets.detection import HOLDS_PASSWORD, is_secret
-from kafkalint.readers.live.read_only_client import called
+from kafkalint.readers.live.read_only_client import enum_name
 from kafkalint.readers.live.snapshot import Config, Synonym
 
 TOPIC, BROKER = 2, 4
@@ -31,12 +31,12 @@ def configs_request(kind: int, names: Sequence[str], include_synonyms: bool) -> 
 def described_setting(answer: Any) -> Config:
     """Convert one entry of a DescribeConfigs response."""
     synonyms = [
-        Synonym(synonym.name, synonym.value, called(ConfigSourceType, synonym.source))
+        Synonym(synonym.name, synonym.value, enum_name(ConfigSourceType, synonym.source))
         for synonym in answer.synonyms or ()
     ]
     if [other.source for other in synonyms] == ["DEFAULT_CONFIG"]:
         synonyms = []
-    source = called(ConfigSourceType, answer.config_source)
+    source = enum_name(ConfigSourceType, answer.config_source)
     is_sensitive, is_fixed = bool(answer.is_sensitive), bool(answer.read_only)
     return config(answer.name, answer.value, source, is_sensitive, is_fixed, synonyms)
 

@@ -16,7 +16,7 @@ from kafka.protocol.consumer import (
     OffsetFetchRequest,
 )
 
-from kafkalint.readers.live.collection import consumer_protocol, of_each_broker
+from kafkalint.readers.live.collection import consumer_protocol, query_brokers
 from kafkalint.readers.live.read_only_client import Reader
 from kafkalint.readers.live.refused_calls import check, combined_refusal, refusal
 from kafkalint.readers.live.snapshot import Broker, Group, Member, Offset, Refusal, Snapshot, Topic
@@ -55,7 +55,7 @@ def fetch_groups(reader: Reader, cluster: Snapshot) -> Snapshot:
 
     def ask() -> tuple[list[Snapshot], tuple[Refusal, ...]]:
         request = messages.ListGroupsRequest()
-        return of_each_broker(reader, cluster.brokers or (), "ListGroups", lambda _: request, read)
+        return query_brokers(reader, cluster.brokers or (), "ListGroups", lambda _: request, read)
 
     lists, refusals = ask()
     if any(r.error == _LOADING for r in refusals) and reader.seconds_left > LOADING_SECONDS:

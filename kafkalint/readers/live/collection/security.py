@@ -14,7 +14,7 @@ from kafka.admin import (
     ScramMechanism,
 )
 
-from kafkalint.readers.live.read_only_client import Reader, called
+from kafkalint.readers.live.read_only_client import Reader, enum_name
 from kafkalint.readers.live.refused_calls import ApiError, check, refusal
 from kafkalint.readers.live.snapshot import (
     Acl,
@@ -53,13 +53,13 @@ def fetch_acls(reader: Reader, cluster: Snapshot) -> Snapshot:
 
 def _acl(resource: Any, answer: Any) -> Acl:
     return Acl(
-        called(ResourceType, resource.resource_type),
+        enum_name(ResourceType, resource.resource_type),
         resource.resource_name,
-        called(ACLResourcePatternType, getattr(resource, "pattern_type", 3)),
+        enum_name(ACLResourcePatternType, getattr(resource, "pattern_type", 3)),
         answer.principal,
         answer.host,
-        called(ACLOperation, answer.operation),
-        called(ACLPermissionType, answer.permission_type),
+        enum_name(ACLOperation, answer.operation),
+        enum_name(ACLPermissionType, answer.permission_type),
     )
 
 
@@ -73,7 +73,7 @@ def fetch_scram_users(reader: Reader, cluster: Snapshot) -> Snapshot:
             result.user,
             tuple(
                 ScramCredential(
-                    called(ScramMechanism, info.mechanism).replace("_", "-"), info.iterations
+                    enum_name(ScramMechanism, info.mechanism).replace("_", "-"), info.iterations
                 )
                 for info in result.credential_infos
             ),

@@ -13,7 +13,7 @@ from kafkalint.core.values import known
 from kafkalint.model import Cluster
 from kafkalint.readers.live.model import cloud, running_state, topics
 from kafkalint.readers.live.model import nodes as live_nodes
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Snapshot
 
 
@@ -26,14 +26,16 @@ def readable_cluster(snapshot: Snapshot, notices: list[Notice]) -> Cluster:
     def leave_out(error: BaseException, name: str) -> None:
         notices.append(notice(error, f"reading the cluster's {name.replace('_', ' ')}"))
 
-    nothing = Cluster("the cluster", place("the cluster"), id="the cluster", platform="live")
+    nothing = Cluster(
+        "the cluster", logical_origin("the cluster"), id="the cluster", platform="live"
+    )
     return skip_crash(of, snapshot.__struct_fields__, nothing, leave_out)
 
 
 def cluster(snapshot: Snapshot) -> Cluster:
     """Build the cluster of a snapshot. Missing data becomes unknown values with a reason."""
     name = snapshot.cluster_id or ",".join(snapshot.bootstrap) or "the cluster"
-    anchor = place(f"cluster {name}")
+    anchor = logical_origin(f"cluster {name}")
     shown = snapshot.acls is not None or snapshot.authorizer is False
     refused = running_state.refusal(snapshot, "DescribeAcls") or "ACLs were not read"
     members, service = live_nodes.nodes(snapshot), cloud.service(snapshot)
@@ -47,7 +49,7 @@ def cluster(snapshot: Snapshot) -> Cluster:
         nodes=members,
         declared_topics=topics.topics(snapshot),
         unknown_nodes_reason="" if snapshot.brokers is not None else "the brokers were not read",
-        unknown_topics_reason=topics.unknown_nodes_reason(snapshot),
+        unknown_topics_reason=topics.unknown_topics_reason(snapshot),
         acls=topics.acls(snapshot),
         unknown_acls_reason="" if shown else refused,
         unknown_alerts_reason="alerts cannot be read from a cluster",

@@ -15,7 +15,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.knowledge import platforms
 from kafkalint.model import Managed, Node
-from kafkalint.readers.live.model.nodes import reached
+from kafkalint.readers.live.model.nodes import connected_listener
 from kafkalint.readers.live.snapshot import Snapshot
 
 _CLOUDS = (
@@ -80,5 +80,7 @@ def with_platform_settings(name: str, node: Node, snapshot: Snapshot) -> Node:
     number = node.settings.get("node.id", absent()).or_else(None)
     for broker in snapshot.brokers or ():
         if str(broker.id) == number:
-            return replace(node, explicit_listeners=(reached(node, broker, snapshot, why),))
+            return replace(
+                node, explicit_listeners=(connected_listener(node, broker, snapshot, why),)
+            )
     return node

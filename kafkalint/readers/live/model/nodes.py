@@ -14,7 +14,7 @@ from kafkalint.readers.live import listener_settings
 from kafkalint.readers.live.model import running_state
 from kafkalint.readers.live.model import settings as live_settings
 from kafkalint.readers.live.model.release import release
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Broker, Config, LogDir, QuorumMember, Snapshot
 
 _TWINS = ("node.id", "broker.id")
@@ -43,8 +43,8 @@ def _replica_broker_ids(snapshot: Snapshot) -> set[int]:
 
 def _broker(broker: Broker, snapshot: Snapshot) -> Node:
     name = f"broker {broker.id}"
-    anchor = place(name)
-    is_gone = broker.fenced or broker.id in running_state.abandoned(snapshot)
+    anchor = logical_origin(name)
+    is_gone = broker.fenced or broker.id in running_state.unfenced_down_brokers(snapshot)
     up = Value(not is_gone or _came_back(broker.id, snapshot), (anchor,))
     settings = {"broker.rack": _rack(broker), "node.id": Value(str(broker.id), (anchor,))}
     if snapshot.quorum is None:
@@ -93,17 +93,22 @@ def _broker_without_configs(
 ) -> Node:
     """Build a node from metadata alone, for a broker whose settings are unavailable."""
     name = f"broker {broker.id}"
-    unconnected = running_state.unconnected(snapshot).get(broker.id, "")
+    unconnected = running_state.unreachable_brokers(snapshot).get(broker.id, "")
     why = unconnected or running_state.refusal(snapshot, "DescribeConfigs", name)
     why = why or "its settings were not read"
     if broker.fenced:
         why = "it is not serving requests, so its settings cannot be read"
     node = Node(
-        name, place(name), partial=why, host=_host(broker, snapshot), is_up=up, defaults=settings
+        name,
+        logical_origin(name),
+        partial=why,
+        host=_host(broker, snapshot),
+        is_up=up,
+        defaults=settings,
     )
     identity = {"node.id": settings["node.id"], **_roles(broker.id, snapshot)}
     node.settings.update(identity)
-    heard = () if unconnected else (reached(node, broker, snapshot, why),)
+    heard = () if unconnected else (connected_listener(node, broker, snapshot, why),)
     node = replace(
         node, explicit_listeners=(*heard, _listener("(unknown)", node, why)) if up.data else ()
     )
@@ -118,7 +123,7 @@ def _roles(number: int, snapshot: Snapshot) -> dict[str, Value[str]]:
     if not voters:
         return {}
     text = "broker,controller" if number in voters else "broker"
-    return {"process.roles": Value(text, (place(f"broker {number}"),))}
+    return {"process.roles": Value(text, (logical_origin(f"broker {number}"),))}
 
 
 def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
@@ -130,7 +135,7 @@ def _listener(name: str, node: Node, why: str, **known_fields: Any) -> Listener:
     return Listener(name, node.anchor, node=node, **values)
 
 
-def reached(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listener:
+def connected_listener(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listener:
     """Return the listener that the audit used; `why` explains its unknown fields."""
     spoken = snapshot.security_protocol
     return _listener(
@@ -146,7 +151,7 @@ def reached(node: Node, broker: Broker, snapshot: Snapshot, why: str) -> Listene
 
 
 def _rack(broker: Broker) -> Value[str]:
-    origin = place(f"broker {broker.id}", "broker.rack")
+    origin = logical_origin(f"broker {broker.id}", "broker.rack")
     return Value(broker.rack, (origin,)) if broker.rack else absent(origin)
 
 
@@ -156,7 +161,7 @@ def _host(broker: Broker, snapshot: Snapshot) -> Value[str]:
     The advertised address may be a load balancer's, so it identifies a machine only where
     no two brokers share it.
     """
-    origin = place(f"broker {broker.id}", "advertised.listeners")
+    origin = logical_origin(f"broker {broker.id}", "advertised.listeners")
     internal = _inter_broker_host(broker)
     shared = Counter(other.host for other in snapshot.brokers or ())
     host = internal or broker.host
@@ -186,7 +191,7 @@ def _with_directories(node: Node, broker: Broker) -> Node:
 
 
 def _directory(node: Node, seen: LogDir) -> Directory:
-    origin = place(node.name, seen.path)
+    origin = logical_origin(node.name, seen.path)
     return Directory(
         seen.path,
         origin,
@@ -200,7 +205,7 @@ def _directory(node: Node, seen: LogDir) -> Directory:
 
 
 def _size(number: int | None, path: str, node: Node) -> Value[int]:
-    origin = place(node.name, path)
+    origin = logical_origin(node.name, path)
     if number is None or number < 0:
         return unknown("the broker does not report the size of its disks", origin)
     return Value(number, (origin,))
@@ -209,7 +214,7 @@ def _size(number: int | None, path: str, node: Node) -> Value[int]:
 def _lost_broker(number: int, snapshot: Snapshot) -> Node:
     """Build the node of a broker that appears only in replica lists: down or decommissioned."""
     name = f"broker {number}"
-    anchor = place(name)
+    anchor = logical_origin(name)
     up: Value[bool] = Value(_came_back(number, snapshot), (anchor,))
     if snapshot.brokers is None:
         up = unknown("the brokers were not read", anchor)
@@ -234,7 +239,7 @@ def _came_back(number: int, snapshot: Snapshot) -> bool:
 def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
     """Build the node of a dedicated controller, which clients cannot query."""
     name = f"controller {member.id}"
-    anchor = place(name)
+    anchor = logical_origin(name)
     node = Node(
         name,
         anchor,
@@ -251,10 +256,10 @@ def _controller(member: QuorumMember, snapshot: Snapshot) -> Node:
 def _controller_host(member: QuorumMember, snapshot: Snapshot, name: str) -> Value[str]:
     address = running_state.address(member, snapshot)
     if address is None:
-        return unknown("its address is unknown", place(name))
+        return unknown("its address is unknown", logical_origin(name))
     if is_loopback(address[0]):
-        return unknown(ON_LOOPBACK, place(name))
-    return known(address[0], place(name))
+        return unknown(ON_LOOPBACK, logical_origin(name))
+    return known(address[0], logical_origin(name))
 
 
 def _controller_listeners(
@@ -262,7 +267,7 @@ def _controller_listeners(
 ) -> Iterator[Listener]:
     """Yield the controller's listener, as inferred from broker settings."""
     for broker in snapshot.brokers or ():
-        names = listener_settings.of_controllers(broker)
+        names = listener_settings.controller_listener_names(broker)
         if not names:
             continue
         name = names[0]
@@ -277,7 +282,7 @@ def _controller_listeners(
             **({"port": address[1]} if address else {}),
         )
         nowhere = absent(node.anchor)
-        origin = place(f"broker {broker.id}", "listener.security.protocol.map")
+        origin = logical_origin(f"broker {broker.id}", "listener.security.protocol.map")
         mapped = listener_settings.protocols(broker).get(name)
         protocol: Value[str] = unknown("the protocol of the controllers is unknown", origin)
         if mapped:

@@ -12,7 +12,7 @@ from functools import cache
 from kafkalint.core.values import Value, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.knowledge.definitions import settings
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Config
 
 _MAX_MISMATCHES = 15  # settings, of some 300: those of an authorizer, of a vendor's own build
@@ -40,7 +40,7 @@ def release(owner: str, configs: Mapping[str, Config], level: int = 0) -> Value[
     `level` is the newest metadata.version that the cluster supports, 0 where that is not known:
     it decides between releases that differ by hardly any setting.
     """
-    origin = place(owner)
+    origin = logical_origin(owner)
     keys = {key for key, config in configs.items() if key in _lifetimes()}
     ranked = sorted((len(keys ^ defined), version) for version, defined in _by_version().items())
     best, version = ranked[0]

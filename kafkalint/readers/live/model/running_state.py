@@ -13,7 +13,7 @@ from kafkalint.model import Certificate, Endpoint, Feature, Member, OpenPort, Ru
 from kafkalint.model.facts.health.running_cluster import SILENT_SECONDS
 from kafkalint.model.facts.quorum import VOTER
 from kafkalint.readers.live import listener_settings
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Certificate as SeenCertificate
 from kafkalint.readers.live.snapshot import OpenPort as SeenPort
 from kafkalint.readers.live.snapshot import Probe, QuorumMember, Refusal, Snapshot
@@ -43,7 +43,7 @@ def _counts(refused: Refusal, scope: str) -> bool:
     return refused.scope.endswith(f"{kind}s")
 
 
-def unconnected(snapshot: Snapshot) -> dict[int, str]:
+def unreachable_brokers(snapshot: Snapshot) -> dict[int, str]:
     """Return the unreachable brokers, and why."""
     return {
         int(broker[1]): refused.error
@@ -62,12 +62,12 @@ def has_controller(snapshot: Snapshot, here: Origin = NOWHERE) -> Value[bool]:
     return _reported(snapshot, None, "DescribeQuorum", here)
 
 
-def abandoned(snapshot: Snapshot) -> frozenset[int]:
+def unfenced_down_brokers(snapshot: Snapshot) -> frozenset[int]:
     """Return the brokers that refuse connections while no controller can fence them."""
     if has_controller(snapshot).or_else(True):
         return frozenset()
     refusing = {refused.scope for refused in snapshot.refusals if refused.kind == "unavailable"}
-    return frozenset(n for n in unconnected(snapshot) if f"broker {n}" in refusing)
+    return frozenset(n for n in unreachable_brokers(snapshot) if f"broker {n}" in refusing)
 
 
 def running(snapshot: Snapshot, here: Origin) -> Running:
@@ -113,7 +113,7 @@ def quotas(snapshot: Snapshot) -> Iterator[tuple[str, Value[float]]]:
         whose = ", ".join(f"{part.type} {part.name or '<default>'}" for part in quota.entity)
         for key, limit in quota.values.items():
             if key.endswith("_byte_rate"):
-                yield f"{key} of {whose}", known(limit, place(f"quota {whose} · {key}"))
+                yield f"{key} of {whose}", known(limit, logical_origin(f"quota {whose} · {key}"))
 
 
 def _authorizer(snapshot: Snapshot, here: Origin) -> Value[bool]:
@@ -141,7 +141,7 @@ def _members(snapshot: Snapshot) -> tuple[Member, ...]:
 def _member(seen: QuorumMember, snapshot: Snapshot, votes: bool, now: int) -> Member:
     """Convert a quorum member; `now` is the leader's clock in milliseconds, or 0."""
     leads = snapshot.quorum is not None and seen.id == snapshot.quorum.leader
-    anchor = place(f"{'voter' if votes else 'observer'} {seen.id}")
+    anchor = logical_origin(f"{'voter' if votes else 'observer'} {seen.id}")
     listens_at = address(seen, snapshot)
     return Member(
         str(seen.id),
@@ -206,7 +206,7 @@ def listed_voters(snapshot: Snapshot) -> dict[int, tuple[str, int]]:
 
 def _endpoint(probe: Probe) -> Endpoint:
     name = f"{probe.host}:{probe.port}"
-    anchor = place(f"broker {probe.broker}", probe.listener or name)
+    anchor = logical_origin(f"broker {probe.broker}", probe.listener or name)
     chain = None if probe.chain is None else tuple(_certificate(seen) for seen in probe.chain)
 
     def or_absent(data: T | None) -> Value[T]:
@@ -258,6 +258,6 @@ def timestamp(text: str) -> float | None:
 
 def _port(seen: SeenPort) -> OpenPort:
     name = f"{seen.host}:{seen.port}"
-    anchor = place(name)
+    anchor = logical_origin(name)
     answers = absent(anchor) if seen.answers is None else Value(seen.answers, (anchor,))
     return OpenPort(name, anchor, service=seen.service, answers=answers, detail=seen.detail)

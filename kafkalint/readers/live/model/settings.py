@@ -14,7 +14,7 @@ from kafkalint.model import OverriddenSetting
 from kafkalint.readers.live.snapshot import Config
 
 
-def place(*parts: str) -> Origin:
+def logical_origin(*parts: str) -> Origin:
     """Return a logical origin such as "broker 1 · log.retention.ms"."""
     return Origin("", None, " · ".join(parts))
 
@@ -32,7 +32,7 @@ def written(owner: str, configs: Mapping[str, Config]) -> dict[str, Value[str]]:
     return values(owner, {key: c for key, c in configs.items() if c.source != DEFAULT})
 
 
-def of_topic(configs: Mapping[str, Config]) -> dict[str, Config]:
+def topic_overrides(configs: Mapping[str, Config]) -> dict[str, Config]:
     """Return a topic's own overrides; the rest comes from the brokers."""
     return {key: config for key, config in configs.items() if config.source == OF_TOPIC}
 
@@ -47,7 +47,7 @@ def values(owner: str, configs: Mapping[str, Config]) -> dict[str, Value[str]]:
 
 
 def _value(owner: str, key: str, config: Config) -> Value[str]:
-    origin = place(ALL if config.source == FOR_ALL else owner, key)
+    origin = logical_origin(ALL if config.source == FOR_ALL else owner, key)
     if config.value is None:
         return Value("", (origin,), Provenance.UNKNOWN, _hidden(key), sensitive=True)
     return Value(config.value, (origin,))
@@ -68,7 +68,7 @@ class Defaults(Mapping[str, Value[str]]):
 
     def __getitem__(self, key: str) -> Value[str]:
         config = self._configs[key]
-        origin = place(self._owner, key)
+        origin = logical_origin(self._owner, key)
         if config.value is None:
             hidden = config.sensitive and config.source != DEFAULT
             return unknown(_hidden(key), origin) if hidden else absent(origin)
@@ -92,7 +92,7 @@ def overridden_settings(owner: str, configs: Mapping[str, Config]) -> tuple[Over
             continue
         static = next((s for s in config.synonyms if s.source == STATIC and s.name == key), None)
         if static is not None and static.value is not None and static.value != config.value:
-            below = Value(static.value, (place(owner, key, "server.properties"),))
+            below = Value(static.value, (logical_origin(owner, key, "server.properties"),))
             result.append(OverriddenSetting(key, below, _value(owner, key, config)))
     return tuple(result)
 

@@ -11,7 +11,7 @@ from kafkalint.core.values import Origin, Value, absent, known, unknown
 from kafkalint.model import Acl, ConsumerGroup, Partition, Topic
 from kafkalint.readers.live.model import running_state
 from kafkalint.readers.live.model import settings as live_settings
-from kafkalint.readers.live.model.settings import place
+from kafkalint.readers.live.model.settings import logical_origin
 from kafkalint.readers.live.snapshot import Acl as SeenAcl
 from kafkalint.readers.live.snapshot import Group, Offset, PartitionHealth, Reassignment, Snapshot
 from kafkalint.readers.live.snapshot import Partition as SeenPartition
@@ -29,7 +29,7 @@ def topics(snapshot: Snapshot) -> tuple[Topic, ...]:
     again = {(seen.topic, seen.partition): seen for seen in second.partitions} if second else {}
     looked_twice = second is not None
     newest = _newest(snapshot)
-    gone, result = running_state.abandoned(snapshot), []
+    gone, result = running_state.unfenced_down_brokers(snapshot), []
     for seen in snapshot.topics or ():
         topic = _topic(seen, snapshot, moves, again, looked_twice)
         if topic.name in newest:
@@ -53,7 +53,7 @@ def _without(gone: frozenset[int], parts: tuple[Partition, ...]) -> tuple[Partit
     )
 
 
-def unknown_nodes_reason(snapshot: Snapshot) -> str:
+def unknown_topics_reason(snapshot: Snapshot) -> str:
     """Return why the topic list may be incomplete, or ""."""
     refusals = (running_state.refusal(snapshot, call, "topics") for call in TOPIC_CALLS)
     if (reason := next(filter(None, refusals), "")) or snapshot.topics is not None:
@@ -69,7 +69,7 @@ def _topic(
     looked_twice: bool,
 ) -> Topic:
     owner = f"topic {seen.name}"
-    anchor = place(owner)
+    anchor = logical_origin(owner)
     parts = tuple(
         [
             _partition(
@@ -85,7 +85,7 @@ def _topic(
         anchor,
         partitions=known(len(parts), anchor) if parts else _unseen(snapshot, owner),
         replicas=known(rf, anchor) if parts else _unseen(snapshot, owner),
-        settings=live_settings.values(owner, live_settings.of_topic(configs or {})),
+        settings=live_settings.values(owner, live_settings.topic_overrides(configs or {})),
         kind="internal" if seen.name in INTERNAL else "declared",
         placement=Value(parts, (anchor,)) if parts else _unseen(snapshot, owner),
         producer_ids=absent() if seen.producer_ids is None else known(seen.producer_ids, anchor),
@@ -96,7 +96,7 @@ def _topic(
 def _unseen(snapshot: Snapshot, owner: str) -> Value[Any]:
     refusals = (running_state.refusal(snapshot, call, owner) for call in TOPIC_CALLS)
     reason = next(filter(None, refusals), "its partitions were not read")
-    return unknown(reason, place(owner))
+    return unknown(reason, logical_origin(owner))
 
 
 def _partition(
@@ -135,7 +135,7 @@ def _reads(group: Group) -> bool:
 
 
 def _group(group: Group) -> ConsumerGroup:
-    anchor = place(f"group {group.id}")
+    anchor = logical_origin(f"group {group.id}")
 
     def or_unknown(data: Any, what: str) -> Value[Any]:
         return unknown(f"{what} not read", anchor) if data is None else known(data, anchor)
@@ -207,5 +207,5 @@ def _acl(seen: SeenAcl) -> Acl:
     )
     if seen.host != "*":
         name += f" from {seen.host}"
-    anchor = place(f"ACL {name}")
+    anchor = logical_origin(f"ACL {name}")
     return Acl(name, anchor, **{key: known(text, anchor) for key, text in words.items()})

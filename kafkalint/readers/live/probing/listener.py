@@ -15,11 +15,11 @@ from kafkalint.readers.live.client.single_connection import (
     BrokerConnection,
     ClosedError,
     InvalidResponseError,
-    reach,
+    open_socket,
     trusting_context,
 )
 from kafkalint.readers.live.collection.cluster_state import operation_names
-from kafkalint.readers.live.connection_problems import of_socket
+from kafkalint.readers.live.connection_problems import socket_problem
 from kafkalint.readers.live.probing import offered_tls
 from kafkalint.readers.live.probing.targets import Target
 from kafkalint.readers.live.snapshot import Probe
@@ -34,9 +34,11 @@ def probe(target: Target, settings: Settings, seconds: float) -> Probe:
     """Probe a listener, recording connection errors in the result."""
     result = Probe(target.broker, target.address.host, target.address.port, target.listener)
     try:
-        reach(target.address, seconds).close()
+        open_socket(target.address, seconds).close()
     except OSError as problem:
-        return replace(result, reachable=False, error=of_socket(target.address, problem).message)
+        return replace(
+            result, reachable=False, error=socket_problem(target.address, problem).message
+        )
     result = replace(result, reachable=True)
     encrypted = is_encrypted(target.address, seconds, target.protocol in _ENCRYPTED)
     if encrypted is None:
@@ -52,7 +54,7 @@ def is_encrypted(address: Address, seconds: float, is_expected: bool) -> bool | 
         context = trusting_context() if encrypted else None
         try:
             with BrokerConnection(address, seconds, context) as wire:
-                wire.learn_versions()
+                wire.fetch_api_versions()
             return encrypted
         except ssl.SSLError as problem:
             if encrypted and "alert" in str(problem).lower():
@@ -100,7 +102,7 @@ def offered_mechanisms(address: Address, encrypted: bool, seconds: float) -> tup
     """Return the listener's SASL mechanisms, or None if it offers none."""
     try:
         with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
-            wire.learn_versions()
+            wire.fetch_api_versions()
             code, offered = wire.offered_mechanisms()
     except _SILENCE:
         return None
@@ -119,7 +121,7 @@ def _serves(address: Address, encrypted: bool, seconds: float) -> _Service:
     """Return the outcome of a real request from an anonymous client."""
     try:
         with BrokerConnection(address, seconds, trusting_context() if encrypted else None) as wire:
-            known = wire.learn_versions()
+            known = wire.fetch_api_versions()
             wire.fetch(MetadataRequest(topics=[], allow_auto_topic_creation=False))
             return _Service(True, operations=_operations(wire, known))
     except ssl.SSLError as problem:

@@ -14,7 +14,7 @@ from kafkalint.readers.live.client.connection_settings import Settings, Tls
 from kafkalint.readers.live.client.single_connection import (
     Address,
     BrokerConnection,
-    reach,
+    open_socket,
     trusting_context,
 )
 from kafkalint.readers.live.snapshot import Certificate
@@ -73,7 +73,7 @@ def _shake_hands(address: Address, context: ssl.SSLContext, seconds: float) -> s
     Raises OSError, of which ssl.SSLCertVerificationError is one.
     """
     with context.wrap_socket(
-        reach(address, seconds), server_hostname=address.host, do_handshake_on_connect=False
+        open_socket(address, seconds), server_hostname=address.host, do_handshake_on_connect=False
     ) as connection:
         connection.settimeout(seconds)
         try:

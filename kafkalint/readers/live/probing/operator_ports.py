@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import struct
 
-from kafkalint.readers.live.client.single_connection import Address, reach
+from kafkalint.readers.live.client.single_connection import Address, open_socket
 from kafkalint.readers.live.snapshot import OpenPort
 
 _CONNECT = struct.pack(">iqiqi16s?", 0, 0, 4000, 0, 16, bytes(16), True)
@@ -48,7 +48,7 @@ def jmx(broker: int, address: Address, seconds: float) -> OpenPort:
 def _exchange(address: Address, request: bytes, length: int, seconds: float) -> bytes | None:
     """Send a request and return up to `length` bytes; None if the connection fails."""
     try:
-        connection = reach(address, seconds)
+        connection = open_socket(address, seconds)
     except OSError:
         return None
     with connection:

@@ -36,7 +36,7 @@ def _of(broker: Broker, spoken: str) -> Iterator[Target]:
         yield Target(broker.id, Address(broker.host, broker.port), "", spoken)
     for name, host, port in endpoints:
         number = whole_number(port) or 0
-        if 0 < number < 65536 and name not in listener_settings.of_controllers(broker):
+        if 0 < number < 65536 and name not in listener_settings.controller_listener_names(broker):
             address = Address(host.strip("[]") or broker.host, number)
             yield Target(broker.id, address, name, protocols.get(name, ""))
 

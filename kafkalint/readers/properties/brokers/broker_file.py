@@ -11,7 +11,7 @@ from kafkalint.core.values import Provenance, Value, absent, known, unknown
 from kafkalint.knowledge import versions
 from kafkalint.model import Node
 from kafkalint.readers.properties.brokers.host_files import HostFiles, release_of
-from kafkalint.readers.properties.file_grouping import Member, numbered_as, shape
+from kafkalint.readers.properties.file_grouping import Member, mask_node_id, mask_numbers
 from kafkalint.syntax.placeholders import placeholder, split_list
 
 _ANYWHERE = frozenset({"", "0.0.0.0", "::", "[::]"})
@@ -89,10 +89,10 @@ class BrokerFile(Member):
             for voter in self.peers:  # one list may have a typing error
                 if not is_loopback(voter.partition("@")[2].rpartition(":")[0]):
                     yield ("voter", voter, "folder", self.folder)
-                    yield ("voter", voter, "numbered", shape(self.path))
+                    yield ("voter", voter, "numbered", mask_numbers(self.path))
         if not self.id:
             return
-        numbers = numbered_as(self.path, self.id)
+        numbers = mask_node_id(self.path, self.id)
         if numbers and any(map(_is_distinctive, (self.peers, self.zookeeper))):
             yield ("alike", numbers, self._shared)
         for kind, addresses in (
@@ -102,7 +102,7 @@ class BrokerFile(Member):
         ):
             if addresses:
                 yield (kind, addresses, "folder", self.folder)
-                yield (kind, addresses, "numbered", shape(self.path))
+                yield (kind, addresses, "numbered", mask_numbers(self.path))
                 if _is_distinctive(addresses):
                     yield (kind, addresses, "beside", self.folder.rpartition("/")[0], self.name)
                     if numbers:
@@ -208,7 +208,7 @@ class BrokerFile(Member):
 def _without_number(address: str) -> str:
     """Normalise the numbers in the first DNS label, so that zk-4 matches zk-1."""
     host, dot, domain = address.partition(".")
-    return shape(host) + dot + domain
+    return mask_numbers(host) + dot + domain
 
 
 def _is_distinctive(addresses: Sequence[str]) -> bool:

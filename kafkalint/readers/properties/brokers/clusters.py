@@ -60,13 +60,13 @@ def broker_files(
         if server_properties_files.looks_like_broker(text):
             notices.append(Notice("unreadable", file.path, problem.line, problem.message))
         return
-    if server_properties_files.is_whole_template(settings, text):
+    if server_properties_files.is_fully_generated(settings, text):
         message = (
             "a template generates all of its settings from variables that are not in these files"
         )
         notices.append(Notice("unresolved", file.path, 1, message))
         return
-    verdict = server_properties_files.judge(settings)
+    verdict = server_properties_files.classify(settings)
     if verdict.reason:
         notices.append(Notice("skipped", file.path, 0, verdict.reason))
     if verdict.is_broker:

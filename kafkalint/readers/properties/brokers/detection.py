@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.readers.properties.file_grouping import (
-    is_named_otherwise,
+    has_other_format_name,
     may_be_properties,
     mentions,
     unescaped,
@@ -29,7 +29,7 @@ IDENTITY = frozenset(
 )
 """Keys that identify a node and its cluster."""
 
-OWN = IDENTITY | frozenset(
+BROKER_ONLY_KEYS = IDENTITY | frozenset(
     """
     advertised.host.name advertised.listeners advertised.port auto.create.topics.enable
     auto.leader.rebalance.enable broker.rack control.plane.listener.name
@@ -81,7 +81,7 @@ _CLIENT = frozenset(
     key.deserializer key.serializer schema.registry.url value.deserializer value.serializer
     """.split()
 )
-_MARKS = tuple(key.encode() for key in sorted(OWN | SHARED))
+_MARKS = tuple(key.encode() for key in sorted(BROKER_ONLY_KEYS | SHARED))
 _STORED = frozenset("broker.id cluster.id directory.id node.id version".split())
 _PLACE = frozenset("advertised.host.name advertised.listeners broker.id log.dir log.dirs".split())
 
@@ -107,7 +107,7 @@ _NO_BROKER = Verdict(False)
 
 def may_be_broker(path: str, content: bytes) -> bool:
     """Return whether the path and raw content may be those of a broker's property file."""
-    if is_named_otherwise(path):
+    if has_other_format_name(path):
         return False
     if (b"{{" in content and _BROKER_FILE_NAME in path) or mentions(path, content, _MARKS):
         return may_be_properties(path, content) or _starts_a_broker(content)
@@ -127,7 +127,7 @@ def _starts_a_broker(content: bytes) -> bool:
     return 2 * len(keys) > len(lines) and _can_start(keys)
 
 
-def judge(file: PropertyFile) -> Verdict:
+def classify(file: PropertyFile) -> Verdict:
     """Decide whether the settings are those of a Kafka broker or controller.
 
     Kafka ignores unknown settings. Another program's keys therefore exclude a file only if a
@@ -153,7 +153,7 @@ def judge(file: PropertyFile) -> Verdict:
         return _NO_BROKER
     if _has_brokers_keys(keys):
         return Verdict(True)
-    exclusive, shared = OWN & keys, SHARED & keys
+    exclusive, shared = BROKER_ONLY_KEYS & keys, SHARED & keys
     if not exclusive and not (shared and _NAMED_FOR_KAFKA.search(name)):
         return _NO_BROKER
     # With so little evidence, every key must be a Kafka setting.
@@ -177,7 +177,7 @@ def _can_start(keys: Collection[str]) -> bool:
         return True
     if "zookeeper.connect" in keys and not _PLACE.isdisjoint(keys):
         return True
-    return len(OWN.intersection(keys)) >= 3 and not IDENTITY.isdisjoint(keys)
+    return len(BROKER_ONLY_KEYS.intersection(keys)) >= 3 and not IDENTITY.isdisjoint(keys)
 
 
 def looks_like_broker(text: Text) -> bool:
@@ -188,11 +188,11 @@ def looks_like_broker(text: Text) -> bool:
 
 def _has_brokers_keys(keys: Iterable[str]) -> bool:
     """Return whether there are two broker-only keys, or one plus a shared key."""
-    exclusive = OWN.intersection(keys)
+    exclusive = BROKER_ONLY_KEYS.intersection(keys)
     return len(exclusive) >= 2 or (bool(exclusive) and not SHARED.isdisjoint(keys))
 
 
-def is_whole_template(file: PropertyFile, text: Text) -> bool:
+def is_fully_generated(file: PropertyFile, text: Text) -> bool:
     """Return whether the file is a Kafka template that generates all of its settings."""
     if file.settings or not (file.is_rendered and file.partial):
         return False

@@ -22,7 +22,7 @@ from kafkalint.knowledge import certificates, images, login_files
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.host_setup import CleanupJob, HostSetup
 from kafkalint.readers.containers import topic_jobs
-from kafkalint.readers.interface import Workspace, readable
+from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file import explicit
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.syntax import properties, yaml
@@ -159,9 +159,9 @@ class HostFiles:
         """Return the topics that scripts near `folders` create or alter."""
         places = {normpath(join(folder, near)) for folder in folders for near in (".", "..")}
         paths = [path for place in sorted(places) for path in self._workspace.list(place)]
-        scripts = (readable(self._workspace, path) for path in paths if path.endswith(".sh"))
+        scripts = (read_or_none(self._workspace, path) for path in paths if path.endswith(".sh"))
         return tuple(
-            topic for script in scripts if script for topic in topic_jobs.of_script(script)
+            topic for script in scripts if script for topic in topic_jobs.script_topics(script)
         )
 
     def jvm_options(self, folder: str) -> tuple[Value[str], ...]:
@@ -176,13 +176,13 @@ class HostFiles:
 
     def _mention(self, folder: str, words: re.Pattern[str]) -> bool:
         """Return whether the path or content of a file near `folder` matches `words`."""
-        texts = (readable(self._workspace, path) for path in self._paths(folder))
+        texts = (read_or_none(self._workspace, path) for path in self._paths(folder))
         return any(words.search(f"{text.path} {text.content}") for text in texts if text)
 
     def client_logins(self, folder: str) -> tuple[Value[str], ...]:
         """Return the JAAS logins of the clients configured in `folder`."""
         return login_files.read(
-            self._workspace.list(folder), lambda path: readable(self._workspace, path)
+            self._workspace.list(folder), lambda path: read_or_none(self._workspace, path)
         )
 
     def memory_limit(self, folder: str) -> Value[int]:
@@ -212,7 +212,7 @@ class HostFiles:
         def read(path: str) -> Text | None:
             near = basename(path) if path.startswith("/") else path
             places = (normpath(join(folder, place, near)) for place in _CERTIFICATE_DIRS)
-            return next(filter(None, (readable(self._workspace, x) for x in places)), None)
+            return next(filter(None, (read_or_none(self._workspace, x) for x in places)), None)
 
         return certificates.expiries(settings, read)
 
@@ -220,7 +220,7 @@ class HostFiles:
         yield from filter(_LOGGING.search, self._workspace.list(folder))
         for place in (normpath(join(folder, near)) for near in ("..", *_ROLE_DIRS)):
             for path in filter(_LOGGING.search, self._workspace.list(place)):
-                text = readable(self._workspace, path)
+                text = read_or_none(self._workspace, path)
                 if place != folder and text is not None and "kafka" in text.content:
                     yield path
         is_role = folder.endswith(("templates", "files"))
@@ -237,7 +237,7 @@ class HostFiles:
 
     def _file(self, path: str) -> _HostFile:
         if path not in self._read:
-            file, text = _HostFile({}), readable(self._workspace, path)
+            file, text = _HostFile({}), read_or_none(self._workspace, path)
             if text is not None and any(kind.search(path) for kind in _DESCRIBING):
                 with suppress(InputError):
                     file = self._parsed(text)

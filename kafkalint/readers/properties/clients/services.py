@@ -11,7 +11,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent
 from kafkalint.knowledge import client_startup, jaas
 from kafkalint.model import Cluster, RelatedService
-from kafkalint.model.connect_workers import with_defaults_of_connect, with_protocols_of_connectors
+from kafkalint.model.connect_workers import add_connector_protocols, add_worker_defaults
 from kafkalint.readers.containers.related_services import is_auditable_alone
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties.clients import image_of
@@ -39,7 +39,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Return a cluster for each client that is auditable alone, and all bootstrap addresses."""
     return Reading(
         clusters=[cluster for file in files for cluster in _clusters(file, workspace)],
-        sought=[address for file in files for address in _remote_addresses(file.text)],
+        client_bootstrap_addresses=[
+            address for file in files for address in _remote_addresses(file.text)
+        ],
     )
 
 
@@ -126,7 +128,7 @@ def _service(path: str, role: str, workspace: Workspace) -> RelatedService | Non
         return None
     settings = dict(file.settings)
     if role == "connect" and not file.partial:
-        with_protocols_of_connectors(settings)
+        add_connector_protocols(settings)
         if "standalone" not in path:
-            with_defaults_of_connect(settings, file.anchor)
+            add_worker_defaults(settings, file.anchor)
     return RelatedService(basename(path), file.anchor, role=role, settings=settings)

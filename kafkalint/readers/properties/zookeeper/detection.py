@@ -7,7 +7,7 @@ from collections.abc import Collection
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.properties.file_grouping import (
-    is_named_otherwise,
+    has_other_format_name,
     may_be_properties,
     mentions,
 )
@@ -15,7 +15,7 @@ from kafkalint.readers.properties.file_grouping import (
 CORE = frozenset("dataDir clientPort secureClientPort dynamicConfigFile".split())
 """Every server configuration has at least one of these keys."""
 
-OWN = CORE | frozenset(
+ZOOKEEPER_ONLY_KEYS = CORE | frozenset(
     """
     4lw.commands.whitelist admin.enableServer admin.serverPort autopurge.purgeInterval
     autopurge.snapRetainCount clientPortAddress dataLogDir electionAlg forceSync
@@ -28,20 +28,20 @@ OWN = CORE | frozenset(
 """Keys that only ZooKeeper has."""
 
 
-_MARKS = tuple(key.encode() for key in sorted(OWN))
+_MARKS = tuple(key.encode() for key in sorted(ZOOKEEPER_ONLY_KEYS))
 _NAMED_FOR_ZOOKEEPER = regex(r"zoo|zk", re.IGNORECASE)
 
 
 def may_be_zookeeper(path: str, content: bytes) -> bool:
     """Return whether the path and raw content may be those of a ZooKeeper configuration."""
-    if is_named_otherwise(path) or not mentions(path, content, _MARKS):
+    if has_other_format_name(path) or not mentions(path, content, _MARKS):
         return False
     return may_be_properties(path, content)
 
 
 def is_zookeeper(path: str, keys: Collection[str]) -> bool:
     """Return whether `keys` are those of a ZooKeeper server."""
-    exclusive = OWN.intersection(keys)
+    exclusive = ZOOKEEPER_ONLY_KEYS.intersection(keys)
     if "broker.id" in keys or "process.roles" in keys or "bootstrap.servers" in keys:
         return False
     if len(exclusive) >= 2 and not CORE.isdisjoint(exclusive):

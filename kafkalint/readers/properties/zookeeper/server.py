@@ -9,9 +9,9 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, unknown
 from kafkalint.model import Node
-from kafkalint.readers.interface import Workspace, readable
+from kafkalint.readers.interface import Workspace, read_or_none
 from kafkalint.readers.properties.file import PropertyFile
-from kafkalint.readers.properties.file_grouping import Member, shape
+from kafkalint.readers.properties.file_grouping import Member, mask_numbers
 from kafkalint.readers.properties.settings import read_settings
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.text import Text
@@ -60,12 +60,12 @@ class Server(Member):
             yield members
         if any(_host_of(text) in _EVERYWHERE for _, text in members):  # the server's own entry
             yield from (
-                (member, "numbered", shape(self.path))
+                (member, "numbered", mask_numbers(self.path))
                 for member in members
                 if _host_of(member[1]) not in _EVERYWHERE
             )
         yield (members, "folder", self.folder)
-        yield (members, "numbered", shape(self.path))
+        yield (members, "numbered", mask_numbers(self.path))
 
     def node(self, name: str) -> Node:
         """Build the node that this file configures."""
@@ -114,7 +114,7 @@ def read_server(text: Text, workspace: Workspace) -> Server:
     dynamic = file.text("dynamicConfigFile")
     if not dynamic:
         return Server(file)
-    beside = readable(workspace, f"{folder}/{_file_name(dynamic)}".lstrip("/"))
+    beside = read_or_none(workspace, f"{folder}/{_file_name(dynamic)}".lstrip("/"))
     if beside is None:  # it has no other keys (QuorumPeerConfig)
         file.partial = file.partial or f"its dynamicConfigFile {dynamic} is not in these files"
         file.prefixes += _MEMBERSHIP
@@ -134,7 +134,7 @@ def _read_id(file: PropertyFile, folder: str, workspace: Workspace) -> None:
     """Add the setting "myid" that ZooKeeper reads from a file in dataDir."""
     data = _file_name(file.text("dataDir"))
     for name in dict.fromkeys(("myid", f"{data}/myid", "data/myid")):
-        text = readable(workspace, f"{folder}/{name}".lstrip("/"))
+        text = read_or_none(workspace, f"{folder}/{name}".lstrip("/"))
         digits = text.content.strip() if text else ""
         if text is not None and digits.isascii() and digits.isdecimal() and len(digits) < 12:
             origin = text.origin(1, 1, 1, len(digits) + 1)._replace(logical="myid")

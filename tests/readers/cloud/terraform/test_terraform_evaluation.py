@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from terraform_folders import Evaluate, Read
 
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.platforms import clusters
 from kafkalint.readers.cloud.resource import Reference, plain
 
@@ -267,7 +267,7 @@ def test_heredoc_lines_keep_their_locations(read: Read) -> None:
     value = read({"main.tf": HEREDOC}).value("aws_msk_configuration.x", "server_properties")
 
     assert value.is_unknown and value.reason == "var.unknown is set when Terraform runs"
-    assert isinstance(value.data, Written)
+    assert isinstance(value.data, LocatedText)
     lines = {
         text.strip(): value.data.line(number, value.origins[0])
         for number, text in enumerate(value.data.split("\n"), 1)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from terraform_folders import Read, read_folder
 
-from kafkalint.readers.cloud.assembled_text import Written
+from kafkalint.readers.cloud.assembled_text import LocatedText
 from kafkalint.readers.cloud.resource import Reference
 
 MODULE = """\
@@ -123,7 +123,7 @@ def test_properties_generated_from_map_point_at_its_entries(read: Read) -> None:
     text = found.value("module.orders.aws_msk_configuration.this", "server_properties").data
 
     assert text == "auto.create.topics.enable = false\nmin.insync.replicas = 2"
-    assert isinstance(text, Written)
+    assert isinstance(text, LocatedText)
     assert [(line.path, line.line) for line in text.lines] == [("main.tf", 7), ("main.tf", 8)]
 
 

@@ -47,7 +47,7 @@ def test_large_plan_is_audited(large: Path) -> None:
 
 
 def test_oversized_plan_is_reported(large: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(disk, "MAX_RECORD", 11_000_000)
+    monkeypatch.setattr(disk, "MAX_PLAN_BYTES", 11_000_000)
 
     (notice,) = audit_paths(["plan.json"], Options()).notices
 

@@ -225,11 +225,15 @@ def test_unreadable_broker_file_is_always_reported(read):
 
 
 def test_broker_detection_uses_valid_kafka_keys():
-    unknown = {k for k in detection.OWN | detection.SHARED if not settings.exists_in_any_version(k)}
+    unknown = {
+        k
+        for k in detection.BROKER_ONLY_KEYS | detection.SHARED
+        if not settings.exists_in_any_version(k)
+    }
     assert unknown == set()
 
 
-@pytest.mark.parametrize("key", sorted(detection.OWN | detection.SHARED))
+@pytest.mark.parametrize("key", sorted(detection.BROKER_ONLY_KEYS | detection.SHARED))
 def test_prefilter_has_no_false_negatives(key):
     assert brokers.claims("server.properties", f"x=1\n{key} = 1\n".encode())
 

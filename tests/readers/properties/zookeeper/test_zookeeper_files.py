@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kafkalint.readers.properties import zookeeper
-from kafkalint.readers.properties.zookeeper.detection import OWN
+from kafkalint.readers.properties.zookeeper.detection import ZOOKEEPER_ONLY_KEYS
 
 ALONE = "tickTime=2000\ndataDir=/var/lib/zookeeper\nclientPort=2181\n"
 TIMED = ALONE + "initLimit=10\nsyncLimit=5\n"
@@ -50,7 +50,7 @@ class TestRecognition:
     def test_unrelated_files_are_ignored(self, read, name, content):
         assert read({name: content}).clusters == []
 
-    @pytest.mark.parametrize("key", sorted(OWN))
+    @pytest.mark.parametrize("key", sorted(ZOOKEEPER_ONLY_KEYS))
     def test_prefilter_has_no_false_negatives(self, key):
         assert zookeeper.claims("zoo.cfg", f"x=1\n{key} = 1\n".encode())
 

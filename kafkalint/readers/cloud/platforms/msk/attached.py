@@ -12,7 +12,7 @@ from kafkalint.model.managed import Connector, Credential, Grant, Managed
 from kafkalint.readers.cloud.embedded_documents import read_json
 from kafkalint.readers.cloud.platforms import _kafka, _policies
 from kafkalint.readers.cloud.platforms.msk import configuration
-from kafkalint.readers.cloud.resource import Reference, Resource, Stack, inside
+from kafkalint.readers.cloud.resource import Reference, Resource, Stack, walk_values
 from kafkalint.readers.cloud.typed_arguments import (
     belongs_to,
     integer,
@@ -53,7 +53,7 @@ class Parts(NamedTuple):
         }
 
 
-def to(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
+def collect_parts(stack: Stack, cluster: Resource | None, alone: bool) -> Parts:
     """Collect the resources attached to `cluster`, or to an external cluster if it is None.
 
     If it is the only cluster (`alone`), it also gets the parts of unknown clusters.
@@ -203,11 +203,11 @@ def _connector(resource: Resource) -> Connector:
         authentication=text(
             resource.value("kafka_cluster_client_authentication", "authentication_type")
         ),
-        logs_delivered=delivered(resource, *path),
+        logs_delivered=delivers_logs(resource, *path),
     )
 
 
-def delivered(resource: Resource, *path: str) -> Value[bool]:
+def delivers_logs(resource: Resource, *path: str) -> Value[bool]:
     """Return whether logs are delivered to at least one destination."""
     places = ("cloudwatch_logs", "firehose", "s3")
     return any_of([switch(resource.value(*path, place, "enabled")) for place in places])
@@ -217,7 +217,7 @@ def bootstrap_references(stack: Stack, cluster: Resource) -> dict[str, tuple[Ori
     """Return the locations that read each `bootstrap_brokers*` attribute of the cluster."""
     places: dict[str, list[Origin]] = {}
     for reader in (*stack.resources, *stack.outputs):
-        for value in inside(Value(reader.arguments, (reader.anchor,))):
+        for value in walk_values(Value(reader.arguments, (reader.anchor,))):
             read = str(value.data) if isinstance(value.data, Reference) else value.reason
             if read.startswith(f"{cluster.address}.{_ADDRESSES}"):
                 attribute = read.removeprefix(f"{cluster.address}.").partition(" ")[0]
@@ -277,7 +277,7 @@ def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
     """
     if len(described) == 1:
         return
-    parts = to(stack, None, alone=False)
+    parts = collect_parts(stack, None, alone=False)
     title = "an MSK cluster that is described elsewhere"
     if described:
         title = "what these MSK clusters share"
@@ -290,12 +290,14 @@ def cluster(stack: Stack, described: Sequence[Cluster]) -> Iterator[Cluster]:
         grants = tuple(grant for grant in parts.grants if (grant.name, grant.anchor) not in covered)
         parts = Parts(users=users, grants=grants, resources=parts.resources)
     configurations = () if described else [*stack.of_type("aws_msk_configuration")]
-    nodes = tuple(configuration.refused(configurations))
+    nodes = tuple(configuration.rejected_configuration_nodes(configurations))
     if any((nodes, parts.topics, parts.users, parts.grants, parts.credentials, parts.connectors)):
         reason = parts.unknown_credentials_reason or "the cluster is elsewhere"
         parts = parts._replace(unknown_credentials_reason=reason)
         yield Cluster(
-            **_kafka.elsewhere(stack, title, "msk", parts.resources or [*configurations]),
+            **_kafka.external_cluster_fields(
+                stack, title, "msk", parts.resources or [*configurations]
+            ),
             platform="msk",
             nodes=nodes,
             declared_topics=parts.topics,

@@ -66,9 +66,9 @@ def read(
     return Configuration(settings, partial, own, resource, written, pinned)
 
 
-def refused(configurations: Iterable[Resource]) -> Iterator[Node]:
+def rejected_configuration_nodes(configurations: Iterable[Resource]) -> Iterator[Node]:
     """Yield a placeholder node for each configuration with keys that MSK rejects."""
-    accepted = platforms.described("msk").keys
+    accepted = platforms.platform_or_empty("msk").keys
     for resource in configurations:
         settings, _ = _parse_properties(resource.value("server_properties"))
         if any(key not in accepted for key in settings):

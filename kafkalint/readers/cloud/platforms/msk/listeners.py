@@ -75,7 +75,7 @@ def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
     return {**kinds, "unauthenticated": anonymous}
 
 
-def opened(node: Node, allowed: Access) -> Iterator[Listener]:
+def broker_listeners(node: Node, allowed: Access) -> Iterator[Listener]:
     """Yield the client listeners of a broker, and its inter-broker listener."""
     plain = allowed.client_broker.map(lambda kind: kind != "TLS")
     secure = allowed.client_broker.map(lambda kind: kind != "PLAINTEXT")

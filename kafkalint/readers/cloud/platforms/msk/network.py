@@ -65,10 +65,10 @@ def ingress(stack: Stack, cluster: Resource, *path: str) -> Iterator[Ingress]:
         for item in items(cluster.value(*path)) or ()
         if (group := stack.find(item, "aws_security_group")) is not None
     ]
-    yield from of_groups(stack, groups, _has_zookeeper(cluster))
+    yield from security_group_ingress(stack, groups, _has_zookeeper(cluster))
 
 
-def of_groups(
+def security_group_ingress(
     stack: Stack, groups: Iterable[Resource], zookeeper: Value[bool]
 ) -> Iterator[Ingress]:
     """Yield the inbound CIDR rules of security groups; `zookeeper` is whether it shares them."""

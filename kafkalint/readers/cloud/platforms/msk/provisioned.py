@@ -32,14 +32,14 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
     """Return the cluster that `resource` defines; `alone` if it is the only one of its stack."""
     instance = text(resource.value(_GROUP, "instance_type"))
     service = "msk-express" if str(instance.or_else("")).startswith("express.") else "msk"
-    platform = platforms.described(service)
+    platform = platforms.platform_or_empty(service)
     brokers = integer(resource.value("number_of_broker_nodes"))
     zones = network.zones(stack, resource, brokers, _GROUP, "client_subnets")
     count = zones.map(lambda names: len(set(names)))
     tiered = text(resource.value("storage_mode")).map(lambda mode: mode == "TIERED")
     chosen = msk_configuration.read(stack, resource, platform, count, tiered)
     allowed = listeners.access(resource)
-    parts = attached.to(stack, resource, alone)
+    parts = attached.collect_parts(stack, resource, alone)
     nodes = tuple(_nodes(resource, platform, brokers, zones, chosen, allowed))
     name = text(resource.value("cluster_name"))
     monitoring = ("open_monitoring", "prometheus")
@@ -66,7 +66,7 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
             text(resource.value("enhanced_monitoring")), "DEFAULT", resource, "enhanced_monitoring"
         ),
         open_monitoring=any_of(exporters),
-        logs_delivered=attached.delivered(resource, "logging_info", "broker_logs"),
+        logs_delivered=attached.delivers_logs(resource, "logging_info", "broker_logs"),
         release=text(resource.value("kafka_version")),
         storage_size=size,
         storage_throughput=switch(resource.value(*_VOLUME, "provisioned_throughput", "enabled")),
@@ -89,14 +89,14 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         id=f"{stack.name}#{resource.address}",
         platform=service,
         nodes=tuple(
-            replace(node, explicit_listeners=tuple(listeners.opened(node, allowed)))
+            replace(node, explicit_listeners=tuple(listeners.broker_listeners(node, allowed)))
             for node in nodes
         ),
         declared_topics=parts.topics,
         related_services=parts.users,
         unknown_nodes_reason="" if brokers.is_known else _unknown_reason(brokers),
         files=paths(filter(None, (resource, *parts.resources, chosen.resource))),
-        **_alarms.of(stack, name, resource, alone),
+        **_alarms.alarm_fields(stack, name, resource, alone),
         managed=managed,
         ingress=tuple(network.ingress(stack, resource, _GROUP, "security_groups")),
     )

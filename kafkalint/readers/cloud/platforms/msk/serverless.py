@@ -17,8 +17,8 @@ _REASON = "MSK Serverless has no other"
 
 def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
     """Return the cluster that `resource` defines; `alone` if it is the only one of its stack."""
-    platform = platforms.described(_SERVICE)
-    parts = attached.to(stack, resource, alone)
+    platform = platforms.platform_or_empty(_SERVICE)
+    parts = attached.collect_parts(stack, resource, alone)
     iam = boolean(resource.value("client_authentication", "sasl", "iam"))
     node = _kafka.all_brokers(resource.anchor, platforms.fixed_settings(platform, resource.anchor))
     name = text(resource.value("cluster_name"))
@@ -31,7 +31,7 @@ def cluster(stack: Stack, resource: Resource, alone: bool) -> Cluster:
         declared_topics=parts.topics,
         related_services=parts.users,
         files=paths((resource, *parts.resources)),
-        **_alarms.of(stack, name, resource, alone),
+        **_alarms.alarm_fields(stack, name, resource, alone),
         managed=Managed(
             _SERVICE,
             authentication={"iam": known(True, resource.anchor) if iam.is_absent else iam},

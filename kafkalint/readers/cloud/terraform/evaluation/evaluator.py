@@ -13,7 +13,7 @@ from typing import Any
 
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import Reference, either, used_at
+from kafkalint.readers.cloud.resource import Reference, merge_alternatives, used_at
 from kafkalint.readers.cloud.terraform.evaluation import templates
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.scope import MAX_DEPTH, Scope
@@ -84,7 +84,7 @@ def _member(value: Value[Any], name: str, scope: Scope) -> Value[Any]:
     if isinstance(data, Reference):
         if not data.attribute:
             return scope.world.attribute(data, name)
-        return tf.unknown_from(tf.known_later(Reference(f"{data}", name)), value)
+        return tf.unknown_from(tf.deferred_reason(Reference(f"{data}", name)), value)
     if not isinstance(data, dict):
         raise tf.EvaluationError(f"a {tf.kind(data)} has no {name}")
     if name not in data:
@@ -105,7 +105,7 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
             return scope.world.attribute(data, key.data)
         if isinstance(key.data, int) and key.is_known and tf.are_zones(data):
             return tf.zone(value, key.data)
-        return tf.unknown_from(tf.known_later(data), value)
+        return tf.unknown_from(tf.deferred_reason(data), value)
     undecided = tf.find_unknown(key)
     if undecided is not None:  # it does not matter which item where all are the same
         items: list[Value[Any]] = [*(data.values() if isinstance(data, dict) else tf.to_list(data))]
@@ -114,7 +114,7 @@ def _index(expression: tree.Index, scope: Scope) -> Value[Any]:
         return tf.unknown_from(undecided.reason, undecided)
     if not isinstance(data, tuple):
         return _member(value, tf.to_text(key.data), scope)
-    number = tf.to_whole(key.data)
+    number = tf.to_integer(key.data)
     if isinstance(data, tf.Set) or not 0 <= number < len(data):
         raise tf.EvaluationError(f"it has no item {number}")
     item: Value[Any] = data[number]
@@ -224,7 +224,9 @@ def _binary(expression: tree.Binary, scope: Scope) -> Value[Any]:
     if sign in ("/", "%") and not other:
         raise tf.EvaluationError("a division by zero")
     result = _COMPUTE[sign](one, other)
-    return tf.known_from(tf.tidy(result) if isinstance(result, float) else result, left, right)
+    return tf.known_from(
+        tf.normalize_number(result) if isinstance(result, float) else result, left, right
+    )
 
 
 def _logical(expression: tree.Binary, scope: Scope, decisive: bool) -> Value[Any]:
@@ -248,7 +250,9 @@ def _conditional(expression: tree.Conditional, scope: Scope) -> Value[Any]:
         value = value.at(tf.places((value, condition)))
         return value.as_secret() if condition.sensitive else value
     try:
-        return either(evaluate(expression.yes, scope), evaluate(expression.no, scope), undecided)
+        return merge_alternatives(
+            evaluate(expression.yes, scope), evaluate(expression.no, scope), undecided
+        )
     except tf.EvaluationError:
         return tf.unknown_from(undecided.reason, undecided)
 

@@ -52,7 +52,7 @@ class Budget(budget.Budget):
         return self._weights[id(data)][1]
 
 
-class Surroundings:
+class EvaluationContext:
     """The names, files and resources available to expressions; empty in this base class."""
 
     def __init__(self, budget: Budget | None = None) -> None:
@@ -93,9 +93,9 @@ class Scope:
     __slots__ = ("names", "world")
 
     def __init__(
-        self, world: Surroundings | None = None, names: Mapping[str, Value[Any]] | None = None
+        self, world: EvaluationContext | None = None, names: Mapping[str, Value[Any]] | None = None
     ) -> None:
-        self.world = world or Surroundings()
+        self.world = world or EvaluationContext()
         self.names = dict(names or {})
 
     def with_(self, **names: Value[Any]) -> Scope:

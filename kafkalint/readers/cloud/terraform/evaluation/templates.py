@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.assembled_text import assembled
+from kafkalint.readers.cloud.assembled_text import concatenate
 from kafkalint.readers.cloud.resource import used_at
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
@@ -26,7 +26,7 @@ def render(template: tree.Template, scope: Scope) -> Value[Any]:
 
 def text_of(parts: Iterable[TextPart], scope: Scope, *around: Origin) -> Value[Any]:
     """Concatenate parts, keeping only their origins that lie outside `around`."""
-    text = assembled(parts, around, *(around or (Origin(""),)))
+    text = concatenate(parts, around, *(around or (Origin(""),)))
     scope.world.budget.write(len(text.data or ""))
     return text.at(text.origins[len(around) :][: tf.MAX_ORIGINS])
 

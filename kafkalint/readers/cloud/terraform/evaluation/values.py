@@ -12,7 +12,7 @@ from unicodedata import normalize
 
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Value, all_origins
-from kafkalint.readers.cloud.resource import Reference, inside
+from kafkalint.readers.cloud.resource import Reference, walk_values
 
 MAX_ORIGINS = 12
 MAX_DIGITS = 15
@@ -67,7 +67,7 @@ def find_unknown(*values: Value[Any]) -> Value[Any] | None:
     """Return the first unknown, absent or reference value as an unknown, or None."""
     for value in values:
         if isinstance(value.data, Reference):
-            return unknown_from(known_later(value.data), value)
+            return unknown_from(deferred_reason(value.data), value)
         if not value.is_known:
             return value if value.is_unknown else unknown_from("not set", value)
     return None
@@ -82,10 +82,12 @@ def require_known(*values: Value[Any]) -> None:
 
 def unknown_inside(value: Value[Any]) -> Value[Any] | None:
     """Return the first unknown anywhere inside a value."""
-    return next((held for part in inside(value) if (held := find_unknown(part)) is not None), None)
+    return next(
+        (held for part in walk_values(value) if (held := find_unknown(part)) is not None), None
+    )
 
 
-def known_later(reference: Reference) -> str:
+def deferred_reason(reference: Reference) -> str:
     """Return the reason why a resource or data source attribute is not known yet."""
     is_data = reference.address.startswith("data.") or ".data." in reference.address
     return f"{reference} is {'read when Terraform runs' if is_data else 'known after apply'}"
@@ -137,13 +139,13 @@ def to_number(data: Any) -> int | float:
     if isinstance(data, str):
         if _NUMBER.fullmatch(data) is None:
             raise EvaluationError("expected a number, got other text")
-        return int(data) if data.lstrip("+-").isdigit() else tidy(float(data))
+        return int(data) if data.lstrip("+-").isdigit() else normalize_number(float(data))
     if isinstance(data, (int, float)) and not isinstance(data, bool):
         return data
     raise EvaluationError(f"expected a number, got a {kind(data)}")
 
 
-def to_whole(data: Any) -> int:
+def to_integer(data: Any) -> int:
     """Convert data to an integer, or raise EvaluationError."""
     number = to_number(data)
     if isinstance(number, float):
@@ -151,7 +153,7 @@ def to_whole(data: Any) -> int:
     return number
 
 
-def tidy(number: float) -> int | float:
+def normalize_number(number: float) -> int | float:
     """Round away floating-point noise, returning an int for a whole number.
 
     Raises EvaluationError for NaN and infinity.

@@ -10,16 +10,16 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.readers.cloud import platforms
-from kafkalint.readers.cloud.assembled_text import Written
-from kafkalint.readers.cloud.json_documents import parts
+from kafkalint.readers.cloud.assembled_text import LocatedText
+from kafkalint.readers.cloud.json_documents import object_sources
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
 from kafkalint.readers.cloud.terraform.plans import documents
-from kafkalint.readers.cloud.terraform.plans.documents import Described, Document
+from kafkalint.readers.cloud.terraform.plans.documents import Document, ResourceInstance
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import (
     Path,
+    apply_mask,
     arguments,
     hidden,
-    marked,
 )
 from kafkalint.readers.cloud.terraform.plans.references import References
 from kafkalint.readers.cloud.terraform.plans.source_lines import (
@@ -91,7 +91,7 @@ def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[
     path = text.path
     sources = SourceLines(workspace, posixpath.dirname(path))
     references = References(document.configuration, document.resources)
-    texts = parts(text, [instance.values for instance in document.resources])
+    texts = object_sources(text, [instance.values for instance in document.resources])
     resources = tuple(
         _resource(instance, document.partial, part, sources.block(instance), references)
         for instance, part in zip(document.resources, texts, strict=True)
@@ -103,7 +103,11 @@ def _build_stack(document: Document, text: Text, workspace: Workspace) -> tuple[
 
 
 def _resource(
-    instance: Described, partial: str, part: Text, block: Block | None, references: References
+    instance: ResourceInstance,
+    partial: str,
+    part: Text,
+    block: Block | None,
+    references: References,
 ) -> Resource:
     def origins_of(path: Path) -> tuple[Origin, ...]:
         return (place(block, path, instance.address),) if block is not None else ()
@@ -113,8 +117,8 @@ def _resource(
 
     held = arguments(part, instance.address, origins_of)
     for shape in instance.hidden:
-        held = marked(held, shape, hidden)
-    held = marked(held, instance.unknown, later)
+        held = apply_mask(held, shape, hidden)
+    held = apply_mask(held, instance.unknown, later)
     if instance.type == "aws_msk_cluster":
         _remove_aws_defaults(instance, held.data, references, block)
     if block is not None:
@@ -133,7 +137,10 @@ def _resource(
 
 
 def _remove_aws_defaults(
-    instance: Described, held: dict[str, Value[Any]], references: References, block: Block | None
+    instance: ResourceInstance,
+    held: dict[str, Value[Any]],
+    references: References,
+    block: Block | None,
 ) -> None:
     """Remove the storage mode and encryption key if AWS supplied them.
 
@@ -163,9 +170,9 @@ def _locate_heredocs(
 ) -> Iterator[tuple[str, Value[Any]]]:
     """Yield the arguments with multi-line strings located at their source heredocs."""
     for name, value in held.items():
-        if isinstance(value.data, Written):
+        if isinstance(value.data, LocatedText):
             at = lines(block, (name,), len(value.data.splitlines()), address)
-            yield name, value.with_data(Written(value.data, at)) if at else value
+            yield name, value.with_data(LocatedText(value.data, at)) if at else value
         else:
             yield name, value
 

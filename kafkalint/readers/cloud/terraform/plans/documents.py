@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.package_data import json_table
-from kafkalint.readers.cloud.json_documents import inside, listed, load
+from kafkalint.readers.cloud.json_documents import as_list, get_path, load
 from kafkalint.syntax.text import Text
 
 _OLD_STATE = (
@@ -26,7 +26,7 @@ _STREAM = (
 )
 
 
-class Described(NamedTuple):
+class ResourceInstance(NamedTuple):
     """A resource instance; `key` is its index and `values` are its attributes.
 
     `unknown` mirrors `values`, with true for attributes that are known only after apply. Each
@@ -57,7 +57,7 @@ class Document(NamedTuple):
     """A parsed plan or state, with the root module's `configuration` if included."""
 
     kind: str  # "plan", "state"
-    resources: list[Described]
+    resources: list[ResourceInstance]
     configuration: Any = None
     partial: str = ""
 
@@ -75,7 +75,9 @@ def read(text: Text) -> Document | None:
     if version != 4:
         message = _OLD_STATE if version < 4 else _NEW_STATE
         raise UnreadableError(message.format(version), path=text.path, line=1)
-    instances = (instance for item in listed(top.get("resources")) for instance in _instances(item))
+    instances = (
+        instance for item in as_list(top.get("resources")) for instance in _instances(item)
+    )
     return Document("state", [*instances])
 
 
@@ -92,12 +94,12 @@ def _is_wanted(data: Any) -> bool:
 def _parse_show_output(top: dict[str, Any]) -> Document:
     changes = {
         data.get("address"): data["change"]
-        for data in listed(top.get("resource_changes"))
+        for data in as_list(top.get("resource_changes"))
         if _is_wanted(data) and isinstance(data.get("change"), dict)
     }
     resources = []
     for instance in _module_instances(
-        inside(top.get("planned_values", top.get("values")), "root_module")
+        get_path(top.get("planned_values", top.get("values")), "root_module")
     ):
         change = changes.get(instance.address, {})
         hidden = (*instance.hidden, change.get("after_sensitive"))
@@ -105,45 +107,45 @@ def _parse_show_output(top: dict[str, Any]) -> Document:
     planned = {resource.address for resource in resources}
     resources += [
         resource
-        for resource in _module_instances(inside(top, "prior_state", "values", "root_module"))
+        for resource in _module_instances(get_path(top, "prior_state", "values", "root_module"))
         if resource.mode == "data" and resource.address not in planned
     ]
     return Document(
         "state" if "values" in top else "plan",
         resources,
-        inside(top, "configuration", "root_module"),
+        get_path(top, "configuration", "root_module"),
         "Terraform could not finish the plan" if top.get("errored") is True else "",
     )
 
 
-def _module_instances(module: Any) -> Iterator[Described]:
+def _module_instances(module: Any) -> Iterator[ResourceInstance]:
     """Yield the resources of a module and of those within it."""
     waiting = [module]
     for here in waiting:  # grows while it runs
-        waiting += listed(inside(here, "child_modules"))
-        for data in listed(inside(here, "resources")):
+        waiting += as_list(get_path(here, "child_modules"))
+        for data in as_list(get_path(here, "resources")):
             if _is_wanted(data) and isinstance(data.get("values"), dict):
                 address, mode, kind, name = (
                     str(data.get(key, "")) for key in ("address", "mode", "type", "name")
                 )
                 hidden = (data.get("sensitive_values"),)
-                yield Described(
+                yield ResourceInstance(
                     address, mode, kind, name, data.get("index"), data["values"], hidden=hidden
                 )
 
 
-def _instances(resource: Any) -> Iterator[Described]:
+def _instances(resource: Any) -> Iterator[ResourceInstance]:
     """Yield every instance of a resource of a state file."""
     if not _is_wanted(resource):
         return
     mode, kind, name = (str(resource.get(field, "")) for field in ("mode", "type", "name"))
     prefix = f"{resource['module']}." if resource.get("module") else ""
-    for data in listed(resource.get("instances")):
-        values = inside(data, "attributes")
+    for data in as_list(resource.get("instances")):
+        values = get_path(data, "attributes")
         if isinstance(values, dict) and "deposed" not in data:
             index = data.get("index_key")
             key = f"[{json.dumps(index, ensure_ascii=False)}]" if index is not None else ""
-            instance = Described(
+            instance = ResourceInstance(
                 "", mode, kind, name, index, values, hidden=(_sensitive_mask(data),)
             )
             yield instance._replace(address=f"{prefix}{instance.local}{key}")

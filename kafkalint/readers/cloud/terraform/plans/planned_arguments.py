@@ -7,7 +7,7 @@ from typing import Any
 
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_sensitive
-from kafkalint.readers.cloud.assembled_text import written
+from kafkalint.readers.cloud.assembled_text import located_text
 from kafkalint.syntax import json, scalar
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
@@ -51,10 +51,10 @@ def _value(
     if not isinstance(data, str) or not isinstance(node, Scalar):
         return Value(data, origins)
     secret = isinstance(name, str) and is_sensitive(name)
-    return Value(written(node, data, logical_path(address, path)), origins, sensitive=secret)
+    return Value(located_text(node, data, logical_path(address, path)), origins, sensitive=secret)
 
 
-def marked(
+def apply_mask(
     value: Value[Any], shape: Any, change: Callable[[Value[Any], Path], Value[Any]], path: Path = ()
 ) -> Value[Any]:
     """Apply `change` to every part of the value where the parallel structure `shape` is true."""
@@ -64,7 +64,7 @@ def marked(
     if isinstance(shape, dict) and isinstance(data, dict):
         missing: Value[Any] = Value(None, value.origins)
         for name, inner in shape.items():
-            part = marked(data.get(name, missing), inner, change, (*path, name))
+            part = apply_mask(data.get(name, missing), inner, change, (*path, name))
             if part is not missing and not part.is_absent:
                 data = {**data, name: part}
         return value.with_data(data)
@@ -75,7 +75,7 @@ def marked(
                 return value.with_data(tuple(item.at(value.origins) for item in whole))
         by_index = dict(enumerate(shape)) if isinstance(shape, list) else shape
         items = (
-            marked(item, by_index.get(index), change, (*path, index))
+            apply_mask(item, by_index.get(index), change, (*path, index))
             for index, item in enumerate(data)
         )
         return value.with_data(tuple(items))

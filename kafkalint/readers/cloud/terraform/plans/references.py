@@ -13,9 +13,9 @@ from typing import Any
 from kafkalint.core.package_data import json_table
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, absent, unknown
-from kafkalint.readers.cloud.json_documents import inside
+from kafkalint.readers.cloud.json_documents import get_path
 from kafkalint.readers.cloud.resource import Reference
-from kafkalint.readers.cloud.terraform.plans.documents import Described
+from kafkalint.readers.cloud.terraform.plans.documents import ResourceInstance
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import Path
 
 AFTER_APPLY = "known after apply"
@@ -28,13 +28,13 @@ _MAX_DEPTH = 12
 class References:
     """All expressions of a plan's configuration, and the instances that there will be."""
 
-    def __init__(self, configuration: Any, planned: Iterable[Described]) -> None:
+    def __init__(self, configuration: Any, planned: Iterable[ResourceInstance]) -> None:
         self.configuration = configuration
-        self.instances: dict[tuple[str, str], list[Described]] = {}
+        self.instances: dict[tuple[str, str], list[ResourceInstance]] = {}
         for resource in planned:
             self.instances.setdefault((resource.module, resource.local), []).append(resource)
 
-    def later(self, of: Described, path: Path) -> Value[Any]:
+    def later(self, of: ResourceInstance, path: Path) -> Value[Any]:
         """Resolve a known-after-apply attribute to the resources that it refers to.
 
         The result is absent if the attribute is not configured, so that the provider's default
@@ -45,13 +45,13 @@ class References:
             return absent()
         return self._resolve(expression, of.module, of.key) or unknown(AFTER_APPLY)
 
-    def expression(self, of: Described, path: Path) -> Any:
+    def expression(self, of: ResourceInstance, path: Path) -> Any:
         """Return an attribute's configured expression, False if unset, or None if unknown."""
-        resources = inside(self._module(of.module), "resources")
+        resources = get_path(self._module(of.module), "resources")
         here = None
         for resource in resources if isinstance(resources, list) else ():
-            if inside(resource, "address") == of.local:
-                here = inside(resource, "expressions")
+            if get_path(resource, "address") == of.local:
+                here = get_path(resource, "expressions")
         for step in path:
             if isinstance(step, int):
                 if isinstance(here, list):
@@ -63,7 +63,7 @@ class References:
                 # A plan's configuration leaves out dynamic blocks.
                 written = json_table("cloud", "terraform.json")["written_blocks"]
                 return None if step in written else False
-            here = inside(here, step)
+            here = get_path(here, step)
         return here
 
     def declares(self, kind: str, attribute: str, data: str) -> bool:
@@ -77,7 +77,7 @@ class References:
     def _resolve(
         self, expression: Any, module: str, index: str | int | None = None, depth: int = 0
     ) -> Value[Any] | None:
-        names = inside(expression, "references")
+        names = get_path(expression, "references")
         if not isinstance(names, list) or depth > _MAX_DEPTH:
             return None
         references = _longest([name for name in names if isinstance(name, str)])
@@ -101,12 +101,12 @@ class References:
         if head == "var":
             outer, called = module[: module.rfind("module.")].rstrip("."), calls_of(module)[-1:]
             path = ("module_calls", *called, "expressions", rest)
-            return self._resolve(inside(self._module(outer), *path), outer, None, depth)
+            return self._resolve(get_path(self._module(outer), *path), outer, None, depth)
         if head == "module":
             called_as, _, output = rest.partition(".")
             inner = f"{module}.module.{called_as}".lstrip(".")
             path = ("outputs", output, "expression")
-            return self._resolve(inside(self._module(inner), *path), inner, None, depth)
+            return self._resolve(get_path(self._module(inner), *path), inner, None, depth)
         match = _RESOURCE.fullmatch(name) if head not in _NO_RESOURCE else None
         if match is None:
             return None
@@ -126,7 +126,7 @@ class References:
         """Return the configuration of the module at an address."""
         here = self.configuration
         for name in calls_of(address):
-            here = inside(here, "module_calls", name, "module")
+            here = get_path(here, "module_calls", name, "module")
         return here
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.values import Origin, Span
 from kafkalint.readers.cloud.terraform import module_calls
-from kafkalint.readers.cloud.terraform.plans.documents import Described
+from kafkalint.readers.cloud.terraform.plans.documents import ResourceInstance
 from kafkalint.readers.cloud.terraform.plans.planned_arguments import Path, logical_path
 from kafkalint.readers.cloud.terraform.plans.references import calls_of
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader
@@ -21,7 +21,7 @@ class SourceLines:
         self.files: set[str] = set()
         """The files of the modules in which a resource was found."""
 
-    def block(self, of: Described) -> Block | None:
+    def block(self, of: ResourceInstance) -> Block | None:
         """Return the block that declares a resource, None where it is not here."""
         module = self.loader.load(self.folder)
         for name in calls_of(of.module):

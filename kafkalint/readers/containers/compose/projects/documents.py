@@ -118,7 +118,7 @@ class Documents:
     def _parse_template(self, text: Text, problem: InputError) -> Mapping | None:
         if isinstance(problem, SyntaxProblem) and placeholders.placeholder(text.content):
             try:
-                documents = yaml.read(template_tags.literal_lines(text))
+                documents = yaml.read(template_tags.mask_tags(text))
                 self.conditional[text.path] = template_tags.conditional_lines(text)
                 return _joined([document.root for document in documents])
             except InputError:

@@ -70,14 +70,14 @@ def supplied_variables(project: Project, folder: str, outer: Variables) -> Varia
     workspace = documents.workspace
     offered = [
         path
-        for path in environment_files.alternatives(folder, workspace.list)
+        for path in environment_files.candidate_files(folder, workspace.list)
         if _ENV_FILE.search(path) and path != dotenv_path
     ]
     if offered:
         from kafkalint.readers.cloud import supplied_values
 
         files = {path: project_variables(project, documents.perhaps(path), {}) for path in offered}
-        supplied = supplied_values.chosen(
+        supplied = supplied_values.select_by_environment(
             folder,
             {
                 path: {name: Value(value.text, value.origins) for name, value in variables.items()}

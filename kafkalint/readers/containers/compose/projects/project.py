@@ -99,7 +99,7 @@ class Project:
 
     def entry_value(self, entry: Entry, logical: str, via: tuple[Origin, ...] = ()) -> Value[str]:
         """Return an entry's interpolated value, located at its key; unknown if not a scalar."""
-        origins = (place(entry, logical), *entry.via, *via)
+        origins = (entry_origin(entry, logical), *entry.via, *via)
         if isinstance(entry.value, Scalar):
             return self.text(entry.value.text, entry.value, origins)
         return unknown(f"{entry.key.text} is not a single value", *origins)
@@ -136,7 +136,7 @@ class Project:
             return False
         return True
 
-    def affords_reading(self, text: Text) -> bool:
+    def try_spend_on_file(self, text: Text) -> bool:
         """Charge the budget for parsing a file; return False if it is exceeded."""
         steps = _STEPS_PER_LINE * text.content.count("\n")
         return self.affords(steps, text.origin(1, 1, 1, 1))
@@ -182,11 +182,11 @@ class Project:
                 for entry in after or ():
                     if isinstance(entry.value, Mapping):
                         stage = self.plain(entry.value.get("condition"))
-                        value = known(name, place(entry, f"services.{name}.depends_on"))
+                        value = known(name, entry_origin(entry, f"services.{name}.depends_on"))
                         self._awaited.setdefault((entry.key.text, stage), value)
         return self._awaited.get((service, condition), absent())
 
-    def programs_after(self, service: str) -> tuple[str, ...]:
+    def built_dependents(self, service: str) -> tuple[str, ...]:
         """Return the locally built services that depend on `service`.
 
         Services that set `network_mode` are omitted.
@@ -210,6 +210,6 @@ class Project:
         return self.root.mapping(name) or Mapping(self.files[0], self.root.span)
 
 
-def place(entry: Entry, logical: str) -> Origin:
+def entry_origin(entry: Entry, logical: str) -> Origin:
     """Return the origin of `entry` with the given logical path."""
     return Origin(entry.key.path, entry.span, logical)

@@ -10,7 +10,7 @@ from functools import cache
 from typing import Any
 
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import inside, plain, wrap
+from kafkalint.readers.cloud.resource import plain, walk_values, wrap
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.syntax.hcl import tree
@@ -88,13 +88,15 @@ def call(expression: tree.Call, scope: Scope) -> Value[Any]:
     budget.write(len(value.data) if isinstance(value.data, str) else 0)
     if name in _SERIALIZERS:
         is_sensitive = is_sensitive or any(
-            held.sensitive for argument in arguments for held in inside(argument)
+            held.sensitive for argument in arguments for held in walk_values(argument)
         )
     return value.as_secret() if is_sensitive and name not in _NONSENSITIVE else value
 
 
 def _texts(values: Iterable[Value[Any]]) -> list[str]:
-    return [held.data for value in values for held in inside(value) if isinstance(held.data, str)]
+    return [
+        held.data for value in values for held in walk_values(value) if isinstance(held.data, str)
+    ]
 
 
 def _apply(kind: str, implementation: Any, arguments: list[Value[Any]], scope: Scope) -> Any:

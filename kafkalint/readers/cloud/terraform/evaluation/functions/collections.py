@@ -7,7 +7,7 @@ from ipaddress import ip_network
 from typing import Any
 
 from kafkalint.core.values import Value
-from kafkalint.readers.cloud.resource import changed
+from kafkalint.readers.cloud.resource import map_values
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
 from kafkalint.readers.cloud.terraform.evaluation.scope import Scope
 from kafkalint.readers.cloud.terraform.evaluation.type_constraints import (
@@ -34,12 +34,12 @@ def _range(*limits: Any) -> list[int | float]:
         raise tf.EvaluationError(
             f"range has no result, or one of more than {MAX_RANGE_ITEMS} items"
         )
-    return [tf.tidy(start + number * step) for number in range(count)]
+    return [tf.normalize_number(start + number * step) for number in range(count)]
 
 
 def _subnet(prefix: Any, new_bits: Any, number: Any) -> str:
     network = ip_network(tf.to_text(prefix), strict=False)
-    new_bits, number = tf.to_whole(new_bits), tf.to_whole(number)
+    new_bits, number = tf.to_integer(new_bits), tf.to_integer(number)
     length = network.prefixlen + new_bits
     if not network.prefixlen <= length <= network.max_prefixlen or not 0 <= number < 1 << new_bits:
         raise tf.EvaluationError("the range has no such subnet")
@@ -98,7 +98,7 @@ def _one(of: Value[Any]) -> Value[Any] | None:
 
 def _element(scope: Scope, of: Value[Any], index: Value[Any]) -> Value[Any]:
     tf.require_known(index)
-    number = tf.to_whole(index.data)
+    number = tf.to_integer(index.data)
     if tf.are_zones(of.data) and 0 <= number < MIN_ZONES_PER_REGION:
         return tf.zone(of, number)
     tf.require_known(of)
@@ -110,7 +110,7 @@ def _element(scope: Scope, of: Value[Any], index: Value[Any]) -> Value[Any]:
 
 def _slice(scope: Scope, of: Value[Any], start: Value[Any], end: Value[Any]) -> Any:
     tf.require_known(start, end)
-    first, last = tf.to_whole(start.data), tf.to_whole(end.data)
+    first, last = tf.to_integer(start.data), tf.to_integer(end.data)
     if tf.are_zones(of.data) and 0 <= first <= last <= 26:
         return [tf.zone(of, number) for number in range(first, last)]
     tf.require_known(of)
@@ -154,7 +154,7 @@ def _nonsensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
 
 def _sensitive(scope: Scope, value: Value[Any]) -> Value[Any]:
     scope.world.conceal(value)
-    return changed(value, Value.as_secret)
+    return map_values(value, Value.as_secret)
 
 
 DATA = {

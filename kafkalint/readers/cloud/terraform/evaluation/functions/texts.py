@@ -13,11 +13,11 @@ from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from kafkalint.core.bounded_patterns import PatternError, admit
+from kafkalint.core.bounded_patterns import PatternError, compile_bounded
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value
-from kafkalint.readers.cloud.assembled_text import Encoded, Written
+from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
 from kafkalint.readers.cloud.embedded_documents import document
 from kafkalint.readers.cloud.resource import Reference, plain
 from kafkalint.readers.cloud.terraform.evaluation import templates
@@ -83,10 +83,10 @@ def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
     if not isinstance(text.data, str):
         tf.require_known(text)
     before = tf.to_text(text.data)
-    if not isinstance(before, Written):
+    if not isinstance(before, LocatedText):
         return text.with_data(before.strip())
     blank = before[: len(before) - len(before.lstrip())]
-    return text.with_data(Written(before.strip(), before.lines[blank.count("\n") :]))
+    return text.with_data(LocatedText(before.strip(), before.lines[blank.count("\n") :]))
 
 
 # Regular expressions: Go's, as far as Python's mean the same.
@@ -95,7 +95,7 @@ def _trimspace(scope: Scope, text: Value[Any]) -> Value[Any]:
 def _compiled(pattern: str, text: str) -> re.Pattern[str]:
     """Compile a pattern; raise NotKnown if it may be slow or behave differently from Go."""
     try:
-        admitted = admit(pattern)
+        admitted = compile_bounded(pattern)
     except PatternError:
         admitted = None
     if admitted is None or len(text) > admitted.longest:
@@ -142,8 +142,8 @@ def _replace(scope: Scope, text: Value[Any], wanted: Value[Any], other: Value[An
     else:
         scope.world.budget.write(len(before) + before.count(old) * len(new))
         after = before.replace(old, new)
-    if isinstance(before, Written) and after.count("\n") == before.count("\n"):
-        after = Written(after, before.lines)
+    if isinstance(before, LocatedText) and after.count("\n") == before.count("\n"):
+        after = LocatedText(after, before.lines)
     return tf.known_from(after, text, wanted, other)
 
 
@@ -210,7 +210,7 @@ def _file(scope: Scope, path: Value[Any]) -> Value[Any]:
     text = _read(path, scope)
     lines = Lines(text)
     places = (lines.origin(*line.span()) for line in _LINE.finditer(text.content))
-    return Value(Written(text.content, tuple(places)), (Origin(text.path),))
+    return Value(LocatedText(text.content, tuple(places)), (Origin(text.path),))
 
 
 def _templatefile(scope: Scope, path: Value[Any], variables: Value[Any]) -> Value[Any]:
