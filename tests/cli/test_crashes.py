@@ -141,7 +141,7 @@ class TestLimits:
         program = (
             "from kafkalint import cli\n"
             "from kafkalint.core import process_limits\n"
-            "process_limits.MOST_SECONDS = 1\n"
+            "process_limits.MAX_SECONDS = 1\n"
             "cli.run = lambda arguments: any(False for _ in range(10**10))\n"
             "cli.main()\n"
         )
