@@ -39,3 +39,4 @@ from kafkalint.model.running import (
     Partition,
     Running,
 )
+from kafkalint.model.unit import Unit

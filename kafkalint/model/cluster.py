@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from kafkalint.core.record import Record, field
+from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import Origin, Value, absent
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.client_routes import Routes
@@ -16,6 +16,7 @@ from kafkalint.model.managed import Ingress, Managed
 from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
 from kafkalint.model.running import ConsumerGroup, Partition, Running
+from kafkalint.model.unit import Unit
 
 
 class Topic(Part):
@@ -150,6 +151,7 @@ class Cluster(Entity):
     id: str = ""
     platform: str = "vm"  # as in the report: "compose", "swarm", "strimzi", "msk", "live"…
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
+    unit: Unit | None = None  # None for loose files and running clusters
     nodes: tuple[Node, ...] = ()
     declared_topics: tuple[Topic, ...] = ()
     related_services: tuple[RelatedService, ...] = ()
@@ -207,6 +209,12 @@ class Cluster(Entity):
         values = (value for node in self.nodes for value in node.settings.values())
         origins = (origin.path for value in values for origin in value.origins)
         return {*self.files, *self.value_files, *origins}
+
+    def in_unit(self, unit: Unit) -> Cluster:
+        """Return the cluster as a unit deploys it: identified by its path, and with its files."""
+        local_name = self.id.partition("#")[2] or self.name
+        files = tuple(dict.fromkeys((*self.files, *unit.files)))
+        return replace(self, id=f"{unit.path}#{local_name}", unit=unit, files=files)
 
     def member(self, host: str) -> Node | RelatedService | None:
         """Return the node or service with this container host name, or None."""

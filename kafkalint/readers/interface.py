@@ -11,7 +11,7 @@ from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import Record, field
 from kafkalint.core.values import Value
-from kafkalint.model import Alert, Cluster, ScrapeTarget
+from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.syntax.text import Text
 
 
@@ -26,10 +26,13 @@ class SourceFile(NamedTuple):
     text: Text
     named: bool = True
     chart: str | None = None
+    unit: Unit | None = None  # the unit that built this text; each unit is read separately
 
     @property
     def folder(self) -> str:
         """The directory whose files are applied together."""
+        if self.unit is not None and self.chart is None:
+            return self.unit.path
         return posixpath.dirname(self.path) if self.chart is None else self.chart
 
 

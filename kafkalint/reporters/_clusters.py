@@ -38,7 +38,7 @@ def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
 
 
 def _candidate_names(cluster: Cluster) -> list[str]:
-    path, name = cluster.path, cluster.name
+    path, name = cluster.unit.name if cluster.unit else cluster.path, cluster.name
     is_configured = cluster.id == name and "#" not in name
     if cluster.running is not None or is_configured or not path:
         return [name]

@@ -16,7 +16,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret
-from kafkalint.model import Alert, Cluster, ScrapeTarget
+from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
 from kafkalint.readers import Source
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
@@ -237,15 +237,18 @@ class _Readings:
         return [notice for notice in notices if notice.path not in beside] + self.crashes
 
     def _read(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
-        groups: dict[str, list[SourceFile]] = {}
+        groups: dict[tuple[str, Unit | None], list[SourceFile]] = {}
         for file in claimed_files:
-            groups.setdefault(self.files.trust_group(file.path), []).append(file)
+            groups.setdefault((self.files.trust_group(file.path), file.unit), []).append(file)
         whole = Reading()
-        for path in groups.keys() & {file.path for file in claimed_files}:
+        for path in {group for group, _ in groups} & {file.path for file in claimed_files}:
             whole.cut_short(path, _OVERWRITTEN)
-        for group, together in groups.items():
+        for (group, unit), together in groups.items():
             self.files.is_private = bool(group)
-            whole.add(self._read_together(name, together))
+            reading = self._read_together(name, together)
+            if unit is not None:
+                reading.clusters[:] = [cluster.in_unit(unit) for cluster in reading.clusters]
+            whole.add(reading)
         self.files.is_private = False
         return whole
 
