@@ -16,6 +16,7 @@ from kafkalint.core.visible import visible
 from kafkalint.engine.checklist import Status
 from kafkalint.engine.findings import Finding, Report
 from kafkalint.model import Cluster
+from kafkalint.model.facts.listeners.published_ports import exposure
 from kafkalint.model.facts.listeners.resolution import listeners
 from kafkalint.model.facts.nodes import brokers
 from kafkalint.model.facts.storage.data_locations import broker_ids_by_location
@@ -59,28 +60,33 @@ class Comparison:
     def matcher(self, base_findings: Iterable[Finding]) -> Callable[[Finding], bool]:
         """Return a predicate that tells whether a finding of the head is in `base_findings`.
 
-        A finding matches by cluster, rule, problem and subject, unless its severity rose. The
-        finding of an added node matches if all its peers had the same problem.
+        A finding matches by cluster, rule, problem and subject, unless its severity rose or its
+        listener became public. That of an added node matches if all its peers had the problem.
         """
         severities = defaultdict[Hashable, int](int)
         for finding in base_findings:
+            covered = {False, _is_public(finding)}
             for cluster, subject in product(finding.clusters, _subjects(finding)):
-                key = (cluster, finding.rule.id, finding.problem_key, subject)
-                severities[key] = max(severities[key], finding.severity)
+                for is_public in covered:
+                    key = (cluster, finding.rule.id, finding.problem_key, is_public, subject)
+                    severities[key] = max(severities[key], finding.severity)
 
-        def existed(finding: Finding, cluster: Cluster, subject: str) -> bool:
+        def existed(finding: Finding, cluster: Cluster, subject: str, is_public: bool) -> bool:
             base = self.base_clusters[cluster]
-            key = (base, finding.rule.id, finding.problem_key)
+            key = (base, finding.rule.id, finding.problem_key, is_public)
             if severities[*key, subject] >= finding.severity:
                 return True
             peers = _peer_subjects(subject, cluster, base)
             return min((severities[*key, peer] for peer in peers), default=0) >= finding.severity
 
-        return lambda finding: all(
-            cluster in self.base_clusters
-            and all(existed(finding, cluster, subject) for subject in _subjects(finding))
-            for cluster in finding.clusters
-        )
+        def matches(finding: Finding) -> bool:
+            is_public = _is_public(finding)
+            return all(cluster in self.base_clusters for cluster in finding.clusters) and all(
+                existed(finding, cluster, subject, is_public)
+                for cluster, subject in product(finding.clusters, _subjects(finding))
+            )
+
+        return matches
 
     def lost_coverage(self) -> Iterator[Notice]:
         """Yield a notice for every production cluster that is gone, demoted or less decided.
@@ -177,6 +183,12 @@ def _advertised_hosts(cluster: Cluster) -> set[str]:
         for listener in listeners(node)
     }
     return {host for host in hosts if "." in host and not is_loopback(host)}
+
+
+def _is_public(finding: Finding) -> bool:
+    """Return whether a finding is about a listener that may be reachable from outside."""
+    affected = filter(None, (scope.get("listener") for scope in finding.subjects))
+    return any(exposure(listener).or_else("public") == "public" for listener in affected)
 
 
 def _subjects(finding: Finding) -> set[str]:
