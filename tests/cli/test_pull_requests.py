@@ -609,7 +609,7 @@ def test_check_in_a_subfolder_knows_its_base_and_its_changes(
     assert run(["check", *BASE, "--select", RULE, "--format", "markdown"]) == 0
     assert "No base" not in capsys.readouterr().out
     write(folder, {"kafka/server.properties": opened(BROKER)})
-    assert status(*BASE) == 1
+    assert run(["check", *BASE, "--select", RULE]) == 1
 
 
 def test_link_to_the_repository_does_not_drop_its_configuration(tree: Tree) -> None:
