@@ -119,6 +119,7 @@ runs:
         ACTION_PATH: ${{ github.action_path }}
         INTERPRETER: ${{ steps.find.outputs.python || steps.setup.outputs.python-path }}
       run: |
+        unset "${!PYTHON@}" # the build processes of pip do not inherit isolated mode
         folder=$(mktemp -d "$PWD/kafkalint-XXXXXXXXXX")
         "$INTERPRETER" -I -m venv "$folder"
         programs=$(echo "$folder"/[bS]*) # bin, or Scripts on Windows
