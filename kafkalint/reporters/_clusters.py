@@ -33,6 +33,7 @@ def names(clusters: Sequence[Cluster]) -> dict[Cluster, str]:
     uses = Counter(name for options in candidates.values() for name in set(options))
     return {
         cluster: visible_name(next((name for name in options if uses[name] == 1), cluster.id))
+        + (f" ({say('with its defaults')})" if cluster.unit and cluster.unit.uses_defaults else "")
         for cluster, options in candidates.items()
     }
 

@@ -37,6 +37,11 @@ def as_dict(report: Report) -> dict[str, Any]:
     }
 
 
+def _unit(cluster: Cluster) -> dict[str, Any]:
+    unit = cluster.unit
+    return {"unit": unit.name, "uses_defaults": unit.uses_defaults} if unit else {}
+
+
 def _clusters(report: Report) -> list[dict[str, Any]]:
     passed = Counter(id(verdict.cluster) for verdict in report.passed)
     failed = Counter(id(cluster) for finding in report.active for cluster in finding.clusters)
@@ -46,6 +51,7 @@ def _clusters(report: Report) -> list[dict[str, Any]]:
             "id": cluster.id,
             "name": cluster.name,
             "platform": cluster.platform,
+            **_unit(cluster),
             **_environment(report.environment_of(cluster)),
             "kafka_version": None,
             "files": list(cluster.files),

@@ -9,12 +9,13 @@ from kafkalint.core.regex import regex
 
 PRODUCTION_NAMES = ("prod", "production")
 """The words for production proper, which excludes staging."""
-PRODUCTION = frozenset({*PRODUCTION_NAMES, "staging"})
+PRODUCTION = frozenset({*PRODUCTION_NAMES, "prd"})
+STAGING = frozenset("staging stage stg qa uat preprod preproduction nonprod nonproduction".split())
 DEVELOPMENT = frozenset(
     "local dev develop development test tests testing example examples sample samples "
-    "demo demos poc playground quickstart tutorial tutorials".split()
+    "demo demos sandbox minikube poc playground quickstart tutorial tutorials".split()
 )
-_WORDS = regex(r"(?:[Nn]on|[Pp]re)[-_.][Pp]rod[a-z]*|[A-Z]?[a-z]+")
+_WORDS = regex(r"(?i:(?:non|pre)[-_.]?prod(?:uction)?)|[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _FOLDERS = (
     "",
     "environments",
@@ -32,14 +33,21 @@ _OWNERS = (".tf", "/Chart.yaml")
 
 
 def environment_word(path: str) -> str:
-    """Return the last word of `path` that names an environment, or "".
+    """Return the word of `path` that names production, else its last environment name, or "".
 
     Directories above the working directory are ignored: they only locate the checkout.
     """
     if path.startswith(("/", "..")):
         path = path.rpartition("/")[2]
-    words = reversed(_WORDS.findall(path))
-    return next((word for word in words if word.lower() in DEVELOPMENT | PRODUCTION), "")
+    words = [word for word in reversed(_WORDS.findall(path)) if environment_of(word)]
+    return max(words, key=lambda word: word.lower() in PRODUCTION, default="")
+
+
+def environment_of(word: str) -> str:
+    """Return "production", "test" or "development" for a name of an environment, otherwise ""."""
+    name = "".join(filter(str.isalpha, word.lower()))
+    groups = {"production": PRODUCTION, "test": STAGING, "development": DEVELOPMENT}
+    return next((environment for environment, names in groups.items() if name in names), "")
 
 
 def candidate_files(

@@ -80,6 +80,8 @@ phrases:
   "Checked for {}: {}.": "{} 기준 검사: {}."
   its path contains '{}': 경로에 '{}' 포함
   it matches {} in {}: "{1}의 패턴 {0}에 해당"
+  its environment is set to '{}': 환경이 '{}'(으)로 설정됨
+  with its defaults: 기본값 기준
   no sign of development: 개발 환경이라는 단서 없음
   it has several brokers: 브로커가 여러 대임
   it advertises no address for clients outside Docker: Docker 외부 클라이언트용 주소 없음

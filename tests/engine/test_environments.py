@@ -7,11 +7,14 @@ from pathlib import Path
 import pytest
 
 from kafkalint.cli.pipeline.audit import Options, read_clusters
+from kafkalint.core.values import Origin
 from kafkalint.engine import environments
+from kafkalint.model import Cluster, Unit
 
 BROKER = """\
   {name}:
     image: apache/kafka:4.1.0
+    ports: ["9092:9092"]
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller
@@ -102,9 +105,37 @@ def test_several_brokers_are_for_development_if_clients_are_on_the_machine(tmp_p
         ("src/integrationTest/compose.yml", "development"),
         ("examples/shop/compose.yml", "development"),
         ("examples/production/compose.yml", "production"),
+        ("prod-eu/dev-tools/compose.yml", "production"),
+        ("envs/PRD/demo/compose.yml", "production"),
+        ("envs/staging/compose.yml", "test"),
+        ("envs/pre-prod/compose.yml", "test"),
         ("latest/compose.yml", "production"),
     ],
 )
 def test_words_of_the_path_decide_first(tmp_path: Path, path: str, name: str) -> None:
     address = "INTERNAL://kafka:29092,EXTERNAL://kafka.example.com:9092"
     assert chosen(tmp_path, path, address).name == name
+
+
+def test_unpublished_loopback_listener_is_no_sign_of_development() -> None:
+    broker = BROKER.format(
+        name="kafka", advertised="INTERNAL://localhost:29092,EXTERNAL://kafka:9092"
+    )
+    Path("compose.yml").write_text("services:\n" + broker.replace('"9092:9092"', ""))
+    (cluster,), _, _ = read_clusters(["."], Options())
+    assert environments.choose(cluster).name == "production"
+
+
+@pytest.mark.parametrize(
+    ("path", "declared", "expected"),
+    [
+        ("stacks/orders", "dev", "development"),
+        ("stacks/prod", "dev", "production"),
+        ("stacks/dev-tools", "prod", "production"),
+        ("overlays/test", "", "test"),
+        ("stacks/orders", "blue", "production"),
+    ],
+)
+def test_strictest_evidence_of_a_unit_wins(path: str, declared: str, expected: str) -> None:
+    cluster = Cluster("orders", Origin("base/main.tf"), unit=Unit(path, path, environment=declared))
+    assert environments.choose(cluster).name == expected

@@ -27,7 +27,7 @@ from kafkalint.syntax.escapes import unescaped
 from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
-from kafkalint.workspace.environment_files import DEVELOPMENT, environment_word
+from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded, skips_folder
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files
@@ -74,7 +74,7 @@ def read_clusters(
         boundary,
         options.beside,
         configuration.alerts,
-        lambda path: configuration.environment_name(path) or _environment_by_name(path),
+        lambda path: configuration.environment_name(path) or environment_of(environment_word(path)),
     )
     notices += discovered.notices
     files.is_excerpt = bool(discovered.named_files)
@@ -277,12 +277,6 @@ class _Readings:
         if not self.named.isdisjoint(cluster.files):
             return True
         return bool(self.named_parts) and not self.named_parts.isdisjoint(cluster.used_files)
-
-
-def _environment_by_name(path: str) -> str:
-    """Return "production", "development" or "", according to the words in a path."""
-    word = environment_word(path).lower()
-    return word and ("development" if word in DEVELOPMENT else "production")
 
 
 def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Claims:
