@@ -30,7 +30,7 @@ def unescaped(content: bytes) -> bytes:
     if b"!" not in content or not _TAG.search(content):
         return content
     # An anchor, a comment or a line break may stand between the tag and its digits.
-    words = map(_plain, _DIGITS.findall(content))
+    words = map(_decode_unpadded_base64, _DIGITS.findall(content))
     return b"\n".join([_BINARY.sub(_decoded, content), *words])
 
 
@@ -39,9 +39,10 @@ def _character(escape: re.Match[bytes]) -> bytes:
 
 
 def _decoded(value: re.Match[bytes]) -> bytes:
-    return b" %b %b" % (_plain(b"".join(value[1].split())), value[0])
+    """Return the decoded content of a `!!binary` value, followed by its original text."""
+    return b" %b %b" % (_decode_unpadded_base64(b"".join(value[1].split())), value[0])
 
 
-def _plain(digits: bytes) -> bytes:
+def _decode_unpadded_base64(digits: bytes) -> bytes:
     whole = len(digits) - (len(digits) % 4 == 1)
     return b64decode(digits[:whole] + b"==")

@@ -80,6 +80,7 @@ def merge_alternative_files(alternatives: Iterable[Values]) -> Values:
 
 
 def _plain(value: Value[Any]) -> Any:
+    """Convert a value to plain data, or return it unchanged if that fails."""
     try:
         return plain(value)
     except ValueError:

@@ -58,6 +58,7 @@ def unescaped(content: bytes) -> bytes:
 
 
 def _plain(escape: re.Match[bytes]) -> bytes:
+    """Return the character that an escape stands for, or no bytes if it stands for none."""
     return bytes.fromhex(escape[1].decode()) if escape[1] else escape[2] or b""
 
 

@@ -126,6 +126,7 @@ def _mounted(draft: ImageConfiguration, legacy: bool) -> list[Property] | None:
 
 
 def _configure(draft: ImageConfiguration) -> None:
+    """Apply the sample file, image defaults, security settings and variables, in that order."""
     distribution.load_sample(draft, "server.properties", *_COMMENTED_OUT)
     draft.supply("log.dirs", "/bitnami/kafka/data")
     if draft.at_least("4.1").or_else(False):

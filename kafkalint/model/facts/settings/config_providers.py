@@ -92,7 +92,10 @@ def provider_class(config_reference: ConfigReference) -> str:
 
 @fact
 def needed_providers(config_reference: ConfigReference) -> str:
-    """Return config.providers extended by every referenced provider that has a class."""
+    """Return config.providers extended by every referenced provider that has a class.
+
+    The result is empty if the provider of `config_reference` itself has no class.
+    """
     owner = config_reference.owner
     usable = [
         reference.name

@@ -13,6 +13,6 @@ def normalize_path(path: str) -> str:
 
 
 def is_within(path: str, folder: str) -> bool:
-    """Return whether a path is `directory` itself or below it."""
+    """Return whether a path is `folder` itself or below it."""
     path, folder = normalize_path(path), normalize_path(folder)
     return path == folder or path.startswith(folder.rstrip("/") + "/")

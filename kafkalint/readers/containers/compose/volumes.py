@@ -72,6 +72,7 @@ def _items(node: Node | None) -> list[Node]:
 
 
 def _short(project: Project, value: Value[str], node: Scalar) -> Mount:
+    """Parse a volume in the short syntax, `source:target:mode`."""
     if value.is_unknown:  # a condition of a template decides about it
         return Mount("volume", value, value, value.origins[0])
     parts = _split(value.data.strip())
@@ -187,6 +188,7 @@ def _volume_name(project: Project, declared: Mapping, external: bool) -> str:
 
 
 def _long(project: Project, item: Mapping, logical: str) -> Mount:
+    """Parse a volume in the long syntax, a mapping with `type`, `source` and `target`."""
     span = item.entries["target"].origin.span if "target" in item else item.span
     origins = (Origin(item.path, span, logical),)
     kind = project.plain(item.get("type")) or "volume"

@@ -295,7 +295,7 @@ def cluster(info: dict[str, Any], keys: dict[str, str]) -> Resource:
 
 
 def composite_alarm(answer: dict[str, Any]) -> Resource:
-    """Convert a CloudWatch composite alarm to a resource."""
+    """Convert a CloudWatch composite alarm to a resource with only its name and rule."""
     name = str(answer.get("AlarmName", ""))
     here = logical_origin(f"alarm {name}")
     rule = str(answer.get("AlarmRule", ""))

@@ -133,6 +133,7 @@ def _jks_client_certificate(
 
 
 def _read(path: str) -> bytes:
+    """Return a keystore's bytes. Raises KeystoreProblem if it is unreadable, empty or JCEKS."""
     try:
         data = limited_files.content(path)
     except OSError as problem:

@@ -55,6 +55,10 @@ def _remote_addresses(text: Text) -> Iterator[Value[str]]:
 
 
 def _clusters(file: SourceFile, workspace: Workspace) -> Iterator[Cluster]:
+    """Yield a cluster without brokers for the service or application that the file configures.
+
+    Yield nothing unless it can be audited alone or sets a replication factor.
+    """
     program = service(file.path, workspace)
     if program is None:
         if not image_of(file.path, file.text.content.encode(errors="replace")):

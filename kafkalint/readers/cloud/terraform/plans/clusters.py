@@ -113,6 +113,7 @@ def _resource(
         return (place(block, path, instance.address),) if block is not None else ()
 
     def later(value: Value[Any], path: Path) -> Value[Any]:
+        """Resolve a known-after-apply attribute to the resources that it refers to."""
         return references.later(instance, path).at(origins_of(path) or value.origins)
 
     held = arguments(part, instance.address, origins_of)

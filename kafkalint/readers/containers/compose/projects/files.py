@@ -56,7 +56,10 @@ def may_be_compose(path: str, content: bytes) -> bool:
 
 
 def mentions_kafka(content: str) -> bool:
-    """Return whether a Compose file may define or import a Kafka or ZooKeeper service."""
+    """Return whether a Compose file may define or import a Kafka or ZooKeeper service.
+
+    Any build, variable, escape or include counts, even if Kafka is never named.
+    """
     lower = content.lower()
     if any(word in lower for word in (*_KAFKA_HINTS, "build", "$", "\\")):
         return True  # a Dockerfile, a variable or an escape may bring any of the words
