@@ -12,6 +12,11 @@ from typing import Any
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
 
+MORE_ENTRIES = "__MORE_ENTRIES__"
+"""A key or list item that stands for entries of a template that could not be rendered."""
+RELEASE_NAME = "release-name"
+"""The name of a Helm release that nothing names, as in the output of `helm template`."""
+
 _HINT = regex(r"[{$<%@#]|__")
 _DELIMITERS = (
     ("${{", "}}"),  # GitHub, Azure pipelines
@@ -56,6 +61,16 @@ def placeholder(text: str) -> str | None:
             if last >= 0:
                 start, end = first, last + len(closer)
     return text[start:end] or None
+
+
+def may_be_same_name(one: str, other: str) -> bool:
+    """Return whether two names are equal for some name of an unnamed Helm release."""
+    if (RELEASE_NAME in one) is (RELEASE_NAME in other):
+        return one == other
+    pattern, name = (one, other) if RELEASE_NAME in one else (other, one)
+    before, _, after = pattern.partition(RELEASE_NAME)
+    # By convention, a chart omits its own name if the release name contains it.
+    return name.startswith(before) and all(word in name for word in after.split("-"))
 
 
 def typed(value: Value[str], parse: Callable[[str], Any | None], what: str) -> Value[Any]:

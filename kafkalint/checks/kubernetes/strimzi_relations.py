@@ -23,7 +23,7 @@ from kafkalint.model.kubernetes.strimzi_index import (
     share_namespace,
 )
 from kafkalint.syntax import flat_settings
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import may_be_same_name, placeholder
 
 _OPERATORS = {"KafkaTopic": "topicOperator", "KafkaUser": "userOperator"}
 _LISTENER_AUTHENTICATION = {"tls": "tls", "tls-external": "tls", "scram-sha-512": "scram-sha-512"}
@@ -129,7 +129,7 @@ def _connector(connector: StrimziConnector) -> Problems:
     label = connector.manifest.labels.get(CLUSTER_LABEL, "")
     if placeholder(label) or connector.manifest.root.path in index.labelled:
         return
-    if label != worker.name:
+    if not may_be_same_name(label, worker.name):
         if all(other.name == worker.name for other in index.of_kind("KafkaConnect")):
             yield _wrong_label(connector, "KafkaConnect", worker.name)
         return

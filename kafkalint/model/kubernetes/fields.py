@@ -9,7 +9,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.syntax.manifest_files import is_kustomization
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
@@ -79,6 +79,8 @@ class Field(NamedTuple):
         is_empty = isinstance(entry.value, Scalar) and entry.value.is_null
         if line in conditional or (is_empty and line + 1 in conditional):
             reason = _CONDITION
+        elif _is_unrendered(entry.value):
+            reason = "a template that could not be rendered sets it"
         elif isinstance(entry.value, Scalar) and (hole := placeholder(entry.value.text)):
             overlay = hole[2:-1]  # as `Customized.apply` marks what an overlay changes
             is_patched = is_kustomization(overlay)
@@ -91,6 +93,8 @@ class Field(NamedTuple):
         """Yield the keys and fields of a mapping in order."""
         if isinstance(self.node, Mapping):
             for entry in self.node:
+                if entry.key.text == MORE_ENTRIES:
+                    continue
                 field = self._of(entry)
                 yield entry.key.text, field._replace(reason=self.reason or field.reason)
 
@@ -98,7 +102,7 @@ class Field(NamedTuple):
         """Return the items of a list, in order; none where it is absent or unknown."""
         if not isinstance(self.node, Sequence):
             return []
-        return [self._item(node) for node in self.node]
+        return [self._item(node) for node in self.node if not _is_unrendered(node)]
 
     def _item(self, node: Node) -> Field:
         reason = self.reason
@@ -110,6 +114,10 @@ class Field(NamedTuple):
     def is_open(self) -> bool:
         """Whether a template may add keys or items."""
         conditional, node = self.owner.conditional, self.node
+        if isinstance(node, Mapping) and MORE_ENTRIES in node.entries:
+            return True
+        if isinstance(node, Sequence) and any(map(_is_unrendered, node)):
+            return True
         if self.reason or not conditional or not isinstance(node, (Mapping, Sequence)):
             return bool(self.reason)
         return any(line in conditional for line in range(node.span.line, node.span.end_line + 2))
@@ -148,6 +156,12 @@ class Field(NamedTuple):
         if data is None:
             return unknown(f"the value is not {kind}", self.place)
         return Value(data, (self.place,))
+
+
+def _is_unrendered(node: Node) -> bool:
+    if isinstance(node, Mapping):
+        return len(node.entries) == 1 and MORE_ENTRIES in node.entries
+    return isinstance(node, Scalar) and node.text == MORE_ENTRIES
 
 
 def _bytes(scalar: Scalar) -> int | None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import may_be_same_name, placeholder
 
 GROUP = "kafka.strimzi.io"
 CLUSTER_LABEL = "strimzi.io/cluster"
@@ -69,7 +69,11 @@ class StrimziIndex:
             label = member.labels.get(CLUSTER_LABEL, "")
             kafka = self.closest(member)
             is_stray = kafka is not None and distance(member, kafka) <= 1
-            if label and label not in self.cluster_names and not is_stray:
+            if (
+                label
+                and label not in self.cluster_names
+                and not (is_stray or self._owners[id(member)])
+            ):
                 result.setdefault(label, []).append(member)
         return result
 
@@ -116,6 +120,7 @@ def _owners(
         if share_namespace(resource, kafka)
         and (label == kafka.name or _may_name(label, kafka.name, distance(resource, kafka)))
     ]
+    named = [kafka for kafka in named if kafka.name == label] or named
     least = min((distance(resource, kafka) for kafka in named), default=0)
     return [kafka for kafka in named if distance(resource, kafka) == least]
 
@@ -126,8 +131,10 @@ def _is_complete(kafka: KubernetesObject) -> bool:
 
 
 def _may_name(label: str, name: str, apart: int) -> bool:
-    """Return whether two placeholders in nearby templates may resolve to the same name."""
-    return apart <= NEARBY_DISTANCE and bool(placeholder(label) and placeholder(name))
+    """Return whether a label and a name in nearby templates may resolve to the same text."""
+    return apart <= NEARBY_DISTANCE and bool(
+        label and (placeholder(name) or may_be_same_name(label, name))
+    )
 
 
 def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:

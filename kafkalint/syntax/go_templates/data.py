@@ -16,6 +16,8 @@ from kafkalint.syntax.tree_node import Mapping, Node, Scalar, Sequence
 Function = Callable[..., Any]
 UNKNOWN = "${random}"
 """The placeholder for output that differs between runs."""
+UNRESOLVED = "${unresolved."
+"""The start of the placeholder for the result of a missing template, function or value."""
 
 _PLAIN = regex(
     r"[A-Za-z0-9_./$(][\w ./$(){}+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
@@ -128,6 +130,11 @@ def _float(data: float) -> str:
     digits = shortest.partition("e")[0].replace(".", "").strip("-0")
     fraction = f".{digits[1:]}" if digits[1:] else ""
     return f"{'-' if data < 0 else ''}{digits[0]}{fraction}e{int(math.log10(abs(data))):+03d}"
+
+
+def is_unresolved(data: Any) -> bool:
+    """Return whether a value is text with an unresolved part."""
+    return isinstance(data, str) and UNRESOLVED in data
 
 
 def is_true(data: Any) -> bool:

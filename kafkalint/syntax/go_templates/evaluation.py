@@ -7,12 +7,25 @@ from functools import lru_cache
 from typing import Any
 
 from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.regex import regex
 from kafkalint.syntax.go_templates import functions, syntax
-from kafkalint.syntax.go_templates.data import UNKNOWN, UnknownMap, is_true, text_of
+from kafkalint.syntax.go_templates.data import (
+    UNKNOWN,
+    UNRESOLVED,
+    UnknownMap,
+    is_true,
+    is_unresolved,
+    text_of,
+)
 from kafkalint.syntax.source_map import without_marks
 
 MAX_DEPTH = 60
 """The maximum combined nesting of includes, blocks and parentheses."""
+_NOT_IN_NAME = regex(r"[^\w.-]")
+
+
+class _Undecided(syntax.TemplateError):
+    """A condition or a loop depends on an unresolved value."""
 
 
 class _Break(Exception):
@@ -25,7 +38,9 @@ class _Break(Exception):
 class Evaluator:
     """Renderer of templates that share their definitions.
 
-    `lookup` finds every Kubernetes object if `finds_all` is set, and none otherwise.
+    `lookup` finds every Kubernetes object if `finds_all` is set, and none otherwise. A missing
+    template, function or required value yields a placeholder; `missing` has the reasons for those
+    of the last template.
     """
 
     def __init__(
@@ -34,8 +49,10 @@ class Evaluator:
         self._definitions = dict(definitions)
         self._budget = budget
         self.depth = 0
+        self.missing: list[str] = []
         self._special: dict[str, Callable[..., Any]] = {
             "include": self._include,
+            "required": self._required,
             "tpl": self._tpl,
             "lookup": lambda *_: UnknownMap(data=UnknownMap(any=UNKNOWN)) if finds_all else {},
         }
@@ -43,6 +60,7 @@ class Evaluator:
     def render(self, template: syntax.Template, data: Any) -> str:
         """Render a template with source marks. Raises TemplateError and BudgetExceeded."""
         self.depth = 0
+        self.missing = []
         return _Scope(self, data).text(template.body)
 
     def enter(self) -> None:
@@ -60,14 +78,33 @@ class Evaluator:
         """Call a template function by name."""
         self._budget.spend()
         if name in self._special:
-            return self._special[name](*arguments)
+            try:
+                return self._special[name](*arguments)
+            except (TypeError, AttributeError):
+                raise syntax.TemplateError(f"{name} cannot take its values") from None
+        if not functions.is_supported(name):
+            return self._unresolved(name, f"the function {name} is not supported")
         return functions.call(name, arguments, self._budget)
 
     def defined(self, name: str, data: Any) -> str:
         """Render a named template definition."""
         if name not in self._definitions:
-            raise syntax.TemplateError(f"uses {name!r}, which no file here defines")
-        return _Scope(self, data).text(self._definitions[name])
+            return self._unresolved(name, f"no chart in these files defines {name[:80]!r}")
+        depth = self.depth
+        try:
+            return _Scope(self, data).text(self._definitions[name])
+        except _Undecided as problem:
+            self.depth = depth
+            return self._unresolved(name, str(problem))
+
+    def _unresolved(self, name: str, reason: str) -> str:
+        self.missing.append(reason)
+        return f"{UNRESOLVED}{_NOT_IN_NAME.sub('-', name[:80])}}}"
+
+    def _required(self, message: str, value: Any) -> Any:
+        if value is None or value == "":
+            return self._unresolved("required", "a required value is not set")
+        return value
 
     def printed(self, data: Any) -> str:
         """Format a value for output and charge its size to the budget."""
@@ -121,6 +158,8 @@ class _Scope:
         if keyword in ("break", "continue"):
             raise _Break(keyword == "continue")
         value = self._value(action.value)
+        if keyword in ("range", "if", "with") and is_unresolved(value):
+            raise _Undecided("a condition depends on an unresolved value")
         if keyword == "range":
             self._range(action, value)
         elif keyword in ("if", "with"):
@@ -194,7 +233,7 @@ class _Scope:
         self._evaluator.enter()
         if isinstance(expression, syntax.Chain):
             value = self._value(expression.base)
-            for field in expression.fields:
+            for field in () if value is None else expression.fields:
                 value = _field(value, field)
         else:
             value = self._called(expression)
@@ -207,7 +246,7 @@ class _Scope:
             value = None
             for argument in call.arguments:
                 value = self._value(argument)
-                if is_true(value) is (name == "or"):
+                if is_unresolved(value) or is_true(value) is (name == "or"):
                     break
             return value
         arguments = [self._value(argument) for argument in call.arguments]
@@ -222,6 +261,8 @@ class _Scope:
 def _field(value: Any, name: str) -> Any:
     if isinstance(value, dict):
         return value.get(name)
+    if is_unresolved(value):
+        return value
     raise syntax.TemplateError(
         f".{name} is looked up in {'nothing' if value is None else 'a text'}"
     )

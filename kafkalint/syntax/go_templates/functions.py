@@ -24,6 +24,7 @@ from kafkalint.syntax.go_templates.data import (
     Function,
     from_node,
     is_true,
+    is_unresolved,
     text_of,
     to_yaml,
 )
@@ -32,13 +33,18 @@ from kafkalint.syntax.source_map import Marks, without_marks
 from kafkalint.syntax.text import Text
 
 
+def is_supported(name: str) -> bool:
+    """Return whether a built-in function is implemented."""
+    return name in _WITH_MARKS or name in _FUNCTIONS
+
+
 def call(name: str, arguments: list[Any], budget: Budget) -> Any:
-    """Call a built-in function. Raises TemplateError if it is unsupported or fails."""
+    """Call a supported function. Raises TemplateError if it fails."""
+    if name not in _CARRYING and (unresolved := next(filter(is_unresolved, arguments), None)):
+        return unresolved
     function = _WITH_MARKS.get(name)
     if function is None:
-        function = _FUNCTIONS.get(name)
-        if function is None:
-            raise TemplateError(f"uses the function {name}")
+        function = _FUNCTIONS[name]
         arguments = [without_marks(arg) if isinstance(arg, str) else arg for arg in arguments]
     plain = name.removeprefix("must")
     plain = f"{plain[:1].lower()}{plain[1:]}"
@@ -55,8 +61,8 @@ def call(name: str, arguments: list[Any], budget: Budget) -> Any:
         if isinstance(result, list):
             budget.spend(len(result))
         return result
-    except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError) as error:
-        raise TemplateError(f"{name} cannot take its values: {error}") from None
+    except (TypeError, ValueError, LookupError, AttributeError, ArithmeticError, StopIteration):
+        raise TemplateError(f"{name} cannot take its values") from None
 
 
 def measure(data: Any, budget: Budget) -> None:
@@ -116,11 +122,7 @@ def _whole_numbers(data: Any) -> Any:
 
 
 def _fail(message: Any) -> Any:
-    raise RefusedError(f"refuses its values: {message}")
-
-
-def _required(message: str, value: Any) -> Any:
-    return _fail(message) if value is None or value == "" else value
+    raise RefusedError("it rejects its values with `fail`")
 
 
 def _random(*_: Any) -> str:
@@ -146,7 +148,6 @@ _WITH_MARKS: dict[str, Function] = {
     "quote": texts.quoted,
     "trim": texts.trimmed,
     "toYaml": to_yaml,
-    "required": _required,
     "tuple": lambda *items: list(items),
     "not": lambda value: not is_true(value),
     "empty": lambda value: not is_true(value),
@@ -274,8 +275,8 @@ _FUNCTIONS: dict[str, Function] = {
     "mergeOverwrite": maps.merging(wins=True),
     "deepCopy": maps.copied,
     # documents
-    "fromYaml": _from_yaml,
-    "fromYamlArray": _from_yaml,
+    "fromYaml": lambda text: _from_yaml(text) or {},
+    **dict.fromkeys(("fromYamlArray", "fromJsonArray"), lambda text: _from_yaml(text) or []),
     "fromJson": _from_yaml,
     "toJson": _to_json,
     "toPrettyJson": _to_json,
@@ -292,8 +293,14 @@ _FUNCTIONS: dict[str, Function] = {
         _certificate,
     ),
 }
+_CARRYING = frozenset(
+    "default coalesce print printf cat indent nindent quote squote trim tuple list dict set append"
+    " prepend fail".split()
+)
+"""Functions that pass an unresolved argument on. The result of any other is unresolved."""
+
 _SHALLOW = frozenset(
-    "default coalesce ternary required not empty list dict set len kindOf kindIs typeOf typeIs all"
+    "default coalesce ternary not empty list dict set len kindOf kindIs typeOf typeIs all"
     " any tuple first last rest initial append prepend concat slice index get dig hasKey keys"
     " values pluck pick omit unset".split()
 )

@@ -47,6 +47,15 @@ def merged(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
     return {key: value for key, value in both.items() if value is not None}
 
 
+def overlaid(under: dict[str, Any], over: dict[str, Any]) -> dict[str, Any]:
+    """Return a deep merge of two maps, in which `over` wins and nulls are kept."""
+    both = {**under, **over}
+    for key, value in over.items():
+        if isinstance(value, dict) and isinstance(under.get(key), dict):
+            both[key] = overlaid(under[key], value)
+    return both
+
+
 def merging(wins: bool) -> Function:
     """Return Sprig's `mergeOverwrite` function if `wins` is set, or else `merge`."""
 

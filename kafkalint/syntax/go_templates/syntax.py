@@ -34,7 +34,7 @@ class TemplateError(Exception):
 
 
 class RefusedError(TemplateError):
-    """The template rejects its values with `fail` or `required`."""
+    """The template rejects its values with `fail`."""
 
 
 class Literal(NamedTuple):
@@ -215,7 +215,7 @@ def _simple(word: str, tag: _Tag) -> Action:
 
 
 def _first_word(source: str) -> str:
-    return source.split(None, 1)[0] if source else ""
+    return word[0] if (word := _TOKEN.match(source)) else ""
 
 
 class _Token(NamedTuple):
@@ -313,7 +313,7 @@ class _Expression:
             fields.append(self.tokens.pop().text[1:])
         if not fields:
             return value
-        if isinstance(value, Chain):
+        if kind == "field":
             return Chain(value.base, (*value.fields, *fields))
         return Chain(value, tuple(fields))
 

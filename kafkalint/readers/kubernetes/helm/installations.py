@@ -267,7 +267,7 @@ class _Folder:
         if self._workspace.is_rendered(self._path):
             return
         name = described.word("name")
-        if "kafka" in name and (chart := _upstream_chart(described)):
+        if "kafka" in name and (chart := upstream_chart(described)):
             yield chart, "", []
         elif name == "kafka":
             yield _PRIVATE, "", []
@@ -298,7 +298,7 @@ class _Folder:
                 for name in ("Chart.yaml", _BASE)
             )
             if base and described and written.entries.keys() <= base.entries.keys():
-                return _upstream_chart(described) is None
+                return upstream_chart(described) is None
         return False
 
     @cached_property
@@ -338,7 +338,7 @@ def _share_image(*layers: Mapping) -> bool:
     return len(names - {""}) < 2
 
 
-def _upstream_chart(described: Mapping) -> Chart | None:
+def upstream_chart(described: Mapping) -> Chart | None:
     """Return the public chart that a Chart.yaml was copied from, if any."""
     sources = described.sequence("sources") or ()
     pages = [described.word("home"), *(getattr(item, "text", "") for item in sources)]

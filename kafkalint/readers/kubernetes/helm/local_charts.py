@@ -12,11 +12,21 @@ from typing import Any, NamedTuple
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.errors import InputError, LimitExceeded
 from kafkalint.core.regex import regex
-from kafkalint.readers.kubernetes.helm import helmignore
+from kafkalint.readers.kubernetes.helm import dependencies, partial_output
+from kafkalint.readers.kubernetes.helm.dependencies import (
+    ChartIndex,
+    Dependency,
+    List,
+    Load,
+    chart_index,
+    table,
+)
+from kafkalint.readers.kubernetes.helm.installations import upstream_chart
 from kafkalint.syntax import yaml
 from kafkalint.syntax.go_templates.data import WrittenText, from_node, to_yaml
 from kafkalint.syntax.go_templates.evaluation import Evaluator
-from kafkalint.syntax.go_templates.map_functions import copied, merged
+from kafkalint.syntax.go_templates.functions import measure
+from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid
 from kafkalint.syntax.go_templates.syntax import (
     Mark,
     RefusedError,
@@ -25,12 +35,13 @@ from kafkalint.syntax.go_templates.syntax import (
     parse,
     with_marks,
 )
-from kafkalint.syntax.source_map import Kind, Marks
+from kafkalint.syntax.placeholders import RELEASE_NAME
+from kafkalint.syntax.source_map import Kind, Marks, without_marks
 from kafkalint.syntax.text import Lines, Text
 from kafkalint.syntax.tree_node import Mapping
 
 _INSTALL = {
-    "Name": "release-name",
+    "Name": RELEASE_NAME,
     "Namespace": "default",
     "Service": "Helm",
     "Revision": 1,
@@ -38,10 +49,10 @@ _INSTALL = {
     "IsUpgrade": False,
 }
 _UPGRADE = {
-    **{**_INSTALL, "Name": "another-name", "Namespace": "another"},
+    **{**_INSTALL, "Name": partial_output.OTHER_NAME, "Namespace": partial_output.OTHER_NAMESPACE},
     **{"Revision": 2, "IsInstall": False, "IsUpgrade": True},
 }
-"""`.Release` for an upgrade. The name has the same length, as some charts truncate it."""
+"""`.Release` for a second rendering, which reveals the output that depends on the release."""
 _KUBERNETES = "v1.34.0"
 _HELM = "v3.19.0"
 _NOTES = "NOTES.txt"
@@ -54,21 +65,27 @@ _BUILTIN = regex(
     r"(?:networking|storage|apiextensions|admissionregistration|scheduling|coordination|discovery"
     r"|authentication|(?:rbac\.)?authorization)\.k8s\.io"
 )
-_REFUSED = Text("", "refused")
-_VOLATILE = regex(r"\b[0-9a-f]{40,64}\b|(?<=revision)[\"']?: .*")
+_DEPLOYMENT = regex(
+    r"(?m)^kind: *[\"']?Kafka(?:NodePool|Topic|Cluster)?\b|kafka-server-start"
+    r"|(?i:advertised[._]listeners|process[._]roles)"
+)
+_WORKLOAD = regex(r"(?m)^kind: *[\"']?StatefulSet")
+_BROKER_PATH = regex(r"(?:kafka|zookeeper)(?:/templates)?(?:[/_-](?:statefulset|sts))?\.ya?ml\Z")
+_SERVER_IMAGE = regex(r"/(?:cp-)?(?:kafka|zookeeper)\b(?!-)")
+_WAY_OUT = "pass its values with --values, or check the output of `helm template`"
+_MAX_DEPTH = 20
 _WORDS = ("kafka", "zookeeper", "confluent")
 _TEMPLATE = regex(r"/templates/(?!\.)")  # Helm ignores hidden files there
 
-Load = Callable[[str], Text | None]
-"""Returns the text of a file, or None if it is unavailable."""
-List = Callable[[str], Sequence[str]]
-"""Returns the paths of the files in or below a directory."""
 CutShort = Callable[[str, str], None]
-"""Receives the path of a chart that exceeds the rendering budget, and the reason."""
+"""Receives the path of a chart or template that is not fully rendered, and the reason."""
 
 
 class _Chart(NamedTuple):
-    """A chart and the values that it is rendered with; `inner` are those that it depends on."""
+    """A chart and the values that it is rendered with; `inner` are those that it depends on.
+
+    A chart that is not `is_rendered` only provides values and named templates.
+    """
 
     name: str
     folder: str
@@ -76,6 +93,7 @@ class _Chart(NamedTuple):
     values: dict[str, Any]
     files: Sequence[str]
     inner: tuple[_Chart, ...]
+    is_rendered: bool
 
     def all(self) -> Iterator[_Chart]:
         """Yield the subcharts depth first, then this chart."""
@@ -87,7 +105,8 @@ class _Chart(NamedTuple):
     def templates(self) -> list[str]:
         """The paths of its templates."""
         start = posixpath.join(self.folder, "templates/")
-        return [path for path in self.files if path.startswith(start)]
+        paths = (path for path in self.files if path.startswith(start) and path[len(start)] != ".")
+        return [path for path in paths if self.is_rendered or not _is_manifest(path)]
 
     def named(self, path: str) -> str:
         """Return Helm's name for a file of the chart."""
@@ -122,35 +141,42 @@ class RenderedChart(NamedTuple):
 
 
 def render(
-    folder: str, load: Load, below: List, cut_short: CutShort, releases: Sequence[Mapping] = ()
+    folder: str,
+    load: Load,
+    below: List,
+    cut_short: CutShort,
+    releases: Sequence[Mapping] = (),
+    name: str = "",
+    namespace: str = "",
 ) -> RenderedChart:
     """Render the chart in `folder` with the values of each release.
 
-    Templates whose output differs between releases count as failed.
+    Templates whose output differs between releases count as failed. Values that are computed from
+    the release's `name` or `namespace` are unknown unless these are given.
     """
-    files = below(folder)
-    paths = frozenset(path for path in files if _TEMPLATE.search(f"/{path}"))
-    ignored = helmignore.ignored(folder, files, load)
-
-    def packed(at: str) -> list[str]:
-        return [path for path in below(at) if path not in ignored]
-
-    def read(path: str) -> Text | None:
-        return None if path in ignored else load(path)
-
+    index = chart_index(load, below)
+    paths = frozenset(path for path in index.below(folder) if _TEMPLATE.search(f"/{path}"))
+    given = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
     try:
-        renderer = _Renderer(read, packed, sorted(paths - ignored))
-        return RenderedChart(folder, renderer.texts(folder, releases), paths, renderer.failed)
+        renderer = _Renderer(_sources(index, folder), given, cut_short)
+        texts = renderer.texts(folder, releases)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
         return RenderedChart(folder, {}, paths, paths)
+    return RenderedChart(folder, texts, paths | renderer.used, frozenset(renderer.failed))
 
 
 def has_server(folder: str, load: Load, below: List) -> bool:
-    """Return whether a chart has templates and uses a Kafka or ZooKeeper image or operator."""
-    files = below(folder)
-    has_templates = any(_TEMPLATE.search(f"/{path}") for path in files)
-    return has_templates and any(_names_server(path, load) for path in files)
+    """Return whether a chart or a local dependency has templates for Kafka or ZooKeeper."""
+    index = chart_index(load, below)
+    files, used = index.below(folder), list(index.used_by(folder))
+    if not used and not any(_TEMPLATE.search(f"/{path}") for path in files):
+        return False
+    return any(_names_server(path, load) for path in files) or any(map(index.installs_kafka, used))
+
+
+def _is_manifest(path: str) -> bool:
+    return not posixpath.basename(path).startswith("_") and not path.endswith(_NOTES)
 
 
 def _names_server(path: str, load: Load) -> bool:
@@ -185,125 +211,184 @@ def _marker(text: Text, marks: Marks) -> Mark:
     return mark
 
 
-class _Renderer:
-    def __init__(self, load: Load, below: List, paths: Sequence[str]) -> None:
-        self._load = load
-        self._below = below
-        self._budget = Budget()
-        texts = tuple(text for path in paths if (text := self._read(path)) is not None)
-        self._templates, marks = _parsed(texts)
-        self._marks = marks.copy()
-        self.failed = frozenset(paths) - self._templates.keys()
+class _Sources:
+    """The parsed templates and values of a chart and its dependencies, shared by its releases."""
 
-    def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
-        """Return the output of each template that renders identically in all releases."""
-        written = [from_node(release, self._marks) for release in releases]
-        texts, *others = (dict(self._release(folder, values)) for values in written or [{}])
-        for other in others:
-            paths = {*texts, *other}
-            self.failed |= {
-                p for p in paths if _normalised(texts.get(p)) != _normalised(other.get(p))
-            }
-        return {path: text for path, text in texts.items() if path not in self.failed}
+    def __init__(self, index: ChartIndex, folder: str) -> None:
+        self.index = index
+        paths = sorted(path for path in index.files(folder) if _TEMPLATE.search(f"/{path}"))
+        self._own, marks = _parsed(tuple(filter(None, map(index.read, paths))))
+        self.marks = marks.copy()
+        self.template = cache(self._template)
+        self.values = cache(self._values)
 
-    def _release(self, folder: str, over: dict[str, Any]) -> Iterator[tuple[str, Text]]:
-        self._budget = Budget()
-        charts = list(self._chart(folder, over, {}).all())
-        definitions = self._definitions(charts)
-        first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
-        for chart in charts:
-            data = self._data(chart, _INSTALL)
-            next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
-            for path in chart.templates:
-                name = posixpath.basename(path)
-                if path in self._templates and name[0] != "_" and not name.endswith(_NOTES):
-                    data["Template"] = next_data["Template"] = {
-                        "Name": chart.named(path),
-                        "BasePath": f"{chart.name}/templates",
-                    }
-                    text = self._rendered(path, data, first)
-                    upgraded = self._rendered(path, next_data, later)
-                    is_same = upgraded is _REFUSED or _normalised(upgraded) == _normalised(text)
-                    if text in (None, _REFUSED) or not is_same:
-                        self.failed |= {path}
-                    else:
-                        yield path, text
+    def _template(self, path: str) -> Template | None:
+        if path not in self._own and (text := self.index.read(path)):
+            with suppress(TemplateError):
+                return parse(text.content, _marker(text, self.marks))
+        return self._own.get(path)
 
-    def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
-        """Return all named templates. As in Helm, parent charts and earlier files win."""
-        names = {chart.named(path): path for chart in charts for path in chart.templates}
-        definitions: dict[str, tuple[Any, ...]] = {}
-        for name in sorted(names, key=lambda name: (name.count("/"), name), reverse=True):
-            if template := self._templates.get(names[name]):
-                definitions[name] = template.body
-                definitions.update(template.definitions)
-        return definitions
-
-    def _rendered(self, path: str, data: dict[str, Any], evaluator: Evaluator) -> Text | None:
-        """Render a template, or return None if it fails."""
-        try:
-            marked = evaluator.render(self._templates[path], data)
-        except RefusedError:
-            return _REFUSED
-        except (TemplateError, RecursionError):
-            return None
-        content, places = self._marks.read(marked)
-        return Text(path, content, places=places)
-
-    def _read(self, path: str) -> Text | None:
-        try:
-            return self._load(path)
-        except InputError:
-            return None
-
-    def _yaml(self, path: str) -> dict[str, Any]:
-        text = self._read(path)
+    def _values(self, folder: str, name: str = "values.yaml") -> dict[str, Any]:
+        path = posixpath.join(folder, name)
+        text = self.index.read(path) if path in self.index.files(folder) else None
         try:
             roots = [document.root for document in yaml.read(text)] if text is not None else []
         except LimitExceeded as problem:  # Helm has no such limit
             raise BudgetExceeded(f"takes values from {path} ({problem.message})") from None
         except InputError:
             return {}
-        documents = (from_node(root, self._marks) for root in roots if isinstance(root, Mapping))
-        return reduce(merged, documents, dict(next(documents, {})))
+        documents = (from_node(root, self.marks) for root in roots if isinstance(root, Mapping))
+        return reduce(overlaid, documents, {})
+
+
+_sources = lru_cache(maxsize=1)(_Sources)
+
+
+class _Renderer:
+    def __init__(self, sources: _Sources, release: dict[str, str], cut_short: CutShort) -> None:
+        self._sources = sources
+        self._index = sources.index
+        self._marks = sources.marks
+        self._given = release
+        self._cut_short = cut_short
+        self._budget = Budget()
+        self._tags: Any = None
+        self.used: set[str] = set()
+        self.failed: set[str] = set()
+
+    def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
+        """Return the output of each template that renders identically in all releases."""
+        written = [from_node(release, self._marks) for release in releases]
+        outputs, *others = (self._release(folder, values) for values in written or [{}])
+        texts = {}
+        for path, marked in outputs.items():
+            content, places = self._marks.read(marked)
+            if any(without_marks(other.get(path, "")) != content for other in others):
+                self.failed.add(path)
+            if path not in self.failed:
+                texts[path] = Text(path, content, places=places)
+        return texts
+
+    def _release(self, folder: str, over: dict[str, Any]) -> dict[str, str]:
+        self._budget = Budget()
+        self._tags = merged(self._sources.values(folder), over).get("tags")
+        name = str(self._sources.values(folder, "Chart.yaml").get("name", ""))
+        charts = list(self._chart((folder,), name, over).all())
+        definitions = self._definitions(charts)
+        first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
+        outputs: dict[str, list[str]] = {}  # aliases render a template several times
+        for chart in (chart for chart in charts if chart.is_rendered):
+            data = self._data(chart, _INSTALL)
+            next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
+            self.used.update(chart.templates)
+            for path in filter(_is_manifest, chart.templates):
+                data["Template"] = next_data["Template"] = {
+                    "Name": chart.named(path),
+                    "BasePath": f"{chart.name}/templates",
+                }
+                output, problem = self._output(path, (first, data), (later, next_data))
+                outputs.setdefault(path, []).append(output)
+                if problem:
+                    self._report(chart, path, problem)
+        return {path: "\n---\n".join(parts) for path, parts in outputs.items()}
+
+    def _output(
+        self, path: str, install: tuple[Evaluator, Any], upgrade: tuple[Evaluator, Any]
+    ) -> tuple[str, str]:
+        """Return a template's marked output and the reason why it is incomplete, if it is."""
+        (first, data), (later, next_data) = install, upgrade
+        template = self._sources.template(path)
+        if template is None:
+            self.failed.add(path)
+            return "", "it is not a valid template"
+        try:
+            output = first.render(template, data)
+            with suppress(RefusedError):
+                output = partial_output.common_output(output, later.render(template, next_data))
+            return partial_output.with_open_blocks(output), next(iter(first.missing), "")
+        except (TemplateError, RecursionError) as problem:
+            self.failed.add(path)
+            return "", next(iter(first.missing), str(problem))
+
+    def _report(self, chart: _Chart, path: str, problem: str) -> None:
+        description = self._index.description(chart.folder)
+        if description and "kafka" in description.word("name") and upstream_chart(description):
+            self.failed.add(path)  # a copy of a known chart is audited by its values instead
+            return
+        source = text.plain if (text := self._index.read(path)) else ""
+        if _DEPLOYMENT.search(source) or (_WORKLOAD.search(source) and _BROKER_PATH.search(path)):
+            extent = "not" if path in self.failed else "only partly"
+            self._cut_short(path, f"this template is {extent} rendered: {problem}; {_WAY_OUT}")
+
+    def _definitions(self, charts: Sequence[_Chart]) -> dict[str, tuple[Any, ...]]:
+        """Return all named templates. As in Helm, parent charts and earlier files win."""
+        names = {chart.named(path): path for chart in charts for path in chart.templates}
+        definitions: dict[str, tuple[Any, ...]] = {}
+        for name in sorted(names, key=lambda name: (name.count("/"), name), reverse=True):
+            if template := self._sources.template(names[name]):
+                definitions[name] = template.body
+                definitions.update(template.definitions)
+        return definitions
 
     def _chart(
-        self, folder: str, over: dict[str, Any], shared: dict[str, Any], above: str = ""
+        self, folders: tuple[str, ...], name: str, over: dict[str, Any], is_wanted: bool = True
     ) -> _Chart:
-        """Load a chart and its enabled subcharts with the parent's overrides."""
-        description = self._yaml(posixpath.join(folder, "Chart.yaml"))
-        name = f"{above}{description.get('name', posixpath.basename(folder))}"
-        values = merged(merged({}, self._yaml(posixpath.join(folder, "values.yaml"))), over)
-        if shared or above:
-            values["global"] = merged(values.get("global") or {}, shared)
-        older = self._yaml(posixpath.join(folder, "requirements.yaml"))
-        files = list(self._below(folder))
+        """Load the last of a chain of dependent charts, with its enabled subcharts."""
+        folder = folders[-1]
+        if len(folders) > _MAX_DEPTH:
+            raise BudgetExceeded("nests its dependencies too deeply")
+        description = {
+            **self._sources.values(folder, "Chart.yaml"),
+            "name": posixpath.basename(name),
+        }
+        description["isRoot"] = len(folders) == 1
+        is_library = description.get("type") == "library"
+        written = overlaid(self._sources.values(folder), over)
+        measure(written, self._budget)
+        values = copied(merged({}, written))
+        files = self._index.files(folder)
         self._budget.spend(len(files))
-        start = posixpath.join(folder, "charts/")
-        within = [path[len(start) :].split("/") for path in files if path.startswith(start)]
-        folders = [f"{start}{name}" for name, *rest in within if rest == ["Chart.yaml"]]
-        named = [*(description.get("dependencies") or ()), *(older.get("dependencies") or ())]
         inner = []
-        for subchart in folders:
-            subchart_name = str(
-                self._yaml(f"{subchart}/Chart.yaml").get("name", posixpath.basename(subchart))
-            )
-            uses = [
-                item
-                for item in named
-                if isinstance(item, dict) and item.get("name") == subchart_name
-            ]
-            for use in uses or [{}]:
-                key = str(use.get("alias") or subchart_name)
-                if _is_enabled(use, values):
-                    chosen = values.get(key)
-                    chosen = chosen if isinstance(chosen, dict) else {}
-                    shared = values.get("global") or {}
-                    chart = self._chart(subchart, chosen, shared, f"{name}/charts/")
-                    values[key] = chart.values
-                    inner.append(chart)
-        own_files = [path for path in files if not path.startswith(start)]
-        return _Chart(name, folder, description, values, own_files, tuple(inner))
+        imported: dict[str, Any] = {}
+        for dependency in self._index.dependencies(folder) if is_wanted or is_library else ():
+            if chart := self._subchart(dependency, folders, name, written):
+                values[dependency.key] = chart.values
+                inner.append(chart)
+                defaults = merged(
+                    self._sources.values(chart.folder),
+                    table(self._sources.values(folder).get(dependency.key)),
+                )
+                for exported in dependencies.imported_values(dependency, defaults):
+                    measure(exported, self._budget)
+                    imported = merged(copied(exported), imported)
+        values = merged(imported, values) if imported else values
+        start = posixpath.join(folder, "charts/")
+        own = [path for path in files if not path.startswith(start)]
+        return _Chart(
+            name, folder, description, values, own, tuple(inner), is_wanted and not is_library
+        )
+
+    def _subchart(
+        self, dependency: Dependency, parents: tuple[str, ...], name: str, values: dict[str, Any]
+    ) -> _Chart | None:
+        key, folder, entry = dependency
+        self._budget.spend()
+        over = table(values.get(key))
+        own = over if folder is None else overlaid(self._sources.values(folder), over)
+        if not dependencies.is_enabled(dependency, {**values, key: own}, self._tags):
+            return None
+        if folder is None:
+            if "kafka" in key and str(entry.get("repository")).startswith("file://"):
+                reason = f"its dependency {key} is missing; check the output of `helm template`"
+                self._cut_short(posixpath.join(parents[-1], "Chart.yaml"), reason)
+            return None
+        is_wanted = (
+            folder.startswith(posixpath.join(parents[-1], "charts/"))
+            or self._index.installs_kafka(folder)
+            or _SERVER_IMAGE.search(str(over)) is not None
+        )
+        over = overlaid(over, {"global": table(values.get("global"))})
+        return self._chart((*parents, folder), f"{name}/charts/{key}", over, is_wanted)
 
     def _data(self, chart: _Chart, release: dict[str, Any]) -> dict[str, Any]:
         """Return the template context of a chart for a release."""
@@ -317,7 +402,10 @@ class _Renderer:
         return {
             "Values": chart.values,
             "Chart": names,
-            "Release": release,
+            "Release": {**release, **self._given},
+            "Subcharts": {
+                inner.description["name"]: self._data(inner, release) for inner in chart.inner
+            },
             "Capabilities": _Capabilities(
                 KubeVersion=version,
                 APIVersions={"Has": _is_builtin_api if release is _INSTALL else _may_be_added},
@@ -333,7 +421,7 @@ class _Renderer:
 
         @cache
         def get(path: str) -> str:
-            text = self._read(f"{prefix}{path}") if f"{prefix}{path}" in known else None
+            text = self._index.read(f"{prefix}{path}") if f"{prefix}{path}" in known else None
             written = WrittenText(text.content if text else "")
             written.marked = written
             if text:
@@ -347,32 +435,6 @@ class _Renderer:
             return _MatchedFiles({name: get(name) for name in names if fnmatchcase(name, pattern)})
 
         return {"Get": get, "Glob": glob, "Lines": lambda path: get(path).splitlines()}
-
-
-def _is_enabled(dependency: dict[str, Any], values: dict[str, Any]) -> bool:
-    """Return whether a dependency is enabled by its first set condition, or else by its tags."""
-    for condition in str(dependency.get("condition") or "").split(","):
-        value: Any = values
-        for key in condition.strip().split("."):
-            value = value.get(key) if isinstance(value, dict) else None
-        if isinstance(value, bool):
-            return value
-    tags = values.get("tags")
-    chosen = (
-        [tags.get(tag) for tag in dependency.get("tags") or ()] if isinstance(tags, dict) else []
-    )
-    known = [flag for flag in chosen if isinstance(flag, bool)]
-    return any(known) or not known
-
-
-def _normalised(text: Text | None) -> str | None:
-    """Return rendered text with release names, revisions and checksums normalised."""
-    if text is None:
-        return None
-    content = _VOLATILE.sub("", text.content)
-    for key in ("Name", "Namespace"):
-        content = content.replace(str(_UPGRADE[key]), str(_INSTALL[key]))
-    return content
 
 
 def _may_be_added(name: str) -> bool:

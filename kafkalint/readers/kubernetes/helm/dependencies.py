@@ -1,0 +1,193 @@
+"""Local Helm charts and the charts in the repository that they depend on."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterator, Sequence
+from functools import cache, lru_cache
+from typing import Any, NamedTuple
+
+from kafkalint.core.errors import InputError
+from kafkalint.core.regex import regex
+from kafkalint.readers.kubernetes.helm import helmignore
+from kafkalint.syntax import yaml
+from kafkalint.syntax.go_templates.data import from_node
+from kafkalint.syntax.go_templates.number_functions import meets
+from kafkalint.syntax.source_map import Marks
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node
+
+Load = Callable[[str], Text | None]
+"""Returns the text of a file, or None if it is unavailable."""
+List = Callable[[str], Sequence[str]]
+"""Returns the paths of the files in or below a directory."""
+
+_SEARCH_LEVELS = 6
+_PUBLIC_REPOSITORY = regex(r"bitnami|confluentinc|charts\.helm\.sh|strimzi\.io")
+_CLUSTER = regex(r"(?m)^kind: *[\"']?Kafka\b")
+_CLUSTER_PART = regex(
+    r"(?m)^kind: *[\"']?Kafka|\b(?:image|repository):.{0,300}(?:kafka|zookeeper|cp-server)"
+    r"|\bkafka_(?:server|controller|consumergroup)_"
+)
+
+
+class Dependency(NamedTuple):
+    """An entry of `dependencies`; `folder` is None if the chart is not in the repository.
+
+    `key` is its alias or name, under which the parent chart sets its values.
+    """
+
+    key: str
+    folder: str | None
+    entry: dict[str, Any]
+
+
+class ChartIndex:
+    """Cached access to the charts of one workspace."""
+
+    def __init__(self, load: Load, below: List) -> None:
+        self._load = load
+        self.below = cache(below)
+        self.files = cache(self._files)
+        self.description = cache(self._description)
+        self.dependencies = cache(self._dependencies)
+        self._by_name = cache(self._charts_by_name)
+        self._has_part = cache(self._has_cluster_part)
+
+    def read(self, path: str) -> Text | None:
+        """Return a file's text, or None if it is missing or unreadable."""
+        try:
+            return self._load(path)
+        except InputError:
+            return None
+
+    def used_by(self, folder: str) -> Iterator[str]:
+        """Yield the directories of a chart's direct and indirect dependencies, enabled or not."""
+        seen, pending = {folder}, [folder]
+        while pending:
+            for dependency in self.dependencies(pending.pop()):
+                if dependency.folder is not None and dependency.folder not in seen:
+                    seen.add(dependency.folder)
+                    pending.append(dependency.folder)
+                    yield dependency.folder
+
+    def installs_kafka(self, folder: str) -> bool:
+        """Return whether a chart or a dependency has Kafka's images, resources or alerts."""
+        return self._has_part(folder) or any(map(self._has_part, self.used_by(folder)))
+
+    def _has_cluster_part(self, folder: str) -> bool:
+        # Many charts share a library, and few of them use its helpers for topics or users.
+        return any(
+            (_CLUSTER if "/_" in path else _CLUSTER_PART).search(text.plain)
+            for path in self.files(folder)
+            if path.endswith((".yaml", ".yml", ".tpl")) and (text := self.read(path))
+        )
+
+    def _files(self, folder: str) -> list[str]:
+        files = self.below(folder)
+        ignored = helmignore.ignored(folder, files, self._load)
+        return [path for path in files if path not in ignored]
+
+    def _description(self, folder: str, name: str = "Chart.yaml") -> Mapping | None:
+        return yaml.mapping(self.read(posixpath.join(folder, name)))
+
+    def _word(self, folder: str, key: str) -> str:
+        description = self.description(folder)
+        return description.word(key) if description else ""
+
+    def _dependencies(self, folder: str) -> list[Dependency]:
+        start = posixpath.join(folder, "charts/")
+        vendored = {
+            self._word(chart, "name") or posixpath.basename(chart): chart
+            for path in self.files(folder)
+            if path.startswith(start) and path[len(start) :].split("/")[1:] == ["Chart.yaml"]
+            for chart in [posixpath.dirname(path)]
+        }
+        owners = (self.description(folder), self.description(folder, "requirements.yaml"))
+        declared = [
+            Dependency(
+                item.word("alias") or name,
+                vendored.get(name) or self._locate(item, folder),
+                from_node(item, Marks()),
+            )
+            for owner in filter(None, owners)
+            for item in owner.sequence("dependencies") or ()
+            if (name := item.word("name"))
+        ]
+        used = {dependency.folder for dependency in declared}
+        implicit = [Dependency(name, at, {}) for name, at in vendored.items() if at not in used]
+        return list({item.key: item for item in (*implicit, *declared)}.values())
+
+    def _locate(self, dependency: Node, parent: str) -> str | None:
+        """Find a chart by its path, or else the nearest one with its name and version."""
+        repository, constraint = dependency.word("repository"), dependency.word("version")
+        if repository.startswith("file://"):
+            folder = _join(parent, repository.removeprefix("file://"))
+            return folder if self.description(folder) else None
+        if _PUBLIC_REPOSITORY.search(repository):
+            return None
+        around = parent
+        for _ in range(_SEARCH_LEVELS):
+            found = [
+                folder
+                for folder in self._by_name(around).get(dependency.word("name"), ())
+                if posixpath.abspath(folder) != posixpath.abspath(parent)
+                and meets(
+                    constraint.replace(" - ", " "), self._word(folder, "version").split("-")[0]
+                )
+            ]
+            if found:
+                return found[0] if len(found) == 1 else None
+            around = _join(around, "..")
+        return None
+
+    def _charts_by_name(self, around: str) -> dict[str, list[str]]:
+        charts: dict[str, list[str]] = {}
+        for folder, name in map(posixpath.split, self.below(around)):
+            if name == "Chart.yaml":
+                charts.setdefault(self._word(folder, "name"), []).append(folder)
+        return charts
+
+
+chart_index = lru_cache(maxsize=1)(ChartIndex)
+"""Returns the index of a workspace, which all its charts and releases share."""
+
+
+def _join(folder: str, path: str) -> str:
+    joined = posixpath.normpath(posixpath.join(folder, path))
+    return "" if joined == "." else joined
+
+
+def is_enabled(dependency: Dependency, values: dict[str, Any], tags: Any) -> bool:
+    """Return whether a dependency is enabled by its first set condition, or else by its tags."""
+    for condition in str(dependency.entry.get("condition") or "").split(","):
+        if isinstance(value := _value_at(values, condition.strip()), bool):
+            return value
+    flags = [table(tags).get(str(tag)) for tag in _items(dependency.entry.get("tags"))]
+    known = [flag for flag in flags if isinstance(flag, bool)]
+    return any(known) or not known
+
+
+def imported_values(dependency: Dependency, values: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the tables that `import-values` copies from a dependency's values to its parent."""
+    for item in _items(dependency.entry.get("import-values")):
+        paths = item if isinstance(item, dict) else {"child": f"exports.{item}"}
+        imported = table(_value_at(values, str(paths.get("child"))))
+        for key in reversed(str(paths.get("parent", "")).split(".")):
+            imported = {key: imported} if key and imported else imported
+        yield imported
+
+
+def table(value: Any) -> dict[str, Any]:
+    """Return the value if it is a map, or else an empty map."""
+    return value if isinstance(value, dict) else {}
+
+
+def _items(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else []
+
+
+def _value_at(values: Any, path: str) -> Any:
+    for key in path.split("."):
+        values = table(values).get(key)
+    return values
