@@ -6,15 +6,18 @@ from collections.abc import Callable, Iterable
 
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value
+from kafkalint.core.values import Value, absent, unknown
 from kafkalint.knowledge.images.property_lines import conceal
 from kafkalint.syntax import properties
-from kafkalint.syntax.text import Text
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.text import Lines, Text
 
 _KEY = "sasl.jaas.config"
 _NAME = regex(
     r"(?:\A|[/_.-])(?:client|producer|consumer|admin|command)[^/]*\.(?:properties|conf(?:ig)?)\Z"
 )
+_LOGIN_CONFIG = regex(r"-Djava\.security\.auth\.login\.config==?[\"']?([^\s\"']+)")
+_FIRST_SECRET = regex(r"\b(password|user_\w+)\s*=")
 
 
 def read(paths: Iterable[str], text_of: Callable[[str], Text | None]) -> tuple[Value[str], ...]:
@@ -30,3 +33,24 @@ def read(paths: Iterable[str], text_of: Callable[[str], Text | None]) -> tuple[V
         if entry := entries.get(_KEY):
             logins.append(conceal(_KEY, Value(entry.value, (entry.origin,))))
     return tuple(logins)
+
+
+def from_options(options: Iterable[Value[str]], read: Callable[[str], Text | None]) -> Value[str]:
+    """Return the text of the JAAS file that Java options refer to; absent if they refer to none."""
+    for option in options:
+        if option.is_known and (match := _LOGIN_CONFIG.search(option.data)):
+            return jaas_text(read, match[1].removeprefix("file:"), option)
+    return absent()
+
+
+def jaas_text(read: Callable[[str], Text | None], path: str, named: Value[str]) -> Value[str]:
+    """Return the text of the JAAS file to which `named` refers; unknown if it is not there."""
+    unresolved = placeholder(path)
+    if unresolved:
+        return unknown(f"{unresolved} has no value in these files", *named.origins)
+    text = read(path)
+    if text is None:
+        return unknown(f"the JAAS file {path} is not in these files", *named.origins)
+    login = _FIRST_SECRET.search(text.content)
+    inside = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
+    return Value(text.content, (*named.origins, inside), sensitive=True)

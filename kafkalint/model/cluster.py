@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import Origin, Value, absent
+from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.client_routes import Routes
 from kafkalint.model.container import Container
@@ -67,7 +68,7 @@ class RelatedService(Part):
     settings: dict[str, Value[str]] = field(default_factory=dict)
     container: Container | None = None
     host_setup: HostSetup = field(default_factory=HostSetup)
-    certificates: dict[str, Value[float]] = field(default_factory=dict)  # as those of a node
+    certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)
     refusals: tuple[StartupError, ...] = ()  # why its image or its Kafka client exits
     partial: str = ""  # why it may have settings that are not in these files
     routes: Routes = field(default_factory=Routes)

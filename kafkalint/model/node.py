@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from kafkalint.core.record import Record, field, replace
 from kafkalint.core.values import Origin, Value, absent, unknown
+from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
@@ -77,8 +78,8 @@ class Node(Part):
     reserves_memory: Value[bool] = absent()  # whether Kubernetes keeps memory free for its pod
     settings_anchor: Origin | None = None  # where a missing setting would be added
     jvm_options: tuple[Value[str], ...] = ()  # KAFKA_OPTS, KAFKA_HEAP_OPTS, KAFKA_JMX_OPTS…
-    certificates: dict[str, Value[float]] = field(default_factory=dict)
-    """Certificate expiry times in Unix seconds, by setting key."""
+    has_all_jvm_options: bool = False  # its systemd unit sets no other options
+    certificates: dict[str, Value[PemCertificate]] = field(default_factory=dict)  # by setting
     jaas: Value[str] = absent()  # the JAAS file
     client_logins: tuple[Value[str], ...] = ()  # the sasl.jaas.config of client files beside it
     refusals: tuple[StartupError, ...] = ()  # why its image exits before Kafka starts

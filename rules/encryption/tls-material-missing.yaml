@@ -79,6 +79,13 @@ problems:
     fix:
       summary: Set ssl.truststore.location to a truststore with the CA of the clients
       effect: restart
+  key-usage-missing:
+    title: Certificate lacks a required key usage
+    message: The certificate for listener {listener.name} on {listener.node.name} lacks the extended key usage {item}.
+    why: >-
+      Java rejects a certificate that is used for another purpose. With mutual TLS, nodes also present
+      their certificate to each other as clients.
+    fix: Issue the certificate again with the extended key usages serverAuth and clientAuth.
 ko:
   title: TLS 리스너에 사용할 수 있는 인증서가 없습니다
   why: 사용할 수 있는 스토어가 없으면 노드가 시작되지 않거나 리스너의 모든 TLS 핸드셰이크가 실패합니다.
@@ -142,6 +149,11 @@ ko:
       why: *ko-public-only
       fix:
         summary: 클라이언트의 CA가 든 트러스트스토어를 ssl.truststore.location에 설정합니다
+    key-usage-missing:
+      title: 인증서에 필요한 키 용도가 없습니다
+      message: "{listener.node.name}의 {listener.name} 리스너 인증서에 확장 키 용도({item})가 없습니다."
+      why: Java는 용도가 다른 인증서를 거부합니다. 상호 TLS에서는 노드끼리도 클라이언트로서 인증서를 제시합니다.
+      fix: 확장 키 용도에 serverAuth와 clientAuth를 넣어 인증서를 다시 발급합니다.
 examples:
   - bad: server.properties
     name: the truststore in place of the keystore
@@ -357,3 +369,28 @@ examples:
       ssl.keystore.location=/etc/kafka/kafka.pem
       # finding: pem-with-password
       ssl.keystore.password=Yz3d8fKq
+  - bad: server.properties
+    name: a server certificate is used for mutual TLS between brokers
+    files:
+      server.properties: |
+        broker.id=1
+        zookeeper.connect=zk1:2181
+        listeners=SSL://:9093
+        security.inter.broker.protocol=SSL
+        ssl.client.auth=required
+        ssl.truststore.location=/etc/kafka/ca.jks
+        ssl.keystore.type=PEM
+        # finding: key-usage-missing
+        ssl.keystore.location=/etc/kafka/broker.pem
+      broker.pem: |
+        -----BEGIN CERTIFICATE-----
+        MIIBizCCATKgAwIBAgIUIdlUl2LVn59c7wExITLMmChFhO4wCgYIKoZIzj0EAwIw
+        EDEOMAwGA1UEAwwFa2Fma2EwIBcNMjYxMjI3MDczOTEwWhgPMjEyNjEyMDMwNzM5
+        MTBaMBAxDjAMBgNVBAMMBWthZmthMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+        VH+KhovXVTZqFs2OGFgKWAmISCPG0x3Vmu3LI2yeYQLEhSV9RL6GsRB2O32c7GFl
+        IA4cv8qxXKYdHQEgjBs0WqNoMGYwHQYDVR0OBBYEFIE5suEesAw8LgdQHpVCu3fd
+        PDcxMB8GA1UdIwQYMBaAFIE5suEesAw8LgdQHpVCu3fdPDcxMA8GA1UdEwEB/wQF
+        MAMBAf8wEwYDVR0lBAwwCgYIKwYBBQUHAwEwCgYIKoZIzj0EAwIDRwAwRAIgRMMH
+        GPIMP5gS5k5+vrN8fz2hgN/lxFIZ4GOYhSMjz4gCIHT/eviktZr23NfLcXqWW9Pl
+        Ar537mPL2lfvJlBPDFtv
+        -----END CERTIFICATE-----

@@ -1210,6 +1210,7 @@ A certificate may not be used for this:
   meaning: The certificate is valid, but has another purpose, or too weak a signature or key.
   causes:
     - cause: It was made without serverAuth for brokers or clientAuth for clients
+      rules: [tls-material-missing/key-usage-missing]
       do: Create it again with the extended key usage serverAuth and clientAuth; brokers need both
     - cause: It is signed with SHA-1 or MD5, or its key is too short
       only: [Algorithm constraints, md too weak, key too small]
@@ -1723,6 +1724,7 @@ The consumer may not use its group:
   causes:
     - cause: The principal has an ACL for the topic, but none for the group
       rules:
+        - client-not-authorized/group-denied
         - acl-consumer-without-group/group-read-missing
         - msk-iam-permission-missing/group-action-missing
       do: kafka-acls.sh --bootstrap-server HOST:PORT --add --allow-principal User:NAME --operation Read --group GROUP

@@ -32,7 +32,8 @@ def _blocked_key_url(listener: Listener) -> Problems:
     if not str(endpoint.data).startswith("http"):
         return
     allowed = any_of([option.map(lambda text: _URLS in text) for option in node.jvm_options])
-    if node.container is None or node.partial or node.container.is_built:
+    is_complete = not node.container.is_built if node.container else node.has_all_jvm_options
+    if node.partial or not is_complete:
         allowed = allowed if allowed.or_else(False) else unknown(_OPTIONS, node.anchor)
     blocked = all_of([endpoint.map(bool), versions.at_least(node.version, "4.0"), negate(allowed)])
     if blocked.need():

@@ -32,6 +32,7 @@ def tls_stores(listener: Listener) -> Problems:
     if node.cluster.managed is not None or runs(node) or engine.get():
         return
     yield from _keystore_location(listener)
+    yield from _key_usage(listener)
     yield from list(_store_format(listener, "ssl.keystore")) or _keystore_password(listener)
     yield from _store_format(listener, "ssl.truststore")
     yield from list(_ignored_truststore(listener)) or _missing_truststore(listener)
@@ -48,6 +49,19 @@ def _keystore_location(listener: Listener) -> Problems:
             yield Problem("keystore-is-truststore", path.origins, path=path)
     elif _lacks_keystore(listener):
         yield Problem("keystore-missing", listener.protocol.origins)
+
+
+def _key_usage(listener: Listener) -> Problems:
+    """Yield the purposes that the certificate lacks. Between nodes, it is also a client's."""
+    node, required = listener.node, {"serverAuth"}
+    is_internal = listener.is_inter_broker.or_else(False) or listener.is_controller.or_else(False)
+    if is_internal and client_auth(listener).or_else("") == "required":
+        required.add("clientAuth")
+    for setting in ("ssl.keystore.certificate.chain", "ssl.keystore.location"):
+        key = listener.prefix + setting if listener.prefix + setting in node.settings else setting
+        if certificate := node.certificates.get(key):
+            for purpose in sorted(required & certificate.data.excluded_purposes):
+                yield Problem("key-usage-missing", certificate.origins, purpose)
 
 
 def _lacks_keystore(listener: Listener) -> bool:

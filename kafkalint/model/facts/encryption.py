@@ -164,9 +164,9 @@ def certificates(cluster: Cluster) -> Iterable[NamedCertificate]:
     """Return the certificates of nodes and related services that are available in the files."""
     owners: tuple[Node | RelatedService, ...] = (*cluster.nodes, *cluster.related_services)
     return (
-        NamedCertificate(name, end.origins[0], node=owner, end=end)
+        NamedCertificate(name, value.origins[0], node=owner, end=value.map(lambda pem: pem.expiry))
         for owner in owners
-        for name, end in owner.certificates.items()
+        for name, value in owner.certificates.items()
     )
 
 

@@ -44,8 +44,6 @@ _NEEDED_AT_START = frozenset(
     "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
 )
 """Settings that Kafka may need to start, and that an unidentified image may set itself."""
-_LOGIN_CONFIG = regex(r"-Djava\.security\.auth\.login\.config==?[\"']?([^\s\"']+)")
-_LOGIN = regex(r"\b(password|user_\w+)\s*=")
 _LOGIN_FILES = (
     "/opt/bitnami/kafka/config/kafka_jaas.conf",
     "/opt/bitnami/kafka/conf/kafka_jaas.conf",
@@ -92,7 +90,7 @@ def build(
         host=host,
         replicas=container.replicas,
         jvm_options=tuple(applied.jvm_options),
-        certificates=certificates.expiries(settings, described.files.text),
+        certificates=certificates.load(settings, described.files.text),
         jaas=login,
         client_logins=login_files.read(described.files.named(""), described.files.text),
         refusals=_startup_errors(described, applied, login),
@@ -312,9 +310,8 @@ def _uses_family_tags(image: Image | None, family: Family) -> bool:
 
 def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[str]:
     """Return the JAAS file's text: absent if there is none, unknown if it cannot be loaded."""
-    for option in applied.jvm_options:
-        if option.is_known and (match := _LOGIN_CONFIG.search(option.data)):
-            return _jaas_text(described.files, match[1].removeprefix("file:"), option)
+    if not (named := login_files.from_options(applied.jvm_options, described.files.text)).is_absent:
+        return named
     for option in applied.jvm_options:
         if option.is_unknown or placeholder(option.data):
             is_private = option.is_known and "password" in option.data.lower()  # with a $ in it
@@ -325,17 +322,5 @@ def _jaas(described: DescribedContainer, applied: ImageConfiguration) -> Value[s
         for path in _LOGIN_FILES:
             if described.files.source(path):
                 anchor = Value(path, (described.anchor,))
-                return _jaas_text(described.files, path, anchor)
+                return login_files.jaas_text(described.files.text, path, anchor)
     return absent(described.anchor)
-
-
-def _jaas_text(files: ContainerFiles, path: str, named: Value[str]) -> Value[str]:
-    unresolved = placeholder(path)
-    if unresolved:
-        return unknown(f"{unresolved} has no value in these files", *named.origins)
-    text = files.text(path)
-    if text is None:
-        return unknown(f"the JAAS file {path} is not in these files", *named.origins)
-    login = _LOGIN.search(text.content)
-    inside = Lines(text).origin(*login.span(1)) if login else text.origin(1, 1, 1, 1)
-    return Value(text.content, (*named.origins, inside), sensitive=True)

@@ -143,7 +143,7 @@ def read(
         role=member.described.role,
         settings=settings,
         container=member.container,
-        certificates=certificates.expiries(
+        certificates=certificates.load(
             member.described.environment, member.described.files.text, of_broker=False
         ),
         refusals=(

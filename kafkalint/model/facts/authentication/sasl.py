@@ -58,7 +58,7 @@ def login_modules(listener: Listener, mechanism: str) -> Value[tuple[LoginModule
 def jaas_file(node: Node) -> Value[str]:
     """Return the text of the JAAS file that Java's options name; absent if they name none."""
     container = node.container
-    if not node.jaas.is_absent:
+    if not node.jaas.is_absent or node.has_all_jvm_options:
         return node.jaas
     if container is None:
         return unknown("Java's options are not known and may name a JAAS file", node.anchor)

@@ -92,6 +92,9 @@ def _cluster_resources(
         yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
     for member in members:
         yield StrimziResource.of(member, kafka=kafka, index=index)
+    yield from applications.authorized_clients(
+        manifest, index, index.members(manifest, "KafkaUser")
+    )
     classes = used_storage_classes((manifest, *members, *index.of_kind("StorageClass")))
     yield from map(KubernetesResource.of, classes)
     for client in clients:

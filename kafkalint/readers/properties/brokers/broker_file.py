@@ -131,6 +131,8 @@ class BrokerFile(Member):
             host=self._host(),
             replicas=self._replicas(),
             jvm_options=beside.jvm_options(self.folder),
+            has_all_jvm_options=beside.has_all_jvm_options(self.folder),
+            jaas=beside.jaas(self.folder),
             memory_limit=beside.memory_limit(self.folder),
             restart=beside.restart(self.folder),
             certificates=beside.certificates(self.file.settings, self.folder),

@@ -11,6 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from posixpath import basename, dirname, join, normpath
 from typing import NamedTuple
 
@@ -19,6 +20,7 @@ from kafkalint.core.hosts import is_loopback
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, absent, all_origins, unknown
 from kafkalint.knowledge import certificates, images, login_files
+from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.model import RelatedService, Topic
 from kafkalint.model.host_setup import CleanupJob, HostSetup
 from kafkalint.readers.containers import topic_jobs
@@ -79,6 +81,10 @@ _JVM_OPTIONS = regex(r"KAFKA_\w*OPTS=")
 _MAY_SET_HEAP = regex(
     r"(?i)heap|xmx|EnvironmentFile|Environment=\W{0,3}\{|\{%|ExecStart=\S{0,99}/(?:ba)?sh "
 )
+_MAY_ADD_OPTIONS = regex(
+    r"EnvironmentFile|PassEnvironment|\{[{%]|\.service\.d/|_OPTIONS|EXTRA_ARGS"
+)
+_STARTS_DIRECTLY = regex(r"\S{0,200}/kafka-server-start(?:\.sh)? ")
 _MAY_LIMIT_LOGS = regex(r"(?i)log4j|logrotate|cron|tmpfiles|-delete\b")
 _UNPACKS = regex(r"(?i)unarchive:[^#]{0,400}?kafka")
 """A task that installs Kafka's own archive, with the Log4j configuration in it."""
@@ -206,15 +212,26 @@ class HostFiles:
 
     def certificates(
         self, settings: Mapping[str, Value[str]], folder: str
-    ) -> dict[str, Value[float]]:
-        """Return the expiry times of the certificates near `folder` that the settings use."""
+    ) -> dict[str, Value[PemCertificate]]:
+        """Return the certificates near `folder` that the settings use."""
+        return certificates.load(settings, partial(self._installed_file, folder))
 
-        def read(path: str) -> Text | None:
-            near = basename(path) if path.startswith("/") else path
-            places = (normpath(join(folder, place, near)) for place in _CERTIFICATE_DIRS)
-            return next(filter(None, (read_or_none(self._workspace, x) for x in places)), None)
+    def has_all_jvm_options(self, folder: str) -> bool:
+        """Return whether a systemd unit starts Kafka itself, with no other source of options."""
+        units = [file for file in map(self._file, self._paths(folder)) if file.is_unit]
+        commands = (unit.settings.get("ExecStart", absent()).or_else("") for unit in units)
+        is_direct = bool(units) and all(map(_STARTS_DIRECTLY.match, commands))
+        return is_direct and not self._mention(folder, _MAY_ADD_OPTIONS)
 
-        return certificates.expiries(settings, read)
+    def jaas(self, folder: str) -> Value[str]:
+        """Return the JAAS file that systemd passes to the nodes configured in `folder`."""
+        read = partial(self._installed_file, folder)
+        return login_files.from_options(self.jvm_options(folder), read)
+
+    def _installed_file(self, folder: str, path: str) -> Text | None:
+        name = basename(path) if path.startswith("/") else path
+        candidates = (normpath(join(folder, near, name)) for near in _CERTIFICATE_DIRS)
+        return next(filter(None, map(partial(read_or_none, self._workspace), candidates)), None)
 
     def _paths(self, folder: str) -> Iterator[str]:
         yield from filter(_LOGGING.search, self._workspace.list(folder))
