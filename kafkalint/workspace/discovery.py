@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from typing import NamedTuple
 
 from kafkalint.core.errors import InputError, LimitExceeded, UsageError
@@ -15,7 +16,7 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.syntax.text import MAX_BYTES
-from kafkalint.workspace import disk, exclusion
+from kafkalint.workspace import disk, exclusion, tfvars
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.disk import error_message, is_binary
 from kafkalint.workspace.exclusion import Excluded
@@ -174,6 +175,7 @@ class _Search:
         self.ignored: list[str] = []
         self.packed_charts: list[str] = []
         self.size = 0
+        self.layout = tfvars.Layout(boundary.files_in, partial(boundary.files_in, or_folders=True))
 
     def add_contents(self) -> None:
         """Add the files whose contents are in memory."""
@@ -204,6 +206,8 @@ class _Search:
             self._notify("skipped", shown, "named, but excluded")
         elif is_folder:
             self._add_directory(shown)
+            if shown != "." and not any(file.startswith(f"{shown}/") for file in self.claimed):
+                self.named_files.update(dict.fromkeys(self.layout.below(shown)))
         else:
             self._read(shown, is_named=True)
             self.named_files.setdefault(visible(shown))
@@ -226,7 +230,7 @@ class _Search:
         """Add the claimed siblings of single files as context.
 
         A claimed file gets the siblings of the same readers. An unclaimed one, such as an env
-        file, gets all of them.
+        file, gets all of them. A Terraform variable file also gets the files of its modules.
         """
         wanted: dict[str, set[str] | None] = {}
         for path in self.named_files:
@@ -237,6 +241,8 @@ class _Search:
                     others.update(self.claimed[path].sources)
             elif not exclusion.skips_file(path):
                 wanted[folder] = None
+                if path.endswith(tfvars.ENDINGS):
+                    wanted.update(dict.fromkeys(self.layout.modules(path)))
         for folder, sources in wanted.items():
             for path in self.boundary.files_in(folder):
                 if path not in self.claimed and not exclusion.skips_file(path):

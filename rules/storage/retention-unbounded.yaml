@@ -4,7 +4,7 @@ impact: outage
 severity: {production: medium, test: low, development: off}
 for: topic
 when: topic.kind != "internal" && topic.state_owner == "" && "delete" in topic.cleanup_policy
-require: topic.deletes_in_time || topic.retention_bytes != -1
+require: topic.deletes_in_time || topic.retention_bytes != -1 || topic.is_offloaded
 message: Retention for {topic.name} is not limited by time or size.
 references:
   - https://kafka.apache.org/documentation/#topicconfigs_retention.ms

@@ -127,6 +127,7 @@ class Stack(Record):
     files: tuple[str, ...] = ()
     partial: str = ""
     outputs: tuple[Resource, ...] = ()
+    environment: str = ""  # as a parameter or the name of a Pulumi stack declares it
     _by_type: dict[str, list[tuple[int, Resource]]] = field(init=False)
     _named: dict[tuple[str, object], tuple[int, Resource]] = field(init=False)
 

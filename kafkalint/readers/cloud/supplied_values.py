@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, unknown
-from kafkalint.readers.cloud.resource import plain
+from kafkalint.readers.cloud.resource import plain, snake
 from kafkalint.workspace import environment_files
 
 _CONFLICT_REASON = "files of variables set it differently: choose one with --var-file"
 _MAYBE_NOT_PRODUCTION = "its file may not be for production"
 """The reason that marks a value of `others`."""
+_ENVIRONMENT = regex(r"(?:deploy(?:ment)?_)?(?:environment|env|stage)(?:_name|_type)?")
 
 Values = dict[str, Value[Any]]
 
@@ -50,6 +52,14 @@ def select_by_environment(folder: str, files: Mapping[str, Values]) -> SuppliedV
         {name: _with_reason(value, _MAYBE_NOT_PRODUCTION) for name, value in others.items()},
         files,
     )
+
+
+def declared_environment(names: Iterable[str], value_of: Callable[[str], Value[Any]]) -> str:
+    """Return the value of a variable such as `environment`, or ""; production wins a conflict."""
+    values = (value_of(name) for name in names if _ENVIRONMENT.fullmatch(snake(name)))
+    visible = (value.data for value in values if value.is_known and not value.sensitive)
+    words = [str(data) for data in visible if isinstance(data, str) and data]
+    return (*environment_files.for_production(words, ""), *words, "")[0]
 
 
 def reconcile_with_default(value: Value[Any], default: Value[Any] | None) -> Value[Any]:

@@ -5,7 +5,17 @@ from __future__ import annotations
 from typing import Any
 
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Provenance, Value, absent, derive, known, unknown
+from kafkalint.core.values import (
+    Origin,
+    Provenance,
+    Value,
+    absent,
+    all_of,
+    any_of,
+    derive,
+    known,
+    unknown,
+)
 from kafkalint.model import Cluster, Topic
 from kafkalint.model.facts import fact
 from kafkalint.model.facts.nodes import brokers
@@ -158,3 +168,12 @@ def is_kept_twice(topic: Topic) -> Value[bool]:
         for unit in ("ms", "bytes")
     )
     return tiered.map(lambda text: text.strip().lower() == "true" and not is_limited)
+
+
+@fact
+def is_offloaded(topic: Topic) -> Value[bool]:
+    """Return whether tiered storage and a local retention limit bound the topic's disk use."""
+    tiered = topic.settings.get("remote.storage.enable", known("false", topic.anchor))
+    limits = (topic_setting(topic, f"local.{key}").map(lambda limit: limit >= 0) for key in _LIMITS)
+    is_tiered = tiered.map(lambda text: text.strip().lower() == "true")
+    return all_of([is_tiered, any_of(limits)]) if is_tiered.or_else(True) else is_tiered

@@ -12,6 +12,7 @@ from kafkalint.readers.cloud import aws_shapes
 from kafkalint.readers.cloud.cloudformation.evaluation import Encoded, Location, condition, evaluate
 from kafkalint.readers.cloud.cloudformation.stacks import Scope
 from kafkalint.readers.cloud.resource import Resource, Stack, identities
+from kafkalint.readers.cloud.supplied_values import declared_environment
 from kafkalint.syntax.tree_node import Mapping
 
 _GUARDS = {"DeletionPolicy": "retain", "UpdateReplacePolicy": "retain_replaced"}
@@ -35,6 +36,9 @@ def build_stack(scopes: list[Scope]) -> Stack:
         resources=tuple(resource for scope in scopes for resource in _resources(scope)),
         files=tuple(dict.fromkeys(scope.template.path for scope in scopes)),
         partial=partial,
+        environment=declared_environment(
+            template.sections["Parameters"].entries, scopes[0].parameter
+        ),
     )
 
 

@@ -17,7 +17,8 @@ from functools import cache
 from typing import Protocol, cast
 
 from kafkalint.core.notices import Notice
-from kafkalint.model import Cluster
+from kafkalint.core.record import replace
+from kafkalint.model import Cluster, Unit
 from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading
 
@@ -62,6 +63,9 @@ def clusters(stack: Stack) -> Reading:
         reading.notices.append(
             Notice("skipped", resource.anchor.path, resource.anchor.line, message)
         )
+    if stack.environment:
+        unit = Unit(stack.anchor.path, stack.anchor.path, environment=stack.environment)
+        reading.clusters[:] = [replace(cluster, unit=unit) for cluster in reading.clusters]
     if "datadog_monitor" in types:
         from kafkalint.readers.cloud.monitors import alerts
 

@@ -18,7 +18,8 @@ from kafkalint.readers.cloud.typed_arguments import boolean, integer, items, nam
 ELSEWHERE = "the cluster is described elsewhere"
 MORE_ACLS = "other files may show more ACLs"
 _RESOURCE_PLACEHOLDER = regex(
-    r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)\w+\.[\w-]+(?:\[[^\]]*\])?\.\w+\}"
+    r"[\w:.-]*\$\{(?!var\.|local\.|each\.|data\.|module\.)"
+    r'\w+\.[\w-]+(?:\[(?:\d+|\*|"[^"]*")\])?\.\w+\}'
 )
 _UNSET: Value[Any] = absent()
 _CAPITALS = regex(r"(?<=[a-z])(?=[A-Z])")

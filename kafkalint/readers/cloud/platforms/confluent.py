@@ -20,7 +20,8 @@ _NAMED_BY = {
     "confluent_role_binding": "",
 }
 """The block that names each resource's cluster; role bindings go to the first cluster."""
-TYPES = frozenset({"confluent_kafka_cluster", "provider.confluent", *_NAMED_BY})
+_CLUSTERS = ("confluent_kafka_cluster", "confluentcloud_kafka_cluster")  # also of older providers
+TYPES = frozenset({*_CLUSTERS, "provider.confluent", *_NAMED_BY})
 _SERVICE = "confluent-cloud"
 _TIERS = ("basic", "standard", "enterprise", "freight", "dedicated")
 _ZONES = {"SINGLE_ZONE": 1, "LOW": 1, "MULTI_ZONE": 3, "HIGH": 3}
@@ -38,7 +39,7 @@ def clusters(stack: Stack) -> Iterator[Cluster]:
 
 
 def _clusters(stack: Stack) -> Iterator[Cluster]:
-    described = list(stack.of_type("confluent_kafka_cluster"))
+    described = list(stack.of_type(*_CLUSTERS))
     left = list(stack.of_type(*_NAMED_BY))
     for number, cluster in enumerate(described):
         attached = []
@@ -100,7 +101,7 @@ def _tier(resource: Resource) -> Value[str]:
             return known(tier, *value.origins)
         if value.is_unknown:
             return unknown(value.reason, *value.origins)
-    return absent(resource.anchor)
+    return text(resource.value("deployment", "sku")).map(str.lower)
 
 
 def _zones(availability: Value[str]) -> Value[int]:

@@ -13,6 +13,7 @@ from kafkalint.readers.cloud.pulumi import exported_stacks
 from kafkalint.readers.cloud.pulumi.files import is_project, mentions_kafka
 from kafkalint.readers.cloud.pulumi.programs import Program
 from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.cloud.supplied_values import declared_environment
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
@@ -88,7 +89,8 @@ def _load_export(text: Text) -> Stack | None:
     resources = tuple(exported_stacks.resource(state, by_urn) for state in states)
     parts = states[0].urn.split("::")
     name = parts[1] if len(parts) > 2 else posixpath.basename(text.path)
-    return Stack(name, text.origin(1, 1, 1, 2), resources, (text.path,))
+    stack = parts[0].removeprefix("urn:pulumi:")
+    return Stack(name, text.origin(1, 1, 1, 2), resources, (text.path,), environment=stack)
 
 
 def _root(text: Text) -> Mapping | None:
@@ -113,4 +115,7 @@ def _load_program(text: Text, root: Mapping | None, workspace: Workspace) -> Sta
         return None
     section = root.entries["resources"].key
     name = root.word("name") or posixpath.basename(posixpath.dirname(text.path))
-    return Stack(name, Origin(text.path, section.span, "resources"), resources, (text.path,))
+    anchor = Origin(text.path, section.span, "resources")
+    variables = (entry.key.text for entry in root.mapping("variables") or ())
+    environment = declared_environment(variables, lambda key: program.named(key, anchor))
+    return Stack(name, anchor, resources, (text.path,), environment=environment)

@@ -11,24 +11,29 @@ from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
+from kafkalint.core.regex import regex
+from kafkalint.model import Cluster, Unit
 from kafkalint.readers.cloud import platforms
 from kafkalint.readers.cloud.assembled_text import LocatedText
-from kafkalint.readers.cloud.resource import Stack
+from kafkalint.readers.cloud.resource import Resource, Stack
 from kafkalint.readers.cloud.terraform import (
     helm_releases,
     module_calls,
     module_resources,
+    remote_modules,
+    shared_clusters,
     supplied_variables,
     terragrunt,
-    unset_variables,
 )
 from kafkalint.readers.cloud.terraform.files import is_unit, local_calls, mentions_kafka
 from kafkalint.readers.cloud.terraform.module_files import configuration_files
 from kafkalint.readers.cloud.terraform.root_module import ModuleLoader, RootModule
+from kafkalint.readers.cloud.terraform.variable_sets import variable_sets
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.syntax.text import Text
 from kafkalint.workspace.environment_files import DEVELOPMENT, PRODUCTION, environment_word
 
+_AUDITED = regex(r"(?i)kafka|msk|confluent")
 RECURSION = 20_000
 """The Python recursion limit needed for the deepest allowed expression."""
 
@@ -36,7 +41,8 @@ RECURSION = 20_000
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Return the clusters of every root module among `files`."""
     reading = Reading()
-    understood: set[str] = set()
+    units: list[terragrunt.Unit] = []
+    deployed: list[tuple[Cluster, Stack]] = []
     with _raised_recursion_limit():
         for root, stack in read_stacks(files, workspace):
             if stack is None:
@@ -44,25 +50,42 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 continue
             described = platforms.clusters(stack)
             clusters = [*described.clusters, *helm_releases.clusters(stack)]
-            if root.unit:
-                understood.update(root.unit.files if root.unit.is_whole else ())
-                first = tuple(root.unit.files[:1])
-                clusters = [replace(c, files=(*dict.fromkeys(first + c.files),)) for c in clusters]
-            reading.clusters.extend(clusters)
+            clusters += remote_modules.clusters(stack.name, root.remote_calls)
+            units += [root.unit] if root.unit else []
+            deployed += [(_in_unit(cluster, root), stack) for cluster in clusters]
             reading.alerts.extend(described.alerts)
             reading.notices.extend(described.notices)
             reading.notices.extend(root.notices)
-            if clusters:
-                reading.notices.extend(unset_variables.notices(root))
             if not any(resource.type in module_resources.CLUSTERS for resource in stack.resources):
                 reading.notices.extend(root.left_out)
             reading.consumed.update(
                 _included_properties_files(root, stack), _states(root, workspace)
             )
-    others = (file for file in files if is_unit(file.path) and file.path not in understood)
-    reading.notices.extend(terragrunt.notices(others))
+    reading.clusters.extend(shared_clusters.join(deployed))
+    reading.notices.extend(
+        terragrunt.notices((file for file in files if is_unit(file.path)), units)
+    )
     reading.notices[:] = dict.fromkeys(reading.notices)
     return reading
+
+
+def _in_unit(cluster: Cluster, root: RootModule) -> Cluster:
+    address, folder = cluster.id.partition("#")[2], root.folder or "."
+    declared = [word for prefix, word in root.environments.items() if address.startswith(prefix)]
+    environment = declared[-1] if declared else ""
+    if root.unit:
+        folder, entry = root.unit.folder or ".", root.unit.files[0]
+        unit = Unit(folder, folder, (entry,), root.unit.environment or environment)
+        return replace(cluster, files=(entry, *cluster.files)).in_unit(unit)
+    if files := root.supplied.files:
+        name = posixpath.relpath(files[-1], folder)
+        name = f"{folder} + {name}" if root.folder else name
+        return cluster.in_unit(Unit(name, files[-1], files, environment))
+    is_unused = root.configuration.is_reusable and root.takes_defaults
+    uses_defaults = is_unused and not (root.supplied.overriding or root.supplied.fallback)
+    return replace(
+        cluster, unit=Unit(root.folder or cluster.path, folder, (), environment, uses_defaults)
+    )
 
 
 def _included_properties_files(root: RootModule, stack: Stack) -> set[str]:
@@ -80,7 +103,7 @@ def _states(root: RootModule, workspace: Workspace) -> set[str]:
 def read_stacks(
     files: Sequence[SourceFile], workspace: Workspace
 ) -> Iterator[tuple[RootModule, Stack | None]]:
-    """Yield each root module with its stack, or with None if it exceeds the budget.
+    """Yield each deployment of a root module with its stack, or with None if it exceeds the budget.
 
     A module that is called only from an unreadable file is evaluated as a root.
     """
@@ -91,13 +114,16 @@ def read_stacks(
     units = [
         unit
         for unit in terragrunt.units(unit_files, workspace)
-        if folders.leads_to_kafka(unit.module) or folders.leads_to_kafka(unit.folder)
+        if unit.deploys_remote_kafka or any(map(folders.leads_to_kafka, (unit.module, unit.folder)))
     ]
     for unit in units:
         supplied = supplied_variables.with_unit(unit, workspace, chosen)
         root = RootModule(unit.module, loader, supplied, in_units=True, unit=unit)
+        if unit.deploys_remote_kafka and not unit.published:
+            inputs = supplied.fallback | supplied.overriding
+            root.remote_calls.append(Resource("module", "module", unit.anchor, inputs))
         yield root, _build_stack(root)
-    read = {path for unit in units for path in unit.files}
+    read = {path for unit in units if not unit.remote for path in unit.files}
     named = {n for file in unit_files if file.path not in read for n in terragrunt.modules(file)}
     called = {unit.module for unit in units}
     parts = _non_root_directories(units, named)
@@ -107,14 +133,18 @@ def read_stacks(
     while waiting:
         lost: set[str] = set()
         for folder in waiting:
-            supplied = supplied_variables.with_production(folder, workspace, chosen)
             is_called = folder in called or posixpath.basename(folder) in named
-            root = RootModule(folder, loader, supplied, is_called and not _is_production(folder))
-            stack = _build_stack(root)
-            yield root, stack
-            entered |= root.folders
-            if root.is_broken and stack is not None:
-                lost |= folders.reached_from(folder)
+            for supplied in variable_sets(loader.load(folder), workspace, chosen):
+                root = RootModule(
+                    folder, loader, supplied, is_called and not _is_production(folder)
+                )
+                stack = _build_stack(root)
+                yield root, stack
+                entered |= root.folders
+                if root.is_broken and stack is not None:
+                    lost |= folders.reached_from(folder)
+                if stack is None or not folders.may_declare_kafka(folder):
+                    break
         left = [file for file in files if posixpath.dirname(file.path) in lost - entered]
         waiting = root_folders(left, folders)
 
@@ -169,6 +199,11 @@ class ModuleGraph:
     def leads_to_kafka(self, folder: str) -> bool:
         """Return whether the module or any module that it calls mentions Kafka."""
         return any(self._scan(module)[0] for module in self.reached_from(folder))
+
+    def may_declare_kafka(self, folder: str) -> bool:
+        """Return whether other variables could give it a cluster; Event Hubs is never audited."""
+        texts = (text for module in self.reached_from(folder) for text in self._texts(module))
+        return any(_AUDITED.search(text.plain) for text in texts)
 
     def reached_from(self, folder: str) -> set[str]:
         """Return the directory and those of all modules that it calls transitively."""

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from kafkalint.core.values import Origin, Provenance, Value
 from kafkalint.knowledge.secrets.detection import is_distinct, is_sensitive
 from kafkalint.readers.cloud.resource import Reference, map_values, used_at, walk_values
-from kafkalint.readers.cloud.supplied_values import reconcile_with_default
+from kafkalint.readers.cloud.supplied_values import declared_environment
 from kafkalint.readers.cloud.terraform import bodies, module_calls, published_modules
 from kafkalint.readers.cloud.terraform.evaluation import type_constraints
 from kafkalint.readers.cloud.terraform.evaluation import values as tf
@@ -168,6 +168,13 @@ class Module(EvaluationContext):
         """Return the value of a module output."""
         return self._cached("output", name, lambda: self._output(name))
 
+    def environment(self) -> str:
+        """Return the environment that the call passes, or that a root module declares, or ""."""
+        if self.call_arguments is not None:
+            return declared_environment(self.call_arguments, self.variable)
+        by_variable = declared_environment(self.configuration.variables, self.variable)
+        return by_variable or declared_environment(self.configuration.locals, self.local)
+
     def _cached(self, of: str, name: str, work: Callable[[], Value[Any]]) -> Value[Any]:
         key = (of, name)
         if key not in self._values:
@@ -192,8 +199,6 @@ class Module(EvaluationContext):
         may_be_set_by_unit = self.call_arguments is None and not self.root.takes_defaults
         if value is None and default is not None and not may_be_set_by_unit:
             value = self._default(name, default)
-        elif value is not None and self.call_arguments is None:
-            value = reconcile_with_default(value, self._default(name, default) if default else None)
         if value is None:
             why = f"{self.published} may change it" if self.published else ""
             reason = why or f"var.{name} is set when Terraform runs"

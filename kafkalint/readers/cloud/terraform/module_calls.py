@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.notices import Notice
-from kafkalint.readers.cloud.terraform import published_modules
+from kafkalint.readers.cloud.resource import Resource
+from kafkalint.readers.cloud.terraform import bodies, published_modules, remote_modules
 from kafkalint.readers.cloud.terraform.files import mentions_kafka
 from kafkalint.readers.cloud.terraform.root_module import MAX_MODULES, UnreadableModule
 from kafkalint.syntax.hcl.tree import Block, Literal
@@ -33,13 +34,17 @@ def instances(module: Module, block: Block) -> list[Module]:
     for instance in expansion.instances if expansion else ():
         here = module.address(block) + instance.suffix
         if here not in registry:
+            scope = module.scope.with_(**instance.names)
             origin = _load_source(module, block)
             if isinstance(origin, UnreadableModule):
                 registry[here] = origin
+                if _deploys_kafka(module, block):
+                    inputs = bodies.arguments(block.body, scope)
+                    call = Resource("module", here, block.origin, inputs, related=module.related)
+                    module.root.remote_calls.append(call)
                 continue
             if module.root.modules >= MAX_MODULES:
                 raise BudgetExceeded(f"calls more than {MAX_MODULES} modules")
-            scope = module.scope.with_(**instance.names)
             arguments = {
                 attribute.name: Argument(attribute, scope)
                 for attribute in block.body.attributes.values()
@@ -109,9 +114,8 @@ def _load_source(module: Module, block: Block) -> tuple[Configuration, str] | Un
         if configuration.files:
             return configuration, module.published
         refusal = module.root.loader.workspace.refusal(where)
-        return _unreadable(
-            module, block, f"{where} is {refusal}" if refusal else f"no module in {where or '.'}"
-        )
+        missing = f"no module in {where or '.'}; correct its source"
+        return _unreadable(module, block, f"{where} is {refusal}" if refusal else missing)
     fetched = module.root.fetched(_key(module, block))
     if fetched is not None:
         return fetched, published_modules.address(named)
@@ -126,8 +130,15 @@ def _unreadable(module: Module, block: Block, why: str) -> UnreadableModule:
     inputs = " ".join(attribute.source for attribute in block.body.attributes.values())
     if not module.published and (may_be_cluster or _MSK_NAMESPACE in inputs):  # may define an alarm
         module.root.partial = module.root.partial or why
-        if may_be_cluster:
-            message = f"module {block.labels[0]} is not evaluated: {why}"
-            notice = Notice("unresolved", block.origin.path, block.span.line, message)
-            module.root.notices[notice] = None
+    if _deploys_kafka(module, block):
+        message = f"module {block.labels[0]} is not evaluated: {why}"
+        module.root.notices[Notice("unreadable", block.origin.path, block.span.line, message)] = (
+            None
+        )
     return UnreadableModule(why)
+
+
+def _deploys_kafka(module: Module, block: Block) -> bool:
+    return not module.published and remote_modules.deploys_kafka(
+        source(block), block.body.attributes
+    )

@@ -22,6 +22,7 @@ CLUSTERS = frozenset(
         "aws_msk_cluster",
         "aws_msk_serverless_cluster",
         "confluent_kafka_cluster",
+        "confluentcloud_kafka_cluster",
         "google_managed_kafka_cluster",
     }
 )
@@ -32,11 +33,15 @@ _POLICY = "aws_iam_policy_document"
 def build_stack(root: RootModule) -> Stack:
     """Evaluate a root module and its child modules into a stack. Raises BudgetExceeded."""
     configuration = root.configuration
-    top = Module(root, configuration)
+    if root.unit and root.unit.published:
+        top = Module(root, configuration, related=(root.unit.anchor,), by=root.unit.published[1])
+    else:
+        top = Module(root, configuration)
     resources = tuple(_resources(top))
     outputs = tuple(
         Resource("output", f"output.{name}", block.origin, bodies.arguments(block.body, top.scope))
         for name, block in configuration.outputs.items()
+        if not top.published
     )
     files = tuple(sorted({*root.files, *root.read}))
     named = {posixpath.basename(path): path for path in reversed(configuration.files)}
@@ -50,6 +55,8 @@ def _resources(top: Module) -> Iterator[Resource]:
     waiting = [top]
     while waiting:
         module = waiting.pop(0)
+        if environment := module.environment():
+            module.root.environments[module.prefix] = environment
         policies = [b for (type_, _), b in module.configuration.data.items() if type_ == _POLICY]
         for block in _in_order([*module.configuration.resources.values(), *policies]):
             for address, held in module.declared(block).items():
@@ -77,6 +84,8 @@ def _report_disabled_cluster(module: Module, block: Block) -> None:
     )
     name = module.address(block).removeprefix(module.prefix)
     where = f" for {folder}" if posixpath.dirname(place.path) != folder else ""
+    if module.root.supplied.files:
+        where = f" for {module.root.supplied.files[-1]}"
     message = (
         f"{name} creates no cluster{where}: its {kind} evaluates to none"
         f"{' with the value of ' if causes else ''}{causes}; pass other values with --var-file"

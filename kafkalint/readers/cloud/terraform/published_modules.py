@@ -27,7 +27,9 @@ _REPOSITORY = regex(
     r"(?:git::)?(?:https://|ssh://git@|git@)?github\.com[/:]([\w.-]+)/terraform-([a-z]+)-([\w.-]+?)"
     r"(?:\.git)?(//[\w./-]+)?(?:\?.*)?"
 )
-_REGISTRY = regex(r"(?:tfr:///|registry\.(?:terraform\.io|opentofu\.org)/)?([\w./-]+?)(?:\?.*)?")
+_REGISTRY = regex(
+    r"(?:tfr:///|(?:tfr://)?registry\.(?:terraform\.io|opentofu\.org)/)?([\w./-]+?)(?:\?.*)?"
+)
 
 
 @cache

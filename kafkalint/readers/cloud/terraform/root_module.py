@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.values import Provenance, Value
+from kafkalint.readers.cloud.resource import Resource
 from kafkalint.readers.cloud.terraform import module_files
 from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, Scope
 from kafkalint.readers.cloud.terraform.module_files import Configuration
@@ -86,6 +87,8 @@ class RootModule:
         self.left_out: dict[Notice, None] = {}  # clusters disabled by the current values
         self.partial = "other units of Terragrunt may have more" if in_units else ""
         self.modules = 0
+        self.remote_calls: list[Resource] = []  # of Kafka modules whose source is unavailable
+        self.environments: dict[str, str] = {}  # by the address prefix of a module, outermost first
 
     @cached_property
     def configuration(self) -> Configuration:
@@ -93,15 +96,13 @@ class RootModule:
         workspace = self.loader.workspace
         if self.unit is None:
             return self.loader.load(self.folder)
+        if self.unit.published:
+            return self.unit.published[0]
         return module_files.load(self.folder, self.unit.working_files(workspace), workspace)
 
     def supplied_value(self, name: str) -> Value[Any] | None:
-        """Return a variable's externally supplied value and record its file as an input."""
-        value = self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
-        places = value.origins if value else ()
-        offered = self.supplied.offered
-        self.read.update({place.path: None for place in places if place.path in offered})
-        return value
+        """Return a variable's externally supplied value."""
+        return self.supplied.overriding.get(name) or self.supplied.fallback.get(name)
 
     def fetched(self, key: str) -> Configuration | None:
         """Return a module that `terraform init` has fetched; None where it has not been run."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from kafkalint.core.errors import InputError
@@ -24,24 +23,23 @@ from kafkalint.readers.cloud.terraform.module_files import read_variables, varia
 from kafkalint.readers.interface import Workspace
 from kafkalint.syntax import hcl
 from kafkalint.syntax.text import Text
-from kafkalint.workspace import environment_files
+from kafkalint.workspace import environment_files, tfvars
 
 if TYPE_CHECKING:
     from kafkalint.readers.cloud.terraform.terragrunt import Unit
 
 PREFIX = "TF_VAR_"
-_ENDINGS = (".tfvars", ".tfvars.json")
 
 
 class SuppliedVariables(NamedTuple):
     """Variable values that override, or are fallbacks for, a module's variable files.
 
-    `offered` holds the values of files that Terraform does not load automatically.
+    `files` are the variable files that select this deployment, in increasing precedence.
     """
 
     overriding: Values
     fallback: Values
-    offered: Mapping[str, Values] = {}
+    files: tuple[str, ...] = ()
 
 
 def variables(workspace: Workspace) -> SuppliedVariables:
@@ -59,28 +57,9 @@ def variables(workspace: Workspace) -> SuppliedVariables:
         else:
             first[name] = value
     for path in workspace.var_files():
-        for name, value in _load_file(path, workspace, is_named=True).items():
+        for name, value in load_file(path, workspace, is_named=True).items():
             first[name] = _without_secrets(name, value, workspace.is_withheld(path))
     return SuppliedVariables(first, last)
-
-
-def with_production(
-    folder: str, workspace: Workspace, chosen: SuppliedVariables
-) -> SuppliedVariables:
-    """Add the values of production .tfvars files, unless the user selected variable files.
-
-    Environment-neutral files provide fallback values.
-    """
-    if workspace.var_files():
-        return chosen
-    files = {
-        path: _load_file(path, workspace)
-        for path in environment_files.candidate_files(folder, workspace.list)
-        if path.endswith(_ENDINGS) and not is_variables(path)
-    }
-    selected = supplied_values.select_by_environment(folder, files)
-    overriding = selected.production | chosen.overriding
-    return SuppliedVariables(overriding, selected.others | chosen.fallback, selected.files)
 
 
 def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> SuppliedVariables:
@@ -91,15 +70,21 @@ def with_unit(unit: Unit, workspace: Workspace, chosen: SuppliedVariables) -> Su
     """
     values: Values = {}
     for path in (*variable_files(unit.working_files(workspace)), *unit.var_files):
-        values |= _load_file(path, workspace)
+        values |= load_file(path, workspace)
     if unit.is_overridden:
         values = dict.fromkeys(values, tf.unknown_from("Terragrunt may give it another value"))
-    offered = with_production(unit.folder, workspace, SuppliedVariables({}, {})).overriding
-    inputs = supplied_values.merge_alternative_files([unit.inputs, offered])
+    nearby = environment_files.candidate_files(unit.folder, workspace.list)
+    offered = [
+        load_file(path, workspace)
+        for path in environment_files.for_production(nearby, unit.folder)
+        if path.endswith(tfvars.ENDINGS) and not is_variables(path) and not workspace.var_files()
+    ]
+    inputs = supplied_values.merge_alternative_files([unit.inputs, *offered])
     return SuppliedVariables(values | chosen.overriding, inputs | chosen.fallback)
 
 
-def _load_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
+def load_file(path: str, workspace: Workspace, is_named: bool = False) -> Values:
+    """Return the values of a variable file; `is_named` if it was given with --var-file."""
     try:
         text = workspace.var_file(path) if is_named else workspace.read(path)
         attributes = read_variables(text).attributes if text else {}

@@ -20,21 +20,29 @@ from kafkalint.core.budget import BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Value, absent
+from kafkalint.core.values import Origin, Span, Value, absent
 from kafkalint.knowledge.secrets.detection import is_sensitive
 from kafkalint.readers.cloud.resource import walk_values
-from kafkalint.readers.cloud.supplied_values import Values
-from kafkalint.readers.cloud.terraform import module_calls
+from kafkalint.readers.cloud.supplied_values import Values, declared_environment
+from kafkalint.readers.cloud.terraform import module_calls, published_modules, remote_modules
 from kafkalint.readers.cloud.terraform.evaluation.evaluator import evaluate_or_unknown
 from kafkalint.readers.cloud.terraform.evaluation.scope import Budget, EvaluationContext, Scope
 from kafkalint.readers.cloud.terraform.evaluation.values import unknown_from
-from kafkalint.readers.cloud.terraform.files import UNIT, is_hidden, mentions_kafka
+from kafkalint.readers.cloud.terraform.files import (
+    UNIT,
+    is_configuration,
+    is_hidden,
+    mentions_kafka,
+)
+from kafkalint.readers.cloud.terraform.module_files import Configuration
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
 from kafkalint.syntax import hcl
 from kafkalint.syntax.hcl.tree import Block, Body, Call, Expression
 from kafkalint.syntax.text import Text
 
 _UNREAD = "this Terragrunt unit is not fully evaluated: check the output of `terragrunt show -json`"
+_REMOTE = "the module of this unit is not here; check the output of `terragrunt show -json`"
+_STACK = "terragrunt.stack.hcl"
 _MODULE = regex(
     r'^[^#\n]*(?:source|module)[^\n]*/([\w.-]+)/*(?:\?[^"\n]*)?"', re.MULTILINE | re.IGNORECASE
 )
@@ -48,7 +56,7 @@ _DECLARES = regex(r"\b(?:resource|module|locals|variable)\b")
 _GENERATED = "this unit generates a part of its module: check the output of `terragrunt show -json`"
 _COMMANDS = ("plan", "apply")
 _IN_JSON = "Terragrunt reads the JSON beside this unit: check the output of `terragrunt show -json`"
-_NO_PATH = regex(r"..:|\0|\$\{")
+_NO_PATH = regex(r"..:|\0|\$\{|^(?:github\.com|bitbucket\.org)/")
 """A remote address or a string with an unknown part."""
 _MAX_READ_DEPTH = 8
 """The maximum nesting of `read_terragrunt_config`."""
@@ -58,7 +66,8 @@ class Unit(NamedTuple):
     """A deployment of the module directory `module`; `files` are the unit and its includes.
 
     `is_whole` means that `inputs` and `var_files` are complete, so module defaults apply.
-    `is_overridden` means that any value from a file may be overridden.
+    `is_overridden` means that any value from a file may be overridden. `remote` is the source
+    of a module that is not in the repository, and `anchor` the unit's `inputs` or first line.
     """
 
     files: Sequence[str]
@@ -67,6 +76,19 @@ class Unit(NamedTuple):
     var_files: Sequence[str]
     is_whole: bool
     is_overridden: bool
+    remote: str
+    anchor: Origin
+    environment: str
+
+    @property
+    def published(self) -> tuple[Configuration, str] | None:
+        """The bundled model and the address of its module, if that is a well-known one."""
+        return published_modules.find(self.remote)
+
+    @property
+    def deploys_remote_kafka(self) -> bool:
+        """Whether its module is remote and appears to deploy Kafka."""
+        return bool(self.remote) and remote_modules.deploys_kafka(self.remote, self.inputs)
 
     @property
     def folder(self) -> str:
@@ -86,20 +108,22 @@ def units(files: Iterable[SourceFile], workspace: Workspace) -> Iterator[Unit]:
             if f"{file.path}.json" in workspace.list(posixpath.dirname(file.path)):
                 raise InputError(_IN_JSON)
             if _folder(file):
-                yield _unit(_File(file.text, workspace, Budget()))
+                yield _unit(_File(file.text, workspace, Budget()), workspace)
         except InputError as problem:
-            workspace.leave_out(file.path, problem)
+            is_kafka = _names_kafka(file)  # then even a syntax error leaves it unchecked
+            unread = InputError(problem.message, line=problem.line) if is_kafka else problem
+            workspace.leave_out(file.path, unread)
         except (BudgetExceeded, RecursionError) as problem:
             workspace.leave_out(file.path, InputError(str(problem)))
 
 
-def _unit(unit_file: _File) -> Unit:
+def _unit(unit_file: _File, workspace: Workspace) -> Unit:
     parts = [*unit_file.included.values(), unit_file]
     known = [part for part in parts if part]
     if any(part.generates_resources() for part in known):
         raise InputError(_GENERATED)
     sources = [
-        part.path_of(part.value(source))
+        part.value(source)
         for part in known
         for block in part.body.of_type("terraform")
         if (source := block.body.expression("source"))
@@ -114,10 +138,28 @@ def _unit(unit_file: _File) -> Unit:
         both = (name for name in weaker.keys() & inputs.keys() if unit_file.is_merged_deeply)
         joined = [name for name in both if isinstance(inputs[name].data, (dict, tuple))]
         inputs = weaker | inputs | dict.fromkeys(joined, unknown_from("Terragrunt merges it"))
-    module = unit_file.folder if not sources or sources[-1] is None else sources[-1]
+    module = unit_file.path_of(sources[-1]) if sources else unit_file.folder
     files = [*dict.fromkeys(part.path for part in reversed(known))]
     paths = [] if is_overridden else [path for path in var_files if path]
-    return Unit(files, module, inputs, paths, not (layers or is_overridden), is_overridden)
+    remote = ""
+    if module is None or not any(map(is_configuration, workspace.list(module))):
+        named = sources[-1].data if sources else None
+        is_deployed = sources or None in parts  # otherwise other units may only include it
+        remote = str(named or posixpath.basename(unit_file.folder)) if is_deployed else ""
+    written = unit_file.body.attributes.get("inputs")
+    environments = (part.environment() for part in reversed(known))
+    return Unit(
+        files,
+        unit_file.folder if module is None else module,
+        inputs,
+        paths,
+        is_whole=not (layers or is_overridden),
+        is_overridden=is_overridden,
+        remote=remote,
+        anchor=written.origin if written else Origin(unit_file.path, Span(1, 1, 1, 1)),
+        environment=declared_environment(inputs, inputs.__getitem__)
+        or next(filter(None, environments), ""),
+    )
 
 
 class _File(EvaluationContext):
@@ -168,10 +210,20 @@ class _File(EvaluationContext):
                         self._workspace.concealed.add(value.data)
         return self._locals[name] if root == "local" else elsewhere
 
+    def file(self, path: str) -> Text | None:
+        # In an include, only an absolute path is unambiguous.
+        return None if self._by and not Path(path).is_absolute() else self._read(Value(path))
+
+    def environment(self) -> str:
+        """Return the environment that a local declares, or ""."""
+        return declared_environment(self._local_names(), lambda name: self.name("local", name))
+
+    def _local_names(self) -> list[str]:
+        return [name for block in self.body.of_type("locals") for name in block.body.attributes]
+
     def exposed(self) -> Value[Any]:
         """Return the `locals` and `inputs` that other configurations can access."""
-        names = [name for block in self.body.of_type("locals") for name in block.body.attributes]
-        local_values = Value({name: self.name("local", name) for name in names})
+        local_values = Value({name: self.name("local", name) for name in self._local_names()})
         inputs = self.value(self.body.expression("inputs"))
         is_known = inputs.is_known and not self.included
         return Value(
@@ -300,12 +352,27 @@ def modules(file: SourceFile) -> set[str]:
     return {*_MODULE.findall(file.text.content), *_folder(file)}
 
 
-def notices(files: Iterable[SourceFile]) -> Iterator[Notice]:
-    """Yield a notice for each unevaluated file that appears to call a Kafka module."""
+def notices(files: Iterable[SourceFile], evaluated: Sequence[Unit]) -> Iterator[Notice]:
+    """Yield a notice for each Kafka unit that is not evaluated, or only in part."""
+    for unit in evaluated:
+        if unit.deploys_remote_kafka and not unit.published:
+            yield Notice("unreadable", unit.files[0], 1, _REMOTE)
+        elif not unit.is_whole and mentions_kafka(f"{unit.module} {unit.remote}".encode()):
+            yield Notice("unresolved", unit.files[0], 1, _UNREAD)
+    read = {path for unit in evaluated for path in unit.files}
     for file in files:
-        calls = [match[0] for match in _MODULE.finditer(file.text.content)]
-        if mentions_kafka(" ".join([*calls, *_folder(file)]).encode()):
-            yield Notice("unresolved", file.path, 1, _UNREAD)
+        if file.path not in read and not is_hidden(file.path) and _names_kafka(file):
+            yield Notice(
+                "unreadable" if file.path.endswith(_STACK) else "unresolved",
+                file.path,
+                1,
+                _UNREAD,
+            )
+
+
+def _names_kafka(file: SourceFile) -> bool:
+    sources = modules(file) - {*_folder(file)} or _folder(file)
+    return any(remote_modules.deploys_kafka(name, ()) for name in sources)
 
 
 def _folder(file: SourceFile) -> list[str]:

@@ -336,29 +336,6 @@ def test_published_modules_get_findings_of_their_resources(
 SIZED = 'variable "brokers" {}\n' + MODULE.replace("var.name", '"orders"')
 
 
-def test_unused_variable_files_are_reported(audit: Audit) -> None:
-    report = audit(
-        {
-            "main.tf": SIZED,
-            "server.properties": "",
-            "eu.tfvars": "brokers = 3\n",
-            "environments/us.tfvars.json": '{"brokers": 2}',
-            "other.tfvars": "else = 2\n",
-            "broken.tfvars": "{",
-        }
-    )
-
-    assert [(said.kind, said.path, said.line, said.message) for said in report.notices] == [
-        (
-            "unresolved",
-            "main.tf",
-            1,
-            "variables have no value here, and eu.tfvars, environments/us.tfvars.json are not "
-            "loaded automatically: choose one with --var-file",
-        )
-    ]
-
-
 @pytest.mark.parametrize(
     "files",
     [

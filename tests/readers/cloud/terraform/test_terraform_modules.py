@@ -447,7 +447,7 @@ def test_the_nature_of_files_is_known_by_their_names(read: Read) -> None:
             "terraform.tfvars": "a = 2\nb = 2\n",
             "z.auto.tfvars": "b = 3\n",
             "a.auto.tfvars.json": '{"b": 4}',
-            "more.tfvars": "a = 9\n",
+            "example.tfvars": "a = 9\n",
             "main_override.tf": 'resource "aws_msk_cluster" "x" {\n  c = 2\n}',
             "more.tf": 'resource "aws_msk_topic" "t" {\n  name = "t-${var.a}"\n}',
         }
@@ -472,26 +472,30 @@ resource "aws_msk_cluster" "x" {
 
 
 @pytest.mark.parametrize(
-    ("files", "a", "b"),
+    ("files", "expected"),
     [
-        ({"prod.tfvars": "a = 2"}, 2, 1),
-        ({"terraform.tfvars": "a = 4\nb = 4", "env/prod/x.tfvars": "a = 2"}, 2, 4),
-        ({"staging.tfvars": "a = 4", "config/dev.tfvars": "a = 5", "prod.tfvars": "a = 2"}, 2, 1),
-        ({"common.tfvars": "a = 4\nb = 4", "production.tfvars": "a = 2"}, 2, None),
-        ({"uat.tfvars": "a = 1\nb = 4"}, 1, None),
-        ({"eu-prod.tfvars": "a = 2\nb = 4", "us-prod.tfvars": "a = 2\nb = 5"}, 2, None),
-        ({"eu.tfvars": "b = 4", "us.tfvars": "b = 5"}, 1, None),
-        ({"dev.tfvars": "a = 4"}, 1, 1),
-        ({"prod/main.tf": "", "prod/prod.tfvars": "a = 4"}, 1, 1),
+        ({"prod.tfvars": "a = 2"}, [(2, 1)]),
+        ({"terraform.tfvars": "a = 4\nb = 4", "env/prod/x.tfvars": "a = 2"}, [(2, 4)]),
+        ({"config/dev.tfvars": "a = 5", "prod.tfvars.json": '{"a": 2}'}, [(2, 1), (5, 1)]),
+        ({"common.tfvars": "a = 4\nb = 4", "production.tfvars": "a = 2"}, [(2, 4)]),
+        ({"eu-prod.tfvars": "a = 2", "us-prod.tfvars": "b = 5"}, [(1, 5), (2, 1)]),
+        ({"env/prod/x.tfvars": "a = 2", "env/prod/y.tfvars": "b = 5"}, [(2, 5)]),
+        ({"prod/terraform.tfvars": "a = 2", "dev/terraform.tfvars": "b = 5"}, [(1, 5), (2, 1)]),
+        (
+            {"prod.tfvars": "a = 2", "prod.secrets.tfvars": "b = 3", "qa.tfvars": "a = 4"},
+            [(2, 3), (4, 1)],
+        ),
+        ({"dev.tfvars": "a = 4"}, [(1, 1), (4, 1)]),
+        ({"other.tfvars": "c = 4", "backend.tfvars": "a = 4"}, [(1, 1)]),
+        ({"prod/main.tf": "", "prod/prod.tfvars": "a = 4"}, [(1, 1)]),
     ],
 )
-def test_files_for_production_count(
-    read: Read, files: dict[str, str], a: int, b: int | None
+def test_root_is_evaluated_with_each_set_of_variable_files(
+    read: Read, files: dict[str, str], expected: list[tuple[int, int]]
 ) -> None:
-    found = read({"main.tf": VARIABLES, **files})
+    clusters = [stack.resources[0] for stack in read({"main.tf": VARIABLES, **files}).stacks]
 
-    values = [found.value("aws_msk_cluster.x", name) for name in "ab"]
-    assert [value.data if value.is_known else None for value in values] == [a, b]
+    assert sorted((x.value("a").data, x.value("b").data) for x in clusters) == expected
 
 
 def test_tofu_file_replaces_tf_file(read: Read) -> None:
@@ -611,9 +615,10 @@ resource "aws_msk_cluster" "x" {
     )
 
     assert found.said == [
-        "unresolved main.tf:4 module kafka is not evaluated: example/kafka-streaming/aws is not "
+        "unreadable main.tf:4 module kafka is not evaluated: example/kafka-streaming/aws is not "
         "installed: run `terraform init` to fetch it",
-        "unresolved main.tf:8 module missing is not evaluated: no module in modules/msk",
+        "unreadable main.tf:8 module missing is not evaluated: no module in modules/msk; "
+        "correct its source",
     ]
     assert "is not installed" in found.value("aws_msk_cluster.x", "subnets").reason
 

@@ -318,7 +318,7 @@ def test_unit_that_expands_without_end_is_named_and_no_crash(check: Check) -> No
     assert [n.path for n in report.notices if n.kind == "unreadable"] == ["prod/msk/terragrunt.hcl"]
 
 
-def test_unit_of_a_published_module_is_reported(check: Check) -> None:
+def test_unit_of_a_published_module_with_unknown_inputs_is_reported(check: Check) -> None:
     source = "tfr:///terraform-aws-modules/msk-kafka-cluster/aws?version=3.1.0"
     report = check(
         {
@@ -327,7 +327,7 @@ def test_unit_of_a_published_module_is_reported(check: Check) -> None:
         }
     )
 
-    assert report.clusters == ()
+    assert [cluster.path for cluster in report.clusters] == ["live/events"]
     assert [notice.path for notice in report.notices] == ["live/events/terragrunt.hcl"]
 
 

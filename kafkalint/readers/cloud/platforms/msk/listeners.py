@@ -100,6 +100,10 @@ def _listener(
     """Yield the listener, unless `on` is known to be false."""
     if on.or_else(True):
         value = on.with_data(None if on.is_unknown else protocol)
+        if (
+            on.is_unknown and protocol == "SSL"
+        ):  # no traffic is unencrypted, whether or not it is on
+            value = known(protocol, *on.origins)
         yield _kafka.listener(node, name, known(port, *on.origins), value)
 
 

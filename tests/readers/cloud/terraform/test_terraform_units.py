@@ -1,0 +1,160 @@
+"""Deployment units of Terraform, Terragrunt, CloudFormation and Pulumi."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+import pytest
+from folders import git
+
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+from kafkalint.engine.readiness import checklist
+from kafkalint.model import Unit
+
+Tree = Callable[[Mapping[str, str]], Path]
+
+MODULE = """\
+variable "environment" { default = "dev" }
+variable "brokers" {}
+resource "aws_msk_cluster" "this" {
+  cluster_name           = "events"
+  number_of_broker_nodes = var.brokers
+}
+"""
+TOPIC = """\
+provider "kafka" { bootstrap_servers = ["%s:9094"] }
+resource "kafka_topic" "this" {
+  name   = "%s"
+  config = { %s }
+}
+"""
+MSK = "b-1.events.abc123.c2.kafka.eu-west-1.amazonaws.com"
+
+
+def units(path: str = ".") -> list[Unit]:
+    return [cluster.unit for cluster in audit_paths([path], Options()).clusters if cluster.unit]
+
+
+def rules() -> set[str]:
+    return {finding.rule.id for finding in audit_paths(["."], Options()).findings}
+
+
+@pytest.mark.parametrize("folder", ["stacks/msk/env", "stacks/vars", "environments"])
+def test_each_variable_file_is_a_unit_that_can_be_checked_alone(tree: Tree, folder: str) -> None:
+    east, west = (f"{folder}/{name}/terraform.tfvars" for name in ("east", "west"))
+    tree(
+        {
+            "stacks/msk/main.tf": MODULE,
+            east: "brokers = 2",
+            west: 'brokers = 3\nenvironment = "prod"',
+        }
+    )
+
+    git("init", "-q")
+
+    assert [(unit.path, unit.environment) for unit in units()] == [(east, "dev"), (west, "prod")]
+    assert units(west) == units(f"{folder}/west") == units("stacks/msk")[1:]
+
+
+def test_only_an_unused_module_uses_defaults(tree: Tree) -> None:
+    call = 'module "a" {\n  source = "../modules/used"\n  environment = "prod"\n}\n'
+    tree({"modules/used/main.tf": MODULE, "modules/spare/main.tf": MODULE, "eu/main.tf": call})
+
+    assert units() == [
+        Unit("eu", "eu", (), "prod"),
+        Unit("modules/spare", "modules/spare", (), "dev", uses_defaults=True),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("host", "other", "topic", "count"),
+    [
+        ("kafka.internal", "prod/dev-tools", "builds", 1),
+        ("kafka.internal", "dev/tools", "builds", 2),
+        ("kafka.internal", "prod/us", "sales", 2),
+        ("localhost", "prod/tools", "builds", 2),
+        (MSK, "tools", "builds", 1),
+    ],
+)
+def test_stacks_of_one_cluster_are_joined(
+    tree: Tree, host: str, other: str, topic: str, count: int
+) -> None:
+    tree(
+        {
+            "prod/shop/main.tf": TOPIC % (host, "sales", ""),
+            f"{other}/main.tf": TOPIC % (host, topic, ""),
+        }
+    )
+    clusters = audit_paths(["."], Options()).clusters
+
+    assert len(clusters) == count
+    assert sum(len(cluster.declared_topics) for cluster in clusters) == 2
+
+
+@pytest.mark.parametrize(
+    ("path", "form"),
+    [
+        ("main.tf", 'module "events" {\n  source = "%s"\n  %s\n}\n'),
+        ("terragrunt.hcl", 'terraform { source = "%s" }\ninputs = { %s }\n'),
+    ],
+)
+def test_remote_module_is_not_checked_except_for_broker_settings(
+    tree: Tree, path: str, form: str
+) -> None:
+    source = "git::https://git.example/modules.git//"
+    tree(
+        {
+            f"a/{path}": form % (f"{source}kafka", 'config = { "default.replication.factor" = 1 }'),
+            f"b/{path}": form % (f"{source}kafka-connect", 'kafka_brokers = "a:9092"'),
+        }
+    )
+    report = audit_paths(["."], Options())
+    (cluster,) = report.clusters
+    statuses = {name: result.status.value for name, result in checklist(cluster, {}, []).items()}
+
+    assert [(notice.kind, notice.path) for notice in report.notices] == [
+        ("unreadable", f"a/{path}")
+    ]
+    assert "replication-factor-below-two" in rules()
+    assert {name for name in statuses if statuses[name] != "unknown"} == {"replication", "min-isr"}
+
+
+def test_terragrunt_unit_of_a_published_module_is_evaluated(tree: Tree) -> None:
+    unit = """\
+terraform { source = "tfr:///terraform-aws-modules/msk-kafka-cluster/aws?version=3.1.0" }
+locals {
+  account = yamldecode(file(find_in_parent_folders("account.yaml")))
+  env     = local.account.name
+}
+inputs = { number_of_broker_nodes = local.account.brokers }
+"""
+    tree({"eu/events/terragrunt.hcl": unit, "eu/account.yaml": "name: prod\nbrokers: 2\n"})
+
+    assert [(unit.name, unit.environment) for unit in units()] == [("eu/events", "prod")]
+    assert "broker-count-below-three" in rules()
+
+
+@pytest.mark.parametrize(("local", "is_reported"), [(3_600_000, False), (-2, True)])
+def test_tiered_topic_needs_only_a_local_limit(tree: Tree, local: int, is_reported: bool) -> None:
+    config = (
+        '"cleanup.policy" = "delete", "retention.ms" = -1, "retention.bytes" = -1, '
+        '"remote.storage.enable" = true, "local.retention.bytes" = -2, '
+        f'"local.retention.ms" = {local}'
+    )
+    tree({"main.tf": TOPIC % (MSK, "audit", config)})
+
+    assert ("retention-unbounded" in rules()) == is_reported
+
+
+def test_parameters_and_pulumi_variables_declare_the_environment(tree: Tree) -> None:
+    tree(
+        {
+            "a/msk.yaml": "Parameters:\n  EnvType: {Type: String, Default: qa}\n"
+            "Resources:\n  Events:\n    Type: AWS::MSK::Cluster\n",
+            "b/Pulumi.yaml": "name: b\nruntime: yaml\nvariables: {stage: uat}\n"
+            "resources:\n  events:\n    type: aws:msk:Cluster\n",
+        }
+    )
+
+    assert {unit.environment for unit in units()} == {"qa", "uat"}
