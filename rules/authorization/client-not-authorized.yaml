@@ -115,8 +115,8 @@ examples:
       }
       resource "aws_ecs_task_definition" "billing" {
         task_role_arn = aws_iam_role.billing.arn
+        # finding: group-denied
         container_definitions = jsonencode([{
-          # finding: group-denied
           environment = [{ name = "KAFKA_GROUP_ID", value = "billing" }]
         }])
       }

@@ -319,10 +319,10 @@ examples:
         kafka:
           image: confluentinc/cp-kafka:7.6.1
           environment:
-            - KAFKA_ZOOKEEPER_CONNECT=zk.example.com:2181
-            - KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9092
+            KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181
+            KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092
             # finding: trailing-space
-            - KAFKA_NUM_PARTITIONS =6
+            "KAFKA_NUM_PARTITIONS ": 6
   - good: compose
     name: older names that bitnami/kafka still supports
     text: |

@@ -621,7 +621,7 @@ FLAWS = {
             "two brokers that are down",
             down(2, 3),
             {
-                "broker-down": ("broker 2", "broker 3"),
+                "broker-down": ("brokers 2, 3",),
                 "partition-unhealthy": ("refusing partitions",),
             },
             MACHINE,

@@ -93,7 +93,7 @@ CASES = {
         asked_from="host",
         rule="published-port-not-advertised",
         error="Failed to resolve",
-        cause=f"kafka advertises kafka:{INSIDE}",
+        cause="advertises the host name kafka",
     ),
     "the client speaks TLS and the listener does not": Case(
         RIGHT,
