@@ -617,7 +617,7 @@ resources:
     properties: {configurationInfo: {arn: "${settings.arn}", revision: 1}}
 """
     shown = everything(audited(Pulumi_yaml=program))
-    assert "is not a whole number" in shown
+    assert "is not a number of type int" in shown
     assert "Garden" not in shown
 
 
