@@ -279,7 +279,7 @@ class TestRevision:
         (base / ".kafkalint.yaml").unlink()
         assert severities(report("--suppressions-from", "HEAD")) == {RULE: "high"}
 
-    def test_production_does_not_become_development(
+    def test_demoting_production_makes_the_check_incomplete(
         self, tree: Tree, report: Callable[..., Any]
     ) -> None:
         kafka = "services:\n  kafka:\n    image: apache/kafka:4.1.0\n    environment:\n"
@@ -289,8 +289,9 @@ class TestRevision:
         commit()
         (folder / "compose.yml").write_text(kafka + address.format("localhost") + port)
         assert report()["clusters"][0]["environment"] == "development"
-        (cluster,) = report("--suppressions-from", "HEAD")["clusters"]
-        assert cluster["environment"] == "production"
+        (notice,) = report("--suppressions-from", "HEAD")["notices"]
+        assert notice["kind"] == "unreadable"
+        assert "is now checked for development" in notice["message"]
 
     def test_own_rule_cannot_be_weakened(
         self, base: Path, report: Callable[..., Any], checkout: Path

@@ -232,7 +232,7 @@ def test_command_is_shown_whole_on_a_narrow_terminal(address: str, name: str) ->
     report = audited("unclean-leader-election-enabled", bootstrap=[address], topics=[topic])
 
     (command,) = report.findings[0].solution.commands
-    lines = error_page._places(report.findings, Paint(reporters.Style(width=40)))
+    lines = error_page._finding_lines(report.findings, Paint(reporters.Style(width=40)))
     assert f"    → $ {command}" in lines
 
 

@@ -425,7 +425,7 @@ def test_line_wrapping_never_exposes_a_secret() -> None:
     report, stream = audited(server_properties=BROKER + line), io.StringIO()
     for width in range(40, 100, 5):
         reporters.load("text").write(report, stream, Style(width=width, full=True))
-    assert "is not true or false" in stream.getvalue()
+    assert "trailing-comment" in stream.getvalue()
     assert "Garden" not in stream.getvalue()
 
 

@@ -21,8 +21,8 @@ def connect(clusters: Sequence[Cluster], addresses: Iterable[Value[str]]) -> tup
         if len(near) == 1:
             assigned[near[0]].append(address)
     return tuple(
-        replace(cluster, client_bootstrap_addresses=(*cluster.client_bootstrap_addresses, *found))
-        for cluster, found in assigned.items()
+        replace(cluster, client_bootstrap_addresses=(*cluster.client_bootstrap_addresses, *nearby))
+        for cluster, nearby in assigned.items()
     )
 
 

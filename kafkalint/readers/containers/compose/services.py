@@ -127,7 +127,7 @@ def _other_hosts(reader: Reader) -> dict[str, Any]:
         for name, address, node in written
         if isinstance(node, Scalar) and is_loopback(address)
     }
-    return {"other_hosts": tuple(names), "sent_home": loopback_hosts}
+    return {"other_hosts": tuple(names), "loopback_aliases": loopback_hosts}
 
 
 def healthcheck(reader: Reader) -> Value[str]:

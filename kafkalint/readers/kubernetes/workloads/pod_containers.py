@@ -54,7 +54,7 @@ def read(pod: Pod, resources: Resources) -> Iterator[ContainerMember]:
         message = f"only the first {MAX_CONTAINERS} containers of a pod are checked"
         resources.notices.append(Notice("unreadable", place.path, place.line, message))
         del listed[MAX_CONTAINERS:]
-    related = [found for item in listed if (found := _describe(item, pod, resources, len(listed)))]
+    related = [entry for item in listed if (entry := _describe(item, pod, resources, len(listed)))]
     servers = [container for container, *_ in related if container.role in SERVERS]
     for described, item, environment in related:
         run = _container(described, item, pod, resources)
