@@ -21,7 +21,9 @@ nav:
       - platforms/helm.md
       - platforms/msk.md
       - platforms/confluent-cloud.md
+      - platforms/topics.md
       - platforms/live.md
+      - platforms/other-tools.md
   - Configuration: configuration.md
   - CI and pre-commit: ci.md
   - Editor and shell: editors.md

@@ -28,6 +28,7 @@ _READERS = (
     "kubernetes.strimzi",
     "cloud.terraform",
     "cloud.terraform.plans",
+    "topics",
     "unread_forms",
     "properties.zookeeper",
 )

@@ -39,8 +39,13 @@ _OUTPUT = regex(
     r"\$\{|<%[-=]?=|[%@]\w"
     r"|\{\{(?!-?\s*(?:if|else|end|range|with|define|block|break|continue)\b|-?\s*\$\w+\s*:?=)"
 )
-_BEGINS = regex(r"(?:\{%[-+]?|\{\{-?|<%-?|<#)\s*(?:if|unless|for|foreach|range|with|list)\b")
-_ENDS = regex(r"\{%[-+]?\s*end(?:if|for|unless)\b|\{\{-?\s*end\b|<%-?\s*(?:end|\})|</#(?:if|list)")
+_BEGINS = regex(
+    r"(?:\{%[-+]?|\{\{[-#]?|<%-?|<#)\s*(?:if|unless|each|for|foreach|range|with|list)\b"
+)
+_ENDS = regex(
+    r"\{%[-+]?\s*end(?:if|for|unless)\b|\{\{-?\s*end\b|<%-?\s*(?:end|\})|</#(?:if|list)"
+    r"|\{\{/(?:if|unless|each|with)\b"
+)
 _NON_SPACE = regex(r"\S")
 _LINE = regex(r"^[^\S\n]*(\S(?:.*\S)?)", re.MULTILINE)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
@@ -319,11 +320,22 @@ class _Search:
                     self.ignored.append(path)
             elif through_link:
                 self.links.append(path)
+        self._add_programs(walk)
         packed = (path for path in walk.packed_charts if not self.excluded.ignores(path))
         self.packed_charts += map(visible, packed)
         for path, error in walk.closed:
             kind = "unreadable" if path == folder or looks_like_kafka(path) else "skipped"
             self._notify(kind, path, f"folder cannot be read: {error_message(error)}")
+
+    def _add_programs(self, walk: Walk) -> None:
+        """Add the claimed programs. Those that are too large to read are bundles, not sources."""
+        for path in walk.programs:
+            if self.size > _MOST_BYTES or self.excluded.ignores(path) or walk.ignores(path):
+                continue
+            with suppress(InputError, OSError):
+                content = self.boundary.content(path)
+                if path not in self.contents and self.take(path, content):
+                    self.size += len(content)
 
     def _read(self, path: str, is_named: bool = False) -> bool:
         """Read a file and return whether it was claimed; add a notice if it is unreadable."""

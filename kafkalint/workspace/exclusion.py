@@ -63,6 +63,14 @@ _BINARIES = """
 _KEYS_AND_LOGS = "pem crt cer der key p12 pfx jks keystore truststore asc sig lock sum swp log git"
 _SUFFIXES = frozenset(f"{_PROGRAMS} {_PAGES} {_PICTURES} {_BINARIES} {_KEYS_AND_LOGS}".split())
 
+_PROJECT_FILES = frozenset(
+    "cdk.json cdktf.json cdk8s.yaml Pulumi.yaml Pulumi.yml sst.config.ts metadata.rb".split()
+)
+_PROJECT_FOLDER = regex(
+    r"(?i)(?:^|[/_-])(?:cdk|pulumi|iac|infra|infrastructure|constructs|stacks|recipes)[/_-]"
+)
+_LANGUAGES = (".ts", ".js", ".mjs", ".cjs", ".py", ".go", ".java", ".kt", ".cs", ".rb")
+
 _PACKED_CHART = regex(r"(?:^|/)charts/(?:[\w.-]*-)?kafka-v?\d[\w.+-]*\.tgz\Z")
 
 _ANY = r"\[\^/\]\*"
@@ -95,6 +103,16 @@ def is_cache(prefix: str, names: Container[str]) -> bool:
 def skips_file(name: str) -> bool:
     """Return whether a file's extension rules out configuration, as for code and images."""
     return name.rpartition(".")[2].lower() in _SUFFIXES and "." in name
+
+
+def is_program(path: str) -> bool:
+    """Return whether the file is source code in a language of CDK, Pulumi or Chef."""
+    return path.endswith(_LANGUAGES)
+
+
+def is_infrastructure_project(prefix: str, names: Iterable[str]) -> bool:
+    """Return whether programs below the directory `prefix` with `names` may deploy something."""
+    return not _PROJECT_FILES.isdisjoint(names) or _PROJECT_FOLDER.search(prefix) is not None
 
 
 def is_packed_chart(path: str) -> bool:

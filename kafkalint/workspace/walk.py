@@ -32,6 +32,7 @@ class Walk:
     """An iterable of the files below the report path `root`.
 
     Iteration collects unreadable directories in `closed` and chart archives in `packed_charts`.
+    The source code of infrastructure projects is collected in `programs`.
     A directory is entered again through a link only if the link has another `purpose`.
     """
 
@@ -48,6 +49,7 @@ class Walk:
         self._purpose = purpose
         self.closed: list[tuple[str, OSError]] = []
         self.packed_charts: list[str] = []
+        self.programs: list[str] = []
         self._root = "" if root == "." else root.rstrip("/") + "/"
         self._gitignore = gitignore and not boundary.tracked.ignores(root)
         self._links: list[str] = []
@@ -67,15 +69,16 @@ class Walk:
         return self._gitignore and self._boundary.tracked.ignores(path)
 
     def _below(self, prefix: str, through_link: bool = False) -> Iterator[Step]:
-        pending = [prefix]
+        pending = [(prefix, False)]
         while pending:
-            prefix = pending.pop()
+            prefix, in_project = pending.pop()
             if not self._enters(prefix):
                 continue
             entries = self._list(prefix)
             names = {entry.name for entry in entries}
             if self._is_cache(prefix, names):
                 continue
+            in_project = in_project or exclusion.is_infrastructure_project(prefix, names)
             folders: list[str] = []
             for entry in entries:
                 name = entry.name
@@ -89,7 +92,9 @@ class Walk:
                     yield Step(prefix + name, through_link or entry.is_link)
                 elif exclusion.is_packed_chart(prefix + name):
                     self.packed_charts.append(prefix + name)
-            pending += reversed(folders)
+                elif in_project and entry.is_file and exclusion.is_program(name):
+                    self.programs.append(prefix + name)
+            pending += [(folder, in_project) for folder in reversed(folders)]
 
     def _enters(self, prefix: str) -> bool:
         self._entered.append(prefix)

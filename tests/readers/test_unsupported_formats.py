@@ -10,6 +10,7 @@ from folders import write
 from kafkalint.cli.pipeline.audit import Options, audit_paths
 
 RUN = "docker run -d -e KAFKA_BROKER_ID=1 confluentinc/cp-kafka:7.6.1\n"
+UNITS = "systemd units without their property files"
 RESOURCE = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: orders}\n"
 
 
@@ -17,10 +18,9 @@ RESOURCE = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nmetadata: {name: order
     ("path", "text", "form"),
     [
         ("Dockerfile", "FROM apache/kafka:4.1.0\nENV KAFKA_NODE_ID=1\n", "Dockerfiles"),
-        ("kafka.nomad", 'config { image = "apache/kafka:4.1.0" }\n', "Nomad jobs"),
         ("kafka.container", "Image=docker.io/apache/kafka:4.1.0\n", "Podman units"),
-        ("kafka.service", "ExecStart=/opt/kafka/bin/kafka-server-start.sh x\n", "systemd units"),
-        ("kafka-service.j2", "ExecStart={{ d }}/kafka-server-start.sh x\n", "systemd units"),
+        ("kafka.service", "ExecStart=/opt/kafka/bin/kafka-server-start.sh x\n", UNITS),
+        ("kafka-service.j2", "ExecStart={{ d }}/kafka-server-start.sh x\n", UNITS),
         (
             "tasks.yml",
             "- vars: {run: 'apache/kafka:4.1.0'}\n  docker_container: {image: '{{ run }}'}\n",
@@ -56,8 +56,10 @@ def test_a_broker_in_another_form_is_named(
     monkeypatch.chdir(tmp_path)
     write(tmp_path, {path: text})
     report = audit_paths(["."], Options())
-    expected = [(path, f"runs Kafka, but {form} are not checked")] if form else []
-    assert [(notice.path, notice.message) for notice in report.notices] == expected
+    expected = [(path, f"runs Kafka, but {form} are not read")] if form else []
+    assert [
+        (notice.path, notice.message.partition(";")[0]) for notice in report.notices
+    ] == expected
 
 
 def test_unit_beside_the_settings_of_its_broker_is_checked(
@@ -82,3 +84,58 @@ def test_packed_chart_is_named_unless_the_chart_around_it_is_judged(
     (notice,) = audit_paths(["."], Options()).notices
     assert notice.path == "own/charts/kafka-1.0.0.tgz"
     assert "helm template" in notice.message
+
+
+LOCAL = "services:\n  kafka: {image: 'apache/kafka:4.1.0', ports: ['127.0.0.1:9092:9092']}\n"
+CDK = "from aws_cdk import aws_msk as msk\nmsk.CfnCluster(self, 'Orders', **props)\n"
+NOMAD = 'job "bus" {\n  task "kafka" {\n    config { image = "apache/kafka:4.1.0" }\n  }\n}\n'
+PULUMI = 'import * as aws from "@pulumi/aws";\nnew aws.msk.Cluster("orders", args);\n'
+DATABASE = 'resource "digitalocean_database_cluster" "kafka" {\n  engine = "kafka"\n}\n'
+BICEP = "resource c 'Microsoft.HDInsight/clusters@2021-06-01' = {\n  kind: 'kafka'\n}\n"
+
+
+@pytest.mark.parametrize(
+    ("path", "text", "line", "harmless"),
+    [
+        ("site.pp", "# Bus\ninclude ::kafka::broker\n", 2, ("broker", "producer")),
+        ("site.pp", "class { 'kafka::server': }\n", 1, ("class", "# class")),
+        ("bus/recipes/default.rb", "service 'kafka' do\nend\n", 1, ("kafka", "kafka-exporter")),
+        ("bus.sls", "kafka:\n  service.running: []\n", 1, ("service.running", "pip.installed")),
+        ("host.nix", "{ services.apache-kafka.enable = true; }\n", 1, ("true", "false")),
+        ("bus.hcl", NOMAD, 3, ('"kafka"', '"create-topics"')),
+        ("app/lib/orders.py", CDK, 2, ("CfnCluster", "Cluster.from_cluster_arn")),
+        ("infra/index.ts", PULUMI, 2, ("new aws.msk.Cluster", "aws.msk.getCluster")),
+        ("main.bicep", BICEP, 2, ("'kafka'", "'spark' // reads from kafka")),
+        ("main.tf", DATABASE, 1, ('= "kafka"', '= "pg"')),
+        ("main.tf", 'resource "yandex_mdb_kafka_cluster" "a" {}\n', 1, ("resource", "data")),
+        ("bus.yaml", "apiVersion: aiven.io/v1alpha1\nkind: Kafka\n", 2, ("Kafka", "KafkaConnect")),
+    ],
+)
+def test_only_a_deployment_makes_the_audit_incomplete(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    path: str,
+    text: str,
+    line: int,
+    harmless: tuple[str, str],
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    write(tmp_path, {path: text, "dev/compose.yml": LOCAL, "app/cdk.json": "{}"})
+    report = audit_paths(["."], Options())
+    assert report.incomplete
+    assert [notice[:3] for notice in report.notices] == [("unreadable", path, line)]
+    assert not audit_paths(["."], Options(exclude=(path,))).incomplete
+    write(tmp_path, {path: text.replace(*harmless)})
+    assert not audit_paths(["."], Options()).notices
+
+
+def test_synthesized_template_covers_only_its_own_project(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    for project in ("orders", "billing"):
+        write(tmp_path / project, {"cdk.json": "{}", "app.py": CDK})
+    template = '{"Resources": {"Orders": {"Type": "AWS::MSK::Cluster", "Properties": {}}}}'
+    write(tmp_path, {"orders/cdk.out/Orders.template.json": template})
+    kinds = {notice.path: notice.kind for notice in audit_paths(["."], Options()).notices}
+    assert kinds == {"orders/app.py": "skipped", "billing/app.py": "unreadable"}

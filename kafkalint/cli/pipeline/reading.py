@@ -17,7 +17,7 @@ from kafkalint.engine import environments
 from kafkalint.engine.findings import AUTO
 from kafkalint.knowledge.secrets.detection import without_secret
 from kafkalint.model import Alert, Cluster, ScrapeTarget, Unit
-from kafkalint.readers import Source
+from kafkalint.readers import Source, unread_forms
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
@@ -28,7 +28,7 @@ from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
-from kafkalint.workspace.exclusion import Excluded, skips_folder
+from kafkalint.workspace.exclusion import Excluded, is_program, skips_folder
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files
 
@@ -220,7 +220,7 @@ class _Readings:
         """Return the clusters that use a file selected on the command line."""
         return tuple(cluster for cluster in clusters if self._is_named(cluster))
 
-    def notices(self, clusters: Iterable[Cluster]) -> list[Notice]:
+    def notices(self, clusters: Sequence[Cluster]) -> list[Notice]:
         """Return the notices, except for context files that are not part of `clusters`.
 
         A node is not reported as skipped if another combination of files includes it.
@@ -233,7 +233,11 @@ class _Readings:
             for cluster in clusters
             for node in cluster.nodes
         }
-        notices = [notice for notice in notices if notice[:3] not in judged]
+        notices = [
+            notice
+            for notice in unread_forms.without_audited(notices, clusters)
+            if notice[:3] not in judged
+        ]
         return [notice for notice in notices if notice.path not in beside] + self.crashes
 
     def _read(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
@@ -285,6 +289,8 @@ def _claims(known: Mapping[str, Source], notices: list[Notice]) -> discovery.Cla
     def claims(path: str, content: bytes) -> tuple[str, ...]:
         content = unescaped(content)
         try:
+            if is_program(path):
+                return (unread_forms.NAME,) if unread_forms.claims(path, content) else ()
             return tuple([name for name, claim in claims_by_source if claim(path, content)])
         except Exception as error:
             notices.append(crashes.notice(error, "recognising it", path))

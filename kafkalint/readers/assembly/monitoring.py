@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import islice
+from posixpath import commonprefix
 
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -11,6 +12,7 @@ from kafkalint.core.values import absent
 from kafkalint.knowledge import signals
 from kafkalint.model import Alert, Cluster, ScrapeTarget
 from kafkalint.model.facts.monitoring import exporter_of
+from kafkalint.workspace.environment_files import environment_of, environment_word
 
 _LEVELS = 4
 """Directory levels searched for clusters, including that of the alerts."""
@@ -27,7 +29,7 @@ _MAX_CLUSTERS = 20
 def attach_alerts(
     clusters: Sequence[Cluster], alerts: Sequence[Alert], for_all: Sequence[str] = ()
 ) -> tuple[Cluster, ...]:
-    """Attach alerts to clusters, adding a placeholder cluster where none is nearby.
+    """Attach alerts to clusters, or to one placeholder per environment where none is nearby.
 
     Directories without a Kafka alert are ignored. Alerts under the paths in `for_all` apply to
     every cluster.
@@ -38,13 +40,20 @@ def attach_alerts(
         if _is_about_kafka(alert) or signals.watched(alert.metric.or_else("") or "", {}):
             places.setdefault(_folder(alert.anchor.path, folders, for_all), []).append(alert)
     result = list(clusters)
+    groups: list[tuple[list[int], list[Alert]]] = []
+    unattached: dict[str, list[Alert]] = {}
     for folder, group in places.items():
         if not any(map(_is_about_kafka, group)):
             continue
-        below = _below(result, folder, for_all)
-        if not below:
-            below = [len(result)]
-            result.append(_placeholder_cluster(folder, group))
+        if below := _below(clusters, folder, for_all):
+            groups.append((below, group))
+        else:
+            environment = environment_of(environment_word(folder)) or "production"
+            unattached.setdefault(environment, []).extend(group)
+    for group in unattached.values():
+        groups.append(([len(result)], group))
+        result.append(_placeholder_cluster(group))
+    for below, group in groups:
         candidates = [result[number] for number in below]
         by_alert = {alert: _watched_clusters(alert, candidates) for alert in group}
         for number, cluster in zip(below, candidates, strict=True):
@@ -178,9 +187,12 @@ def _below(clusters: Sequence[Cluster], folder: str, for_all: Sequence[str]) -> 
     return below if len(below) <= _MAX_CLUSTERS or for_all else []
 
 
-def _placeholder_cluster(folder: str, alerts: Sequence[Alert]) -> Cluster:
+def _placeholder_cluster(alerts: Sequence[Alert]) -> Cluster:
     paths = sorted({alert.anchor.path for alert in alerts})
-    place = paths[0] if len(paths) == 1 else folder or "."
+    place = "/".join(commonprefix([path.split("/") for path in paths])) or "."
+    words = [environment_word(path) for path in paths]
+    if all(words) and not environment_word(place):  # keep the environment in the path
+        place = max(paths, key=lambda path: environment_of(environment_word(path)) == "production")
     return Cluster(
         f"the cluster that {place} watches",
         alerts[0].anchor,

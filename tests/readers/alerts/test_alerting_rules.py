@@ -228,3 +228,14 @@ def test_metrics_have_the_names_that_the_jmx_exporter_gives_them(
     Path("rules.yml").write_text(RULES.replace(named, metric.replace("RIGHT", named)))
     Path("jmx.yml").write_text(rules)
     assert (not check(rule="alert-metric-not-emitted").active) == is_right
+
+
+def test_directories_of_one_environment_watch_the_same_cluster(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    for folder in ("brokers", "consumers", "staging"):
+        Path("alerts", folder).mkdir(parents=True)
+        Path("alerts", folder, "rules.yml").write_text(RULES)
+    sizes = {cluster.path: len(cluster.alerts) for cluster in check().clusters}
+    assert sizes == {"alerts": 2, "alerts/staging/rules.yml": 1}

@@ -235,11 +235,14 @@ def test_topics_of_several_aiven_services() -> None:
     assert found == {"orders": ["a"], "billing": ["b"], elsewhere: ["c"]}
 
 
-@pytest.mark.parametrize("kind", ["google_managed_kafka_cluster", "azurerm_eventhub_namespace"])
-def test_platforms_that_are_not_checked_are_named(kind: str) -> None:
+@pytest.mark.parametrize(
+    ("kind", "expected"),
+    [("google_managed_kafka_cluster", "unreadable"), ("azurerm_eventhub_namespace", "skipped")],
+)
+def test_platforms_that_are_not_checked_are_named(kind: str, expected: str) -> None:
     found = clusters(stack((kind, "orders", {})))
     assert found.clusters == []
-    assert [notice.kind for notice in found.notices] == ["skipped"]
+    assert [notice.kind for notice in found.notices] == [expected]
 
 
 @pytest.mark.parametrize("key", ["diskless_enable", "inkless_enable"])

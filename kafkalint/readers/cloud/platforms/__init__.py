@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from functools import cache
 from typing import Protocol, cast
 
@@ -23,9 +23,28 @@ from kafkalint.readers.cloud.resource import Stack
 from kafkalint.readers.interface import Reading
 
 _UNREAD = {
+    "alicloud_alikafka_instance": "ApsaraMQ for Kafka",
     "azurerm_eventhub_namespace": "Azure Event Hubs",
+    "azurerm_hdinsight_kafka_cluster": "Azure HDInsight",
     "google_managed_kafka_cluster": "Google Managed Kafka",
+    "huaweicloud_dms_kafka_instance": "Huawei Cloud DMS",
+    "instaclustr_kafka_cluster_v2": "Instaclustr",
+    "instaclustr_kafka_cluster_v3": "Instaclustr",
+    "ionoscloud_kafka_cluster": "IONOS Event Streams",
+    "oci_managed_kafka_kafka_cluster": "OCI Streaming with Apache Kafka",
+    "tencentcloud_ckafka_instance": "Tencent CKafka",
+    "upstash_kafka_cluster": "Upstash",
+    "yandex_mdb_kafka_cluster": "Yandex Managed Kafka",
 }
+_UNREAD_ENGINES = {
+    "digitalocean_database_cluster": ("engine", "DigitalOcean Managed Kafka"),
+    "exoscale_database": ("type", "Exoscale Managed Kafka"),
+    "exoscale_dbaas": ("type", "Exoscale Managed Kafka"),
+    "heroku_addon": ("plan", "Apache Kafka on Heroku"),
+    "ovh_cloud_project_database": ("engine", "OVHcloud Managed Kafka"),
+    "vultr_database": ("database_engine", "Vultr Managed Kafka"),
+}
+"""Resource types for several products, with the argument that selects Kafka."""
 
 
 class Platform(Protocol):
@@ -58,11 +77,7 @@ def clusters(stack: Stack) -> Reading:
         from kafkalint.readers.cloud.platforms.kafka_provider import merge_provider_topics
 
         reading.clusters[:] = merge_provider_topics(stack, reading.clusters)
-    for resource in stack.of_type(*_UNREAD):
-        message = f"{_UNREAD[resource.type]} is not checked"
-        reading.notices.append(
-            Notice("skipped", resource.anchor.path, resource.anchor.line, message)
-        )
+    reading.notices.extend(_unread_services(stack))
     if stack.environment:
         unit = Unit(stack.anchor.path, stack.anchor.path, environment=stack.environment)
         reading.clusters[:] = [replace(cluster, unit=unit) for cluster in reading.clusters]
@@ -71,3 +86,17 @@ def clusters(stack: Stack) -> Reading:
 
         reading.alerts.extend(alerts(stack))
     return reading
+
+
+def _unread_services(stack: Stack) -> Iterator[Notice]:
+    services = [(resource, _UNREAD[resource.type]) for resource in stack.of_type(*_UNREAD)]
+    for resource in stack.of_type(*_UNREAD_ENGINES):
+        argument, title = _UNREAD_ENGINES[resource.type]
+        if str(resource.value(argument).or_else("")).partition(":")[0].endswith("kafka"):
+            services.append((resource, title))
+    for resource, title in services:
+        path = resource.anchor.path
+        # Event Hubs is often used without its Kafka endpoint.
+        is_kafka = "eventhub" not in resource.type or "kafka" in (path + resource.address).lower()
+        message = f"{title} is not read; use `kafkalint live`"
+        yield Notice("unreadable" if is_kafka else "skipped", path, resource.anchor.line, message)

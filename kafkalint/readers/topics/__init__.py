@@ -1,0 +1,25 @@
+"""Topics as code: the files of topicctl, Jikkou and NAIS."""
+
+from __future__ import annotations
+
+from kafkalint.readers.interface import reader
+from kafkalint.syntax.manifest_files import is_named_manifest
+
+NAME = "topics"
+
+_MARKERS = (
+    (b"kafka.nais.io/", b"Topic"),
+    (b"kafka.jikkou.io/", b"KafkaTopic"),
+    (b".jikkou.io/", b"ConfigMap"),
+    (b"replicationFactor:", b"meta:", b"cluster:", b"spec:"),
+)
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Return whether the file may declare topics or settings that topics share."""
+    return is_named_manifest(path) and any(
+        all(word in content for word in words) for words in _MARKERS
+    )
+
+
+read = reader("kafkalint.readers.topics.clusters")

@@ -1,0 +1,151 @@
+"""Conversion of topicctl, Jikkou and NAIS documents to topics."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from kafkalint.core.values import Provenance, Value, known, unknown
+from kafkalint.model import Topic
+from kafkalint.model.kubernetes.fields import Field
+
+_MINUTE_MS = 60_000
+_HOUR_MS = 60 * _MINUTE_MS
+_NAIS_SETTINGS = {
+    "cleanupPolicy": "cleanup.policy",
+    "maxCompactionLagMs": "max.compaction.lag.ms",
+    "maxMessageBytes": "max.message.bytes",
+    "minCompactionLagMs": "min.compaction.lag.ms",
+    "minimumInSyncReplicas": "min.insync.replicas",
+    "retentionBytes": "retention.bytes",
+}
+_NAIS_HOURS = {
+    "deleteRetentionHours": "delete.retention.ms",
+    "retentionHours": "retention.ms",
+    "segmentHours": "segment.ms",
+}
+_NAIS_DEFAULTS = {"cleanup.policy": "delete", "min.insync.replicas": "2"}
+
+
+@dataclass(frozen=True)
+class Target:
+    """What a document says about its cluster. `scope` separates clusters of the same name."""
+
+    tool: str
+    cluster: str = ""
+    environment: str = ""
+    scope: str = ""
+
+
+def topics(documents: Sequence[Field]) -> Iterator[tuple[Target, Topic]]:
+    """Yield the topics that the documents declare, with their clusters."""
+    config_maps: dict[str, list[Field]] = {}
+    for document in documents:
+        if document.owner.group.endswith(".jikkou.io") and document.owner.kind == "ConfigMap":
+            config_maps.setdefault(document.get("metadata", "name").word, []).append(document)
+    for document in documents:
+        group, kind = document.owner.group, document.owner.kind
+        if (group, kind) == ("kafka.nais.io", "Topic"):
+            yield _nais(document)
+        elif group == "kafka.jikkou.io" and kind in ("KafkaTopic", "KafkaTopicList"):
+            items = [document] if kind == "KafkaTopic" else document.get("items").items()
+            yield from (_jikkou(item, config_maps) for item in items)
+        elif not kind and _is_topicctl(document):
+            yield _topicctl(document)
+
+
+def _is_topicctl(document: Field) -> bool:
+    required = (("meta", "name"), ("meta", "cluster"), ("spec", "replicationFactor"))
+    return all(document.get(*keys).node is not None for keys in required)
+
+
+def _topicctl(document: Field) -> tuple[Target, Topic]:
+    meta, spec = document.get("meta"), document.get("spec")
+    settings = _settings(spec.get("settings"))
+    retention = _milliseconds(spec.get("retentionMinutes"), _MINUTE_MS)
+    if retention.is_unknown or int(retention.or_else(0)) > 0:
+        settings["retention.ms"] = retention
+    target = Target("topicctl", *(meta.get(k).word for k in ("cluster", "environment", "region")))
+    return target, _topic(
+        meta.get("name"),
+        spec.get("partitions").integer(),
+        spec.get("replicationFactor").integer(),
+        settings,
+        "a template adds settings" if spec.get("settings").is_open else "",
+    )
+
+
+def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[Target, Topic]:
+    spec = item.get("spec")
+    folder = posixpath.dirname(item.place.path)
+    settings = _settings(spec.get("configs"))
+    partial = "a template adds settings" if spec.get("configs").is_open else ""
+    for reference in spec.get("configMapRefs").items():  # they override the topic's own settings
+        named = config_maps.get(reference.word, ())
+        near = [other for other in named if posixpath.dirname(other.place.path) == folder] or named
+        if len(near) == 1:
+            settings |= _settings(near[0].get("data"))
+        else:
+            partial = "these files do not define its ConfigMap exactly once"
+            settings = {key: unknown(partial, reference.place) for key in settings}
+    return Target("Jikkou", scope=folder), _topic(
+        item.get("metadata", "name"),
+        spec.get("partitions").integer(),
+        spec.get("replicas").integer(),
+        settings,
+        partial,
+    )
+
+
+def _nais(document: Field) -> tuple[Target, Topic]:
+    config, pool = document.get("spec", "config"), document.get("spec", "pool").word
+    settings = {key: config.get(name).text() for name, key in _NAIS_SETTINGS.items()}
+    settings |= {key: _milliseconds(config.get(n), _HOUR_MS) for n, key in _NAIS_HOURS.items()}
+    settings |= {key: _or_default(settings[key], data) for key, data in _NAIS_DEFAULTS.items()}
+    namespace = document.get("metadata", "namespace").word
+    return Target("NAIS", pool, pool), _topic(
+        document.get("metadata", "name"),
+        _or_default(config.get("partitions").integer(), 1),
+        _or_default(config.get("replication").integer(), 3),
+        {key: value for key, value in settings.items() if not value.is_absent},
+        prefix=f"{namespace}." if namespace else "",
+    )
+
+
+def _topic(
+    name: Field,
+    partitions: Value[int],
+    replicas: Value[int],
+    settings: dict[str, Value[str]],
+    partial: str = "",
+    prefix: str = "",
+) -> Topic:
+    return Topic(
+        prefix + name.word if name.word else posixpath.basename(name.place.path),
+        name.place,
+        partitions=partitions,
+        replicas=replicas,
+        settings=settings,
+        partial=partial,
+        unnamed="" if name.word else name.reason or "the name is not known",
+    )
+
+
+def _settings(mapping: Field) -> dict[str, Value[str]]:
+    """Return the settings as text, with lists joined by commas."""
+    settings = mapping.texts()
+    for key, field in mapping.entries():
+        words = [item.word for item in field.items()]
+        if words and all(words):
+            settings[key] = known(",".join(words), field.place)
+    return settings
+
+
+def _milliseconds(field: Field, unit_ms: int) -> Value[str]:
+    return field.integer().map(lambda count: str(max(count * unit_ms, -1)))
+
+
+def _or_default(value: Value[Any], data: object) -> Value[Any]:
+    return known(data, *value.origins, provenance=Provenance.PLATFORM) if value.is_absent else value
