@@ -44,6 +44,13 @@ TERRAFORM = (".tfvars", ".tfvars.json")
     help="Values for unset variables: NAME=value lines or .tfvars. Repeatable.",
 )
 @click.option(
+    "--values",
+    metavar="FILE",
+    type=click.Path(exists=True, dir_okay=False),
+    multiple=True,
+    help="Check local Helm charts with this values file. Repeatable; the last file wins.",
+)
+@click.option(
     "--tf-var-env",
     is_flag=True,
     help="Read Terraform variables from TF_VAR_NAME in the environment, as Terraform does.",
@@ -83,11 +90,13 @@ def command(ctx: click.Context, /, **params: Any) -> int:
     piped = _stdin(args.paths, args.stdin_filename)
 
     from kafkalint.cli.pipeline.audit import audit_paths
+    from kafkalint.workspace.workspace import report_path
 
     chosen = outcome.audit_options(
         ctx,
         suppressions=not args.no_suppressions,
         suppressions_from=args.suppressions_from,
+        values=tuple(map(report_path, args.values)),
         stdin=piped,
         stdin_filename=args.stdin_filename or "",
     )

@@ -160,7 +160,6 @@ class Cluster(Entity):
     unknown_topics_reason: str = ""
     """Why a running cluster may have more topics than these; files never list them all."""
     files: tuple[str, ...] = ()
-    value_files: tuple[str, ...] = ()  # the values files of a local chart
     acls: tuple[Acl, ...] = ()
     unknown_acls_reason: str = (
         "these files show no ACLs"  # why there may be more; "": these are all
@@ -209,7 +208,7 @@ class Cluster(Entity):
         """Its files, and those that give its nodes settings: mounted ones, and env files."""
         values = (value for node in self.nodes for value in node.settings.values())
         origins = (origin.path for value in values for origin in value.origins)
-        return {*self.files, *self.value_files, *origins}
+        return {*self.files, *origins}
 
     def in_unit(self, unit: Unit) -> Cluster:
         """Return the cluster as a unit deploys it: identified by its path, and with its files."""

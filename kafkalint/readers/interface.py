@@ -66,9 +66,6 @@ class Workspace(Protocol):
     def is_ignored(self, path: str) -> bool:
         """Return whether Git ignores the file."""
 
-    def is_rendered(self, chart: str) -> bool:
-        """Return whether the Helm chart in this directory is audited in rendered form."""
-
     def rendered(self) -> Sequence[str]:
         """Return the directories of the Helm charts that are audited in rendered form."""
 

@@ -62,30 +62,9 @@ def candidate_files(
                 yield from paths
 
 
-def chart_values(folder: str, listed: Callable[[str], Sequence[str]]) -> list[str]:
-    """Return the production values files of the Helm chart in `folder`."""
-    paths = (
-        path
-        for path in candidate_files(folder, listed, owners=())
-        if path.endswith((".yaml", ".yml"))
-        and ("values" in posixpath.relpath(path, folder or ".") or _stem(path) in PRODUCTION_NAMES)
-    )
-    return for_production(paths, folder)
-
-
-def _stem(path: str) -> str:
-    return posixpath.basename(path).partition(".")[0]
-
-
 def for_production(paths: Iterable[str], folder: str) -> list[str]:
     """Return the paths that are named for production, relative to `folder`."""
     return [path for path, word in _words(paths, folder).items() if word in PRODUCTION_NAMES]
-
-
-def may_be_for_production(paths: Iterable[str]) -> bool:
-    """Return whether any file is named for production or for no environment."""
-    names = (posixpath.basename(path) for path in paths)
-    return any(environment_word(name).lower() in ("", *PRODUCTION_NAMES) for name in names)
 
 
 def without_environment(paths: Iterable[str], folder: str) -> list[str]:

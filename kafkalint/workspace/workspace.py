@@ -170,10 +170,6 @@ class Files:
         """Return whether Git ignores `path`."""
         return self.tracked.ignores(path)
 
-    def is_rendered(self, chart: str) -> bool:
-        """Return whether all templates of the Helm chart in a directory were rendered."""
-        return any(parent.has(chart) for parent in self.charts)
-
     def rendered(self) -> Sequence[str]:
         """Return the directories of the fully rendered top-level Helm charts."""
         return [chart.folder for chart in self.charts if chart.has(chart.folder)]

@@ -53,6 +53,7 @@ class Options(Record):
     suppressions_from: str = ""
     variables: Mapping[str, str] = field(default_factory=dict)
     var_files: tuple[str, ...] = ()
+    values: tuple[str, ...] = ()  # Helm values files, in increasing precedence
     stdin: bytes | None = None
     stdin_filename: str = ""
     contents: Mapping[str, bytes] = field(default_factory=dict)

@@ -21,6 +21,7 @@ from kafkalint.readers import Source, unread_forms
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.kubernetes import helm
 from kafkalint.readers.kubernetes.helm import rendering
 from kafkalint.readers.properties import brokers
 from kafkalint.syntax.escapes import unescaped
@@ -30,7 +31,7 @@ from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
 from kafkalint.workspace.exclusion import Excluded, is_program, skips_folder
 from kafkalint.workspace.git import TrackedFiles
-from kafkalint.workspace.workspace import Files
+from kafkalint.workspace.workspace import Files, report_path
 
 if TYPE_CHECKING:
     from kafkalint.cli.pipeline.audit import Options
@@ -53,7 +54,7 @@ def read_clusters(
     """
     stdin = _standard_input(paths, options)
     on_disk = [path for path in paths if path != STANDARD_INPUT]
-    supplied = (*options.var_files, *options.private_files)
+    supplied = (*options.var_files, *options.private_files, *options.values)
     boundary = Boundary(
         [*on_disk, *stdin], supplied, options.contents, options.suppressions_from, tracked
     )
@@ -79,13 +80,14 @@ def read_clusters(
     notices += discovered.notices
     files.is_excerpt = bool(discovered.named_files)
     claimed: dict[str, list[SourceFile]] = {name: [] for name in known}
-    charts, rendered = rendering.render_charts(discovered, excluded, files, claims, notices)
+    selected = [report_path(path) for path in (*on_disk, *stdin)]
+    selection = rendering.Selection(selected, excluded, options.values, not options.beside)
+    releases = rendering.render_charts(discovered, selection, files, claims)
+    discovered = releases.remaining(discovered)
     listed = _listed_manifests(discovered, excluded, files, claims, notices)
-    for name, source_file in (*rendered, *listed):
+    for name, source_file in (*releases.manifests, *listed):
         claimed[name].append(source_file)
     for file in discovered.files:
-        if any(chart.covers(file.path) for chart in charts):
-            continue
         with crashes.contained(notices, "decoding it", file.path):
             try:
                 text = files.take(file.path, file.written)
@@ -99,10 +101,11 @@ def read_clusters(
             for name in file.sources:
                 claimed[name].append(SourceFile(file.path, text, file.named))
     readings = _Readings(known, claimed, discovered.named_files, files, options)
+    readings.add(helm.NAME, releases.reading)
     nothing: tuple[Cluster, ...] = ()
     assembled = crashes.skip_crash(
         lambda clusters: join.assemble(clusters, options.kafka_version, configuration.clusters),
-        [rendering.with_value_files(cluster, charts) for cluster in readings.clusters()],
+        [releases.completed(cluster) for cluster in readings.clusters()],
         nothing,
         lambda error, cluster: notices.append(
             crashes.notice(error, f"assembling the cluster {cluster.name}", cluster.anchor.path)
@@ -191,6 +194,11 @@ class _Readings:
             if (left and read.get(name) != left) or (name in read and not left):
                 self.readings[name] = self._read(name, left)
                 read[name] = left
+
+    def add(self, name: str, reading: Reading) -> None:
+        """Add selected clusters that were built without claimed files."""
+        self.readings.setdefault(name, Reading()).add(reading)
+        self.named.update(path for cluster in reading.clusters for path in cluster.files)
 
     def clusters(self) -> list[Cluster]:
         """Return all clusters, including those of context files, which may complete others."""

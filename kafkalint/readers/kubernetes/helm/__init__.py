@@ -10,7 +10,7 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 NAME = "helm"
 
 _MARKS = regex(
-    rb"(?:^|[\s{,\"'])(?:chart|helm|replicaCount|brokers|controller|broker"
+    rb"(?:^|[\s{,\"'])(?:chart|chartRef|helm|replicaCount|brokers|controller|broker"
     rb"|overrideConfiguration|extraConfig|configurationOverrides|clientProtocol"
     rb"|offsetsTopicReplicationFactor)[\"']?\s*:"
 )
@@ -18,15 +18,29 @@ _KAFKA_HINT = regex(rb"kafka|sentry-kubernetes|offsetsTopicReplicationFactor")
 """Kafka itself, a chart that bundles it, or a key that only Kafka charts have."""
 _TEMPLATE = regex(rb"(?m)^\{\{-")
 _DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
+_HELMFILE = regex(r"(?:^|/)(?:helmfile\.d/|(?:[^/]*[._-])?helmfile)[^/]*\.ya?ml(?:\.gotmpl)?\Z")
+
+
+def is_helmfile(path: str) -> bool:
+    """Return whether a file is named like a helmfile."""
+    return "helmfile" in path and _HELMFILE.search(path) is not None
+
+
+def _may_deploy_local_chart(content: bytes) -> bool:
+    is_argo = b"argoproj.io/" in content and b"repoURL" in content and b"path:" in content
+    return is_argo or (b"HelmRelease" in content and b"GitRepository" in content)
 
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether the file may set values for a Kafka chart."""
+    if is_helmfile(path):
+        return True
     if not path.lower().endswith((".yaml", ".yml")) or _TEMPLATE.search(content[:200]):
         return False
     if not _KAFKA_HINT.search(content) and "kafka" not in path:
-        return False
-    return path.endswith(_DEPENDENCIES) or _MARKS.search(content) is not None
+        return _may_deploy_local_chart(content)
+    is_marked = path.endswith(_DEPENDENCIES) or _MARKS.search(content) is not None
+    return is_marked or _may_deploy_local_chart(content)
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:

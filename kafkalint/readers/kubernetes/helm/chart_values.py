@@ -9,7 +9,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent, derive, known, unknown
 from kafkalint.knowledge import charts
 from kafkalint.knowledge.charts import Chart
-from kafkalint.model import Image
+from kafkalint.model import Image, Unit
 from kafkalint.model.kubernetes.fields import Field, in_bytes
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
@@ -45,6 +45,8 @@ class ChartValues(NamedTuple):
     unseen: str = ""
     key: str = ""
     outside: tuple[Entry, ...] = ()
+    unit: Unit | None = None
+    ensemble: Field | None = None  # the values of a ZooKeeper chart installed next to it
 
     def field(self, path: str) -> Field:
         """Return the field at a dotted path such as "controller.replicaCount"."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from kafkalint.core.record import replace
 from kafkalint.core.values import Value
 from kafkalint.knowledge import charts
 from kafkalint.model import Cluster, Node, RelatedService, Topic
@@ -19,6 +20,7 @@ from kafkalint.readers.kubernetes.helm import (
     zookeeper_pods,
 )
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
+from kafkalint.readers.kubernetes.kustomize import nested
 
 _ROLES = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""
@@ -39,7 +41,7 @@ def cluster(values: ChartValues) -> Cluster | None:
         return None
     path, chart = values.place.path, values.chart
     release = HelmRelease(chart.title, values.place, chart, values.root, values.key, values.outside)
-    return Cluster(
+    built = Cluster(
         "kafka",
         nodes[0].anchor,
         id=f"{path}#kafka",
@@ -50,6 +52,10 @@ def cluster(values: ChartValues) -> Cluster | None:
         files=values.files,
         resources=(release,),
     )
+    if values.unit is None:
+        return built
+    in_unit = built.in_unit(values.unit)
+    return replace(in_unit, id=built.id) if values.unit.uses_defaults else in_unit
 
 
 def _nodes(values: ChartValues) -> Iterator[Node]:
@@ -61,10 +67,15 @@ def _nodes(values: ChartValues) -> Iterator[Node]:
         return
     generation = bitnami_roles if values.chart.oldest >= _ROLES else bitnami_variables
     yield from generation.nodes(values)
-    if not values.chart.ignores("zookeeper"):
-        yield from zookeeper_pods.nodes(
-            values, "zookeeper", "replicaCount", "/bitnami/zookeeper/data"
-        )
+    if values.chart.ignores("zookeeper"):
+        return
+    ensemble = ("zookeeper", "replicaCount", "/bitnami/zookeeper/data")
+    if values.ensemble is None or values.flag("zookeeper.enabled").or_else(True):
+        yield from zookeeper_pods.nodes(values, *ensemble)
+    else:  # the same chart as the bundled one, so its defaults apply
+        own = values.ensemble.node
+        root = values.ensemble._replace(node=own and nested(["zookeeper"], own))
+        yield zookeeper_pods.node(values._replace(root=root), *ensemble)
 
 
 def _exporters(values: ChartValues) -> Iterator[RelatedService]:

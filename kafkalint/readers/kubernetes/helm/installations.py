@@ -1,35 +1,34 @@
-"""Matching of values files to charts by Chart.yaml, Argo CD, Flux, scripts and keys."""
+"""Matching of values files to charts by their releases, scripts and keys."""
 
 from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import cache, cached_property
 from itertools import islice
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
-from kafkalint.core.values import Origin, Span
+from kafkalint.core.values import Origin
 from kafkalint.knowledge import charts, images
 from kafkalint.knowledge.charts import Chart
+from kafkalint.model import Unit
 from kafkalint.model.kubernetes.fields import Field
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
-from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.helm import (
     bundled_charts,
     chart_values,
     deployed_charts,
     private_charts,
+    releases,
 )
-from kafkalint.readers.kubernetes.helm.bundled_charts import Bundle
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, Command, merged
-from kafkalint.readers.kubernetes.helm.deployed_charts import DeployedChart
+from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Release
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping
-from kafkalint.workspace import environment_files
+from kafkalint.syntax.tree_node import Mapping
 
 _BASE = "values.yaml"
 _IMAGES = ("", "bitnami-kafka")
@@ -38,11 +37,7 @@ _SCRIPTS = (".sh", ".md", "Makefile", ".mk", "Taskfile.yml", "justfile")
 _MAX_SCRIPT_FILES = 20
 MAX_SCRIPTS = 1_000_000
 """Maximum characters of scripts searched for Helm commands, per directory."""
-MAX_INSTALLATIONS = 100
-"""Maximum releases per directory, where values files and dependencies multiply."""
-_REMOTE = ("http", "oci:", "@")
-"""Prefixes of remote chart repositories."""
-_DEPENDENCIES = ("Chart.yaml", "requirements.yaml")
+_RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
 _CP_BROKER_KEYS = ("enabled", "brokers", "configurationOverrides")
@@ -54,27 +49,25 @@ def find(
 ) -> Iterator[ChartValues]:
     """Yield the values of each Kafka chart release, adding notices for unknown charts."""
     folders: dict[str, list[SourceFile]] = {}
-    set_for: dict[str, list[Mapping]] = {}
+    built = [file.text for file in files if file.unit is not None]
     for file in files:
-        may_deploy = any(kind in file.text.plain for kind in deployed_charts.KINDS)
-        resources = objects.read(file.text).objects if may_deploy else []
-        deploying = [resource for resource in resources if resource.kind in deployed_charts.KINDS]
-        for release_resource in deploying:
-            for chart in deployed_charts.read(release_resource, workspace):
-                yield from _released(chart, notices)
-                if chart.path and chart.own.entries:
-                    set_for.setdefault(posixpath.normpath(chart.path), []).append(chart.written)
-        if not deploying:
-            folders.setdefault(posixpath.dirname(file.path), []).append(file)
-    taken: set[str] = set()  # by the chart above
+        declared = deployed_charts.read(file.text, workspace, notices, is_kafka, built)
+        for release in declared:
+            yield from of_release(release, notices)
+        folder = posixpath.dirname(file.path)
+        is_resource = declared or _RESOURCE.search(file.text.plain)
+        if not is_resource and not releases.is_chart(folder, workspace):
+            folders.setdefault(folder, []).append(file)
     for folder, together in sorted(folders.items()):
         here = _Folder(folder, workspace, notices)
-        together = [file for file in together if file.path not in taken]
-        taken |= {text.path for text in here.for_production}
-        installations = here.installations(together, set_for.get(folder or ".", ()))
-        yield from islice(installations, MAX_INSTALLATIONS)
+        installations = (
+            values._replace(unit=Unit(file.path, file.path, (file.path,)))
+            for file in together
+            for values in here.standalone(file.text)
+        )
+        yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
-            message = f"only the first {MAX_INSTALLATIONS} installations in this folder are checked"
+            message = f"only the first {MAX_RELEASES} installations in this folder are checked"
             notices.append(Notice("unreadable", together[0].path, 0, message))
 
 
@@ -93,29 +86,48 @@ def values_for(
         yield ChartValues(chart, Field(owner, part, part.origin if is_private else place), files)
 
 
-def _released(deployed: DeployedChart, notices: list[Notice]) -> Iterator[ChartValues]:
-    source, written, version = deployed.source, deployed.written, deployed.version
-    name = source.get("chart").word
-    chart = chart_values.recognise(deployed.repository, name, version) if name else None
-    place = source.place
-    if bundle := bundled_charts.find(deployed.repository, name, version):
+def is_kafka(reference: ChartReference) -> bool:
+    """Return whether a chart of a chart repository installs Kafka."""
+    parts = reference[:3]
+    is_known = reference.name and (chart_values.recognise(*parts) or bundled_charts.find(*parts))
+    return reference.name == "kafka" or bool(is_known)
+
+
+def bind(
+    reference: ChartReference, written: Mapping, place: Origin, notices: list[Notice], *beside: str
+) -> list[ChartValues]:
+    """Bind values to the referenced chart, adding a notice for an unknown Kafka chart."""
+    repository, name, version, _ = reference
+    chart = chart_values.recognise(repository, name, version) if name else None
+    if bundle := bundled_charts.find(repository, name, version):
         chart = bundle.chart
         written, place = bundle.complete(written, place)
+        if written.word("enabled").lower() == "false":
+            return []
     if chart is None and name == "kafka":
         chart = _infer_chart(written, version)  # a mirror of the chart
-    candidates = list(values_for(chart, written, place))
-    if name == "kafka" and not candidates:
-        notices.append(_unknown(source.get("chart").place))
-    yield from (values._replace(unseen=deployed.unseen) for values in candidates)
+    bound = list(values_for(chart, written, place, *beside))
+    if name == "kafka" and not bound:
+        notices.append(unknown_chart(place))
+    return bound
 
 
-def _unknown(place: Origin) -> Notice:
-    message = "nothing is known of this chart: check the output of `helm template`"
-    return Notice("skipped", place.path, place.line, message)
+def of_release(release: Release, notices: list[Notice]) -> Iterator[ChartValues]:
+    """Yield the values of a release of a chart from a chart repository."""
+    for values in bind(release.chart, release.values, release.origin, notices):
+        yield in_release(values, release)
 
 
-def _empty_values(path: str) -> Mapping:
-    return Mapping(path, Span(1, 1, 1, 1))
+def in_release(values: ChartValues, release: Release) -> ChartValues:
+    """Return the values with the release's unit; unset ones are unknown if a layer is missing."""
+    unseen = release.missing and f"{release.missing} may set it, and is not in these files"
+    return values._replace(unseen=unseen, unit=release.unit)
+
+
+def unknown_chart(place: Origin) -> Notice:
+    """Return the notice for a Kafka chart whose templates and defaults are unavailable."""
+    message = "this Kafka chart is not in the repository; check the output of `helm template`"
+    return Notice("unreadable", place.path, place.line, message)
 
 
 def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
@@ -156,128 +168,14 @@ def _has(written: Mapping, path: str) -> bool:
 
 
 class _Folder:
-    """A directory of values files with an optional Chart.yaml."""
+    """A directory of values files outside any chart."""
 
     def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
         self._notices = notices
         self._path = path
         self._workspace = workspace
 
-    def installations(
-        self, files: Sequence[SourceFile], set_by_others: Sequence[Mapping]
-    ) -> Iterator[ChartValues]:
-        """Yield one release for each layer of values.
-
-        values.yaml alone counts as a release if no other layer may be for production.
-        """
-        described = yaml.mapping(self._read("Chart.yaml"))
-        texts = [*(file.text for file in files), *self.for_production]
-        by_path = {text.path: text for text in texts if not text.path.endswith(_DEPENDENCIES)}
-        values = list(by_path.values())
-        if described is None:
-            for text in values:
-                yield from self._standalone(text)
-            return
-        base = yaml.mapping(self._read(_BASE)) or _empty_values(self._join(_BASE))
-        others = (yaml.mapping(text) for text in values if text.path != self._join(_BASE))
-        layers = [
-            layer for layer in (*others, *set_by_others) if layer and _share_image(layer, base)
-        ]
-        for item, key, condition in self._charts(described):
-            bundle = item if isinstance(item, Bundle) else None
-            chart = item.chart if isinstance(item, Bundle) else item
-            is_recognised = chart.name != charts.PRIVATE
-            # A file with a `kind` may be a resource beside the chart.
-            over = [
-                layer
-                for layer in layers
-                if (
-                    key in layer
-                    if key
-                    else "kind" not in layer or layer.entries.keys() & base.entries
-                )
-            ]
-            if not environment_files.may_be_for_production(layer.path for layer in over):
-                over.insert(0, _empty_values(base.path))
-            for layer in over:
-                both = merged(base, layer)
-                below = both.mapping(key) if key else both
-                place = both.entries[key].origin if below and key else described.origin
-                below = below or _empty_values(place.path)
-                is_off = f"{key}.enabled" in condition and below.word("enabled").lower() == "false"
-                beside = (layer.path, *((base.path,) if base.entries else ()), described.path)
-                place = place if key else both.origin
-                if bundle:
-                    below, place = bundle.complete(below, place)
-                for release in () if is_off else values_for(chart, below, place, *beside):
-                    is_recognised = True
-                    marks = (
-                        (bundled_charts.KEY,)
-                        if bundle
-                        else charts.identifying_paths(release.chart.name)
-                    )
-                    outside = tuple(self._outside(both, marks)) if key else ()
-                    yield release._replace(key=key, outside=outside)
-            if not is_recognised:
-                self._notices.append(_unknown(described.origin))
-
-    def _outside(self, written: Mapping, marks: Collection[str]) -> Iterator[Entry]:
-        """Yield top-level values that belong to a subchart and that the parent never uses."""
-        for name in sorted({mark.partition(".")[0] for mark in marks}):
-            paths = [mark for mark in marks if mark.partition(".")[0] == name]
-            reading = (f"Values.{name}", f'Values "{name}"', f"name: {name}", f"alias: {name}")
-            is_read = any(text in self._chart_text for text in reading)
-            if any(_has(written, path) for path in paths) and not is_read:
-                yield written.entries[name]
-
-    @cached_property
-    def _chart_text(self) -> str:
-        """The concatenated templates and dependency files of the chart."""
-        templates = self._workspace.list(self._join("templates"))
-        paths = [
-            *_DEPENDENCIES,
-            *(posixpath.relpath(template, self._path or ".") for template in templates),
-        ]
-        return "\n".join(text.content for path in paths if (text := self._read(path)))
-
-    @cached_property
-    def for_production(self) -> list[Text]:
-        """The production values files of the chart."""
-        if self._read("Chart.yaml") is None:
-            return []
-        paths = environment_files.chart_values(self._path, self._workspace.list)
-        texts = (self._read(posixpath.relpath(path, self._path or ".")) for path in paths)
-        return [text for text in texts if text is not None]
-
-    def _charts(self, described: Mapping) -> Iterator[tuple[Chart | Bundle, str, list[str]]]:
-        """Yield the chart or its Kafka dependencies, with values key and enabling conditions."""
-        older = yaml.mapping(self._read("requirements.yaml"))
-        for owner in filter(None, (described, older)):
-            for item in owner.sequence("dependencies") or ():
-                name, where = item.word("name"), item.word("repository")
-                version = item.word("version")
-                chart = chart_values.recognise(where, name, version)
-                if chart is None and (bundle := bundled_charts.find(where, name, version)):
-                    yield bundle, item.word("alias") or name, [f"{bundled_charts.KEY}.enabled"]
-                    continue
-                if chart is None and name == "kafka" and where.startswith(_REMOTE):
-                    chart = _PRIVATE
-                if chart is not None and not self._is_rendered(name):
-                    yield chart, item.word("alias") or name, item.word("condition").split(",")
-        if self._workspace.is_rendered(self._path):
-            return
-        name = described.word("name")
-        if "kafka" in name and (chart := upstream_chart(described)):
-            yield chart, "", []
-        elif name == "kafka":
-            yield _PRIVATE, "", []
-
-    def _is_rendered(self, dependency: str) -> bool:
-        folder = self._join(f"charts/{dependency}")
-        has_chart = f"{folder}/Chart.yaml" in self._workspace.list(folder)
-        return has_chart and self._workspace.is_rendered(folder)
-
-    def _standalone(self, text: Text) -> Iterator[ChartValues]:
+    def standalone(self, text: Text) -> Iterator[ChartValues]:
         """Yield the values of a standalone file, inferring the chart from scripts or keys."""
         name = posixpath.basename(text.path)
         written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
@@ -330,12 +228,6 @@ class _Folder:
 
     def _read(self, name: str) -> Text | None:
         return read_or_none(self._workspace, self._join(name))
-
-
-def _share_image(*layers: Mapping) -> bool:
-    """Return whether the layers of values agree on the image name."""
-    names = {layer.word("image", "repository").rpartition("/")[2] for layer in layers}
-    return len(names - {""}) < 2
 
 
 def upstream_chart(described: Mapping) -> Chart | None:

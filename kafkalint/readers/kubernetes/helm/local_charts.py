@@ -117,14 +117,12 @@ class RenderedChart(NamedTuple):
     """The rendered templates of a chart and its subcharts, by path.
 
     `templates` lists all templates and `failed` those that fail or need unknown input.
-    `value_files` lists the values files of the releases.
     """
 
     folder: str
     texts: dict[str, Text]
     templates: frozenset[str]
     failed: frozenset[str]
-    value_files: frozenset[str] = frozenset()
 
     def covers(self, path: str) -> bool:
         """Return whether a template, or every template that uses a values.yaml, was rendered."""

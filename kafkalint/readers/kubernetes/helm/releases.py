@@ -1,77 +1,164 @@
-"""Releases of local Helm charts."""
+"""Helm releases: a chart with the values that override its defaults."""
 
 from __future__ import annotations
 
+import os
 import posixpath
+from collections import Counter
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from dataclasses import dataclass, replace
+from fnmatch import fnmatchcase
+from functools import cached_property, reduce
+from pathlib import Path
 from typing import NamedTuple
 
-from kafkalint.core import crashes
+from kafkalint.core.budget import Budget
 from kafkalint.core.errors import InputError
-from kafkalint.core.notices import Notice
-from kafkalint.readers.kubernetes import objects
-from kafkalint.readers.kubernetes.helm import deployed_charts
+from kafkalint.core.regex import regex
+from kafkalint.core.values import Origin, Span
+from kafkalint.model import Unit
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes.helm.chart_values import merged
+from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
-from kafkalint.syntax.tree_node import Mapping
-from kafkalint.workspace.discovery import Discovery
-from kafkalint.workspace.environment_files import DEVELOPMENT, chart_values, environment_word
-from kafkalint.workspace.workspace import Files
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+
+MAX_RELEASES = 100
+"""Maximum releases of one chart, and environments of one helmfile."""
+_DOT = regex(r"(?<!\\)\.")
+_TYPED = regex(r"(?i)true|false|null|0|[1-9]\d{0,17}")
+"""Values that `helm --set` converts from strings even if they are quoted."""
 
 
-class Release(NamedTuple):
-    """The values that override a chart's defaults, and the files that set them."""
+class Layer(NamedTuple):
+    """The name of a source of values ("" if inline), and its values (None if unavailable)."""
 
-    values: Mapping
-    files: frozenset[str]
-    is_for_development: bool = False
+    name: str
+    values: Mapping | None
 
 
-def deployed(
-    discovered: Discovery, files: Files, notices: list[Notice]
-) -> dict[str, list[Release]]:
-    """Return the releases that Argo CD and Flux define, by chart directory."""
-    by_chart: dict[str, list[Release]] = {}
-    for file in discovered.files:
-        may_deploy = any(kind.encode() in file.content for kind in deployed_charts.KINDS)
-        if not may_deploy or not file.path.endswith((".yaml", ".yml")):
+class ChartReference(NamedTuple):
+    """A chart in a chart repository, or in the local directory `folder`."""
+
+    repository: str = ""
+    name: str = ""
+    version: str = ""
+    folder: str | None = None
+
+
+@dataclass(frozen=True)
+class Release:
+    """A chart with its layers of values. `name` and `namespace` are empty if unknown."""
+
+    chart: ChartReference
+    origin: Origin
+    layers: tuple[Layer, ...]
+    unit: Unit
+    name: str = ""
+    namespace: str = ""
+
+    @cached_property
+    def values(self) -> Mapping:
+        """The available layers, merged."""
+        available = (layer.values for layer in self.layers if layer.values is not None)
+        return reduce(merged, available, empty_values(self.origin.path))
+
+    @property
+    def missing(self) -> str:
+        """The name of the first unavailable layer, or ""."""
+        return next((layer.name for layer in self.layers if layer.values is None), "")
+
+
+def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:
+    """Return `others` and the files of the available layers, without duplicates."""
+    paths = (layer.values.path for layer in layers if layer.values is not None)
+    return tuple(dict.fromkeys((*others, *paths)))
+
+
+def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
+    """Identify the releases of one chart in one file by a file that only one of them uses."""
+    uses = Counter((release.chart, path) for release in releases for path in release.unit.files)
+    for release in releases:
+        unit = release.unit
+        own = (path for path in unit.files if uses[release.chart, path] == 1)
+        yield replace(release, unit=replace(unit, path=next(own, unit.name)))
+
+
+def empty_values(path: str) -> Mapping:
+    """Return values that set nothing."""
+    return Mapping(path, Span(1, 1, 1, 1))
+
+
+def parse_values(text: Text) -> Mapping:
+    """Parse a values file and merge its documents. Raises InputError."""
+    roots = (document.root for document in yaml.read(text))
+    documents = [root for root in roots if isinstance(root, Mapping)]
+    return reduce(merged, documents) if documents else empty_values(text.path)
+
+
+def load_layer(path: str, workspace: Workspace) -> Layer:
+    """Load a values file."""
+    try:
+        text = workspace.read(path)
+        return Layer(path, None if text is None else parse_values(text))
+    except InputError as problem:
+        workspace.leave_out(path, problem)
+        return Layer(path, None)
+
+
+def parameter(path: str, value: Node, is_text: bool = False) -> Layer:
+    """Return the values of `--set path=value`, in which a backslash escapes a dot."""
+    if isinstance(value, Scalar) and _TYPED.fullmatch(value.text) and not is_text:
+        value = Scalar(value.path, value.span, value.text.lower())
+    return Layer("", nested([key.replace("\\.", ".") for key in _DOT.split(path)], value))
+
+
+def resolve(folder: str, path: str) -> str:
+    """Return the report path of `path` relative to `folder`; "" is the working directory."""
+    joined = posixpath.normpath(posixpath.join(folder, path))
+    if joined.startswith(".."):
+        joined = os.path.relpath(joined).replace(os.sep, "/")
+    return "" if joined == "." else joined
+
+
+def repository_root(path: str, workspace: Workspace) -> str:
+    """Return the root of a file's repository, relative if `path` is."""
+    root = workspace.repository(path)
+    return resolve(
+        "", (root if Path(path).is_absolute() else os.path.relpath(root)).replace(os.sep, "/")
+    )
+
+
+def exists(path: str, workspace: Workspace) -> bool:
+    """Return whether there is a file at `path`."""
+    return path in workspace.list(posixpath.dirname(path))
+
+
+def is_chart(folder: str, workspace: Workspace) -> bool:
+    """Return whether a directory holds a Helm chart."""
+    return exists(posixpath.join(folder, "Chart.yaml"), workspace)
+
+
+def glob(
+    folder: str, pattern: str, workspace: Workspace, budget: Budget, directories: bool = False
+) -> list[str]:
+    """Return the files or directories that match a pattern with `*` and `**`."""
+    matches: set[str] = set()
+    pending = [(folder, pattern.strip("/").split("/"))]
+    while pending:
+        current, (part, *rest) = pending.pop()
+        if rest and "*" not in part:
+            pending.append((resolve(current, part), rest))
             continue
-        if files.trust_group(file.path):  # keep trusted values away from untrusted templates
-            continue
-        is_for_development = environment_word(file.path).lower() in DEVELOPMENT
-        with (
-            crashes.contained(notices, "reading what it installs", file.path),
-            suppress(InputError),
-        ):
-            resources = objects.read(files.take(file.path, file.written)).objects
-            for resource in (item for item in resources if item.kind in deployed_charts.KINDS):
-                for chart in deployed_charts.read(resource, files):
-                    if chart.path and chart.written.entries:
-                        release = Release(chart.written, chart.files, is_for_development)
-                        by_chart.setdefault(posixpath.normpath(chart.path), []).append(release)
-    return by_chart
-
-
-def releases_to_audit(folder: str, releases: Sequence[Release], files: Files) -> Sequence[Release]:
-    """Select the releases of a chart to audit.
-
-    If no release uses a production values file, each such file counts as a release, regardless
-    of .helmignore. Development releases count only if there are no others.
-    """
-    chosen = [release for release in releases if not release.is_for_development]
-    paths = chart_values(folder, files.list)
-    if all(release.files.isdisjoint(paths) for release in chosen):
-        chosen += _releases_from_files(paths, files)
-    return chosen or releases
-
-
-def _releases_from_files(paths: Sequence[str], files: Files) -> Iterator[Release]:
-    for path in paths:
-        try:
-            text = files.read(path)
-            values = text and yaml.read(text) and deployed_charts.parse_values(text)
-        except InputError as problem:
-            files.leave_out(path, problem)
-            continue
-        if values and values.entries:
-            yield Release(values, frozenset({path}))
+        paths = workspace.folders(current) if rest or directories else workspace.list(current)
+        budget.spend(10 + len(paths))
+        names = ((path, posixpath.basename(path)) for path in paths)
+        paths = [path for path, name in names if name != ".git" and fnmatchcase(name, part)]
+        if not rest:
+            matches.update(paths)
+        elif part == "**":
+            pending += [(current, rest), *((path, [part, *rest]) for path in paths)]
+        else:
+            pending += [(path, rest) for path in paths]
+    return sorted(matches)

@@ -1,68 +1,96 @@
-"""Rendering of the local Helm charts among the discovered files."""
+"""The pipeline stage that turns Helm releases into manifests and clusters."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from kafkalint.core import crashes
-from kafkalint.core.notices import Notice
 from kafkalint.core.record import replace
-from kafkalint.model import Cluster
-from kafkalint.readers.interface import SourceFile
+from kafkalint.model import Cluster, Unit
+from kafkalint.readers.interface import Reading, SourceFile
+from kafkalint.readers.kubernetes import helm
 from kafkalint.workspace.discovery import Claims, Discovery
 from kafkalint.workspace.exclusion import Excluded
-from kafkalint.workspace.workspace import Files
+from kafkalint.workspace.workspace import Files, report_path
 
 if TYPE_CHECKING:
     from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
 
 
-def render_charts(
-    discovered: Discovery, excluded: Excluded, files: Files, claims: Claims, notices: list[Notice]
-) -> tuple[list[RenderedChart], list[tuple[str, SourceFile]]]:
-    """Render the charts that contain discovered files, and register them in `files`.
+@dataclass(frozen=True)
+class Selection:
+    """The paths to check and the files of --values.
 
-    A chart's manifests are claimed together, because a Service alone may not mention Kafka.
-
-    Returns:
-        The charts, and a (reader name, file) pair for every claim of a rendered manifest.
+    `is_exact` means that `paths` list every file of the wanted units.
     """
-    folders = {files.enclosing_chart(file.path) for file in discovered.files}
-    if folders <= {None}:
-        return [], []
-    from kafkalint.readers.kubernetes.helm import local_charts
-    from kafkalint.readers.kubernetes.helm import releases as chart_releases
 
-    def cut_short(path: str, reason: str) -> None:
-        notices.append(Notice("unreadable", path, 0, reason))
+    paths: Sequence[str]
+    excluded: Excluded
+    values: Sequence[str] = ()
+    is_exact: bool = False
 
-    charts: list[RenderedChart] = []
-    claimed: list[tuple[str, SourceFile]] = []
-    by_chart = chart_releases.deployed(discovered, files, notices)
-    for folder in sorted(path for path in folders if path is not None):
-        with crashes.contained(notices, "rendering its templates", folder):
-            if not local_charts.has_server(folder, files.read, files.below):
-                continue
-            releases = chart_releases.releases_to_audit(
-                folder, by_chart.get(folder or ".", []), files
-            )
-            values = [release.values for release in releases]
-            chart = local_charts.render(folder, files.read, files.below, cut_short, values)
-            value_files = frozenset().union(*(release.files for release in releases))
-            files.charts.append(chart)
-            charts.append(chart._replace(value_files=value_files))
-            everything = "\n".join(text.content for text in chart.texts.values())
-            names = claims(f"{folder}/templates/all.yaml", everything.encode())
-            for path, text in chart.texts.items():
-                is_named = not discovered.named_files or path in discovered.named_files
-                if not excluded.ignores(path):
-                    claimed += [(name, SourceFile(path, text, is_named, folder)) for name in names]
-    return charts, claimed
+    def includes(self, path: str) -> bool:
+        """Return whether a file is at or below one of the paths and is not excluded."""
+        is_here = "." in self.paths and not path.startswith(("/", "../"))
+        is_below = is_here or any(f"{path}/".startswith(f"{start}/") for start in self.paths)
+        return is_below and not self.excluded.ignores(path)
 
 
-def with_value_files(cluster: Cluster, charts: Iterable[RenderedChart]) -> Cluster:
-    """Return the cluster with its chart's values files, even those only used in conditions."""
-    used = (chart for chart in charts if not chart.texts.keys().isdisjoint(cluster.files))
-    paths = {path for chart in used for path in chart.value_files}
-    return replace(cluster, value_files=tuple(sorted(paths))) if paths else cluster
+@dataclass(frozen=True)
+class Output:
+    """The result of evaluating Helm releases.
+
+    Attributes:
+        manifests: A (reader name, file) pair for every claim of a rendered manifest.
+        reading: The clusters of known public charts, and all notices.
+        values_files: The files that belong to a release and are not standalone values.
+        defaults: The units of the charts that are rendered with their defaults, by template.
+    """
+
+    charts: list[RenderedChart] = field(default_factory=list)
+    manifests: list[tuple[str, SourceFile]] = field(default_factory=list)
+    reading: Reading = field(default_factory=Reading)
+    values_files: set[str] = field(default_factory=set)
+    defaults: dict[str, Unit] = field(default_factory=dict)
+
+    def remaining(self, discovered: Discovery) -> Discovery:
+        """Return the discovered files without the claims that the releases replace."""
+        files = [
+            file._replace(sources=tuple(name for name in file.sources if name != helm.NAME))
+            if file.path in self.values_files
+            else file
+            for file in discovered.files
+            if not any(chart.covers(file.path) for chart in self.charts)
+        ]
+        return discovered._replace(files=files)
+
+    def completed(self, cluster: Cluster) -> Cluster:
+        """Return the cluster with the unit of a chart's defaults, if they define it."""
+        paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
+        if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
+            return replace(cluster.in_unit(unit), id=cluster.id)
+        return cluster
+
+
+def render_charts(
+    discovered: Discovery, selection: Selection, files: Files, claims: Claims
+) -> Output:
+    """Evaluate the selected releases, and register the rendered charts in `files`."""
+    paths = [*(file.path for file in discovered.files), *(f"{path}/" for path in selection.paths)]
+    folders = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
+    is_excerpt = any(
+        path.endswith((".yaml", ".yml", ".gotmpl"))
+        for start in selection.paths
+        if report_path(files.repository(f"{start}/")) != start
+        for path in (start, *files.list(start))
+    )
+    is_claimed = any(helm.NAME in file.sources for file in discovered.files)
+    if folders <= {None} and not (
+        is_claimed or selection.values or (is_excerpt and not discovered.files)
+    ):
+        return Output()
+    from kafkalint.readers.kubernetes.helm.units import Units
+
+    charts = {folder for folder in folders if folder is not None}
+    return Units(selection, files, claims).evaluate(discovered, charts)

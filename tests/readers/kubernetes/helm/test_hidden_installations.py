@@ -60,7 +60,6 @@ def test_an_inert_kind_hides_no_layer(tmp_path: Path, monkeypatch: pytest.Monkey
         ("values-prod.yaml", 5),
         ("values/production.yaml", 5),
         ("env/prod/values.yaml", 5),
-        ("values-qa-staging.yaml", 1),
         ("prod/notes.yaml", 1),
     ],
 )

@@ -10,7 +10,7 @@ from effort import effort
 from folders import write
 
 from kafkalint.cli.pipeline.audit import Options, audit_paths
-from kafkalint.readers.kubernetes.helm.installations import MAX_INSTALLATIONS
+from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES
 
 pytestmark = pytest.mark.conformance
 
@@ -49,7 +49,7 @@ def test_repetition_takes_little(
     write(tmp_path, files)
     with effort() as spent:
         report = audit_paths(["."], Options())
-    assert 0 < len(report.clusters) <= MAX_INSTALLATIONS
+    assert 0 < len(report.clusters) <= MAX_RELEASES
     assert left_out in " ".join(notice.message for notice in report.notices)
     assert report.incomplete is bool(left_out)
     assert spent.seconds < 2

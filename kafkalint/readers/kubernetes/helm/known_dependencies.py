@@ -1,0 +1,151 @@
+"""Known public charts that a local chart depends on or is a copy of."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator
+from functools import cache
+
+from kafkalint.core.budget import Budget
+from kafkalint.core.notices import Notice
+from kafkalint.knowledge import charts
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.interface import Workspace
+from kafkalint.readers.kubernetes.helm import bundled_charts, chart_values, installations, releases
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, merged
+from kafkalint.readers.kubernetes.helm.dependencies import ChartIndex, Dependency, is_enabled
+from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
+from kafkalint.syntax.go_templates.data import from_node
+from kafkalint.syntax.source_map import Marks
+from kafkalint.syntax.tree_node import Entry, Mapping, plain
+
+_REMOTE = ("http", "oci:", "@", "alias:")
+_PRIVATE = charts.chart(charts.PRIVATE)
+_MAX_DEPTH = 8
+
+
+class KnownCharts:
+    """Binds the values of local charts to the known charts that they install."""
+
+    def __init__(self, index: ChartIndex, workspace: Workspace, notices: list[Notice]) -> None:
+        self._index = index
+        self._workspace = workspace
+        self._notices = notices
+        self.defaults = cache(self._load_defaults)
+        self.may_install = cache(self._may_install)
+        self._source = cache(self._load_source)
+        self.enabled: set[str] = set()  # the local dependencies that some release enables
+
+    def installed(
+        self, folder: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
+    ) -> Iterator[ChartValues]:
+        """Yield the known charts that one release installs. Raises BudgetExceeded."""
+        described = self._index.description(folder)
+        if described is None or depth > _MAX_DEPTH or not self.may_install(folder):
+            return
+        values = merged(self.defaults(folder), over) if over.entries else self.defaults(folder)
+        files = self.files(folder)
+        budget.spend(sum(1 for _ in values.all()) + len(self._index.dependencies(folder)))
+        data = from_node(values, Marks())
+        enabled = [
+            d for d in self._index.dependencies(folder) if is_enabled(d, data, data.get("tags"))
+        ]
+        for dependency in enabled:
+            local = dependency.folder
+            if local is None or (
+                chart_values.recognise(*_reference(dependency)) and not rendered.has(local)
+            ):
+                for bound in self._dependency(dependency, folder, values, described):
+                    yield bound._replace(ensemble=_sibling_ensemble(bound, enabled, values))
+            else:
+                self.enabled.add(local)
+                below = values.mapping(dependency.key) or releases.empty_values(values.path)
+                yield from self.installed(local, below, rendered, budget, depth + 1)
+        name = described.word("name")
+        if "kafka" in name and not rendered.has(folder):
+            chart = installations.upstream_chart(described) or (
+                _PRIVATE if name == "kafka" else None
+            )
+            copies = list(installations.values_for(chart, values, values.origin, *files))
+            if chart is _PRIVATE and not copies and not enabled and not rendered.texts:
+                self._notices.append(installations.unknown_chart(described.origin))
+            yield from copies
+
+    def files(self, folder: str) -> tuple[str, ...]:
+        """Return the files that hold a chart's defaults and dependencies."""
+        names = ("values.yaml", "Chart.yaml", "requirements.yaml")
+        paths = (posixpath.join(folder, name) for name in names)
+        return tuple(path for path in paths if releases.exists(path, self._workspace))
+
+    def _dependency(
+        self, dependency: Dependency, folder: str, values: Mapping, described: Mapping
+    ) -> Iterator[ChartValues]:
+        key, reference = dependency.key, _reference(dependency)
+        if not reference[0].startswith(_REMOTE) and not chart_values.recognise(*reference):
+            return
+        below = values.mapping(key)
+        origin = values.entries[key].origin if below else described.origin
+        below = below or releases.empty_values(origin.path)
+        chart = releases.ChartReference(*reference)
+        for bound in installations.bind(chart, below, origin, self._notices, *self.files(folder)):
+            is_bundled = bundled_charts.find(*reference) is not None
+            marks = (
+                [bundled_charts.KEY] if is_bundled else charts.identifying_paths(bound.chart.name)
+            )
+            yield bound._replace(key=key, outside=tuple(self._outside(folder, values, marks)))
+
+    def _outside(self, folder: str, values: Mapping, marks: Collection[str]) -> Iterator[Entry]:
+        """Yield top-level values that belong to a subchart and that the parent never uses."""
+        present = (mark.split(".") for mark in marks if values.entry(*mark.split(".")))
+        for name in sorted({keys[0] for keys in present}):
+            uses = (f"Values.{name}", f'Values "{name}"', f"name: {name}", f"alias: {name}")
+            if not any(use in self._source(folder) for use in uses):
+                yield values.entries[name]
+
+    def _load_source(self, folder: str) -> str:
+        names = ("templates/", "Chart.yaml", "requirements.yaml")
+        starts = tuple(posixpath.join(folder, name) for name in names)
+        paths = (path for path in self._index.below(folder) if path.startswith(starts))
+        return "\n".join(text.content for path in paths if (text := self._index.read(path)))
+
+    def _load_defaults(self, folder: str) -> Mapping:
+        path = posixpath.join(folder, "values.yaml")
+        return releases.load_layer(path, self._workspace).values or releases.empty_values(path)
+
+    def _may_install(self, folder: str) -> bool:
+        for chart in (folder, *self._index.used_by(folder)):
+            described = self._index.description(chart)
+            references = map(_reference, self._index.dependencies(chart))
+            if (described and "kafka" in described.word("name")) or any(
+                installations.is_kafka(releases.ChartReference(*parts)) for parts in references
+            ):
+                return True
+        return False
+
+
+def _reference(dependency: Dependency) -> tuple[str, str, str]:
+    keys = ("repository", "name", "version")
+    repository, name, version = (str(dependency.entry.get(key) or "") for key in keys)
+    return repository, name, version
+
+
+def _sibling_ensemble(
+    kafka: ChartValues, siblings: list[Dependency], values: Mapping
+) -> Field | None:
+    """Return the values of the bitnami/zookeeper dependency whose Service the brokers use."""
+    servers = kafka.field("externalZookeeper.servers")
+    written = plain(servers.node) or []
+    addresses = written.split(",") if isinstance(written, str) else written
+    hosts = [str(address).rpartition("}}")[2].partition(":")[0] for address in addresses]
+    for sibling in siblings if hosts else ():
+        repository, name, _ = _reference(sibling)
+        if name != "zookeeper" or "bitnami" not in repository or sibling.folder is not None:
+            continue
+        entry, service = values.entry(sibling.key), values.word(sibling.key, "fullnameOverride")
+        suffix = f"-{values.word(sibling.key, 'nameOverride') or sibling.key}"
+        # Outside the release's namespace, a Service of the same name is another ensemble.
+        names = [host.removesuffix("-headless") for host in hosts]
+        if all(name == service if service else name.endswith(suffix) for name in names):
+            origin = entry.origin if entry else servers.place
+            return Field(servers.owner, values.mapping(sibling.key), origin)
+    return None

@@ -1,0 +1,307 @@
+"""Discovery and evaluation of the releases of local charts and helmfiles."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from itertools import islice
+from typing import Any, NamedTuple
+
+from kafkalint.core import crashes
+from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.regex import regex
+from kafkalint.model import Unit
+from kafkalint.readers.interface import SourceFile, read_or_none
+from kafkalint.readers.kubernetes import helm
+from kafkalint.readers.kubernetes.helm import (
+    clusters,
+    deployed_charts,
+    installations,
+    local_charts,
+    releases,
+    values_files,
+)
+from kafkalint.readers.kubernetes.helm.application_sets import UNRESOLVED
+from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
+from kafkalint.readers.kubernetes.helm.dependencies import chart_index
+from kafkalint.readers.kubernetes.helm.helmfiles import Helmfile
+from kafkalint.readers.kubernetes.helm.known_dependencies import KnownCharts
+from kafkalint.readers.kubernetes.helm.local_charts import RenderedChart
+from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
+from kafkalint.readers.kubernetes.helm.rendering import Output, Selection
+from kafkalint.syntax.text import Text
+from kafkalint.syntax.tree_node import plain
+from kafkalint.workspace.discovery import Claims, Discovery
+from kafkalint.workspace.environment_files import environment_of, environment_word
+from kafkalint.workspace.workspace import Files
+
+_CLUSTER_PART = regex(
+    r"(?m)^kind: *[\"']?Kafka|image:.{0,300}(?:kafka|zookeeper|cp-server)|(?i:listeners)"
+)
+_TOO_MANY = f"only the first {MAX_RELEASES} installations of this chart are checked; use --values"
+
+
+class _Result(NamedTuple):
+    release: Release
+    rendered: RenderedChart
+    known: list[ChartValues]
+    problems: list[tuple[str, str]]
+
+    def fingerprint(self) -> list[Any]:
+        """Return what the release installs of Kafka, for comparison; empty if nothing."""
+        contents = (text.content for text in self.rendered.texts.values())
+        fields = (field for values in self.known for field in (values.root, values.ensemble))
+        return [
+            *filter(_CLUSTER_PART.search, contents),
+            *(plain(field.node) for field in fields if field),
+            *(entry.origin for values in self.known for entry in values.outside),
+        ]
+
+
+class Units:
+    """The Helm units of one audit."""
+
+    def __init__(self, selection: Selection, files: Files, claims: Claims) -> None:
+        self._selection = selection
+        self._files = files
+        self._claims = claims
+        self._output = Output()
+        self._notices = self._output.reading.notices
+        self._report = self._output.reading.cut_short
+        self._index = chart_index(files.read, files.below)
+        self._known = KnownCharts(self._index, files, self._notices)
+        self._values_files = values_files.ValuesFiles(files)
+        self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
+        self._installed: set[str] = set()
+
+    def evaluate(self, discovered: Discovery, folders: set[str]) -> Output:
+        """Evaluate the charts in `folders`, their parents, and the declared releases."""
+        declared: dict[str, list[Release]] = {}
+        for release in self._declared(discovered):
+            if release.chart.folder is not None:
+                declared.setdefault(release.chart.folder, []).append(release)
+        wanted: dict[str, int] = {}
+        for folder in sorted(
+            {*folders, *declared, *self._parents(folders), *self._nearby(folders)}
+        ):
+            with crashes.contained(self._notices, "reading its dependencies", folder):
+                if self._is_wanted(ChartReference(folder=folder)):
+                    wanted[folder] = len(list(self._index.used_by(folder)))
+        for folder in sorted(wanted, key=lambda chart: -wanted[chart]):  # parents first
+            with crashes.contained(self._notices, "rendering its templates", folder):
+                self._add_chart(folder, declared.get(folder, []))
+        for path in self._selection.values:
+            if path not in self._output.values_files:
+                self._report(
+                    path, "no local Kafka chart takes these values; pass its directory as PATH"
+                )
+        return self._output
+
+    def _is_wanted(self, chart: ChartReference) -> bool:
+        if chart.folder is None:
+            return installations.is_kafka(chart)
+        return releases.is_chart(chart.folder, self._files) and (
+            self._has_server(chart.folder) or self._known.may_install(chart.folder)
+        )
+
+    def _parents(self, folders: set[str]) -> Iterator[str]:
+        """Yield the selected charts nearby that depend on these; they need not mention Kafka."""
+        above = {up for folder in folders for up in values_files.ancestors(folder, self._files)}
+        for chart in above.union(*map(self._files.folders, above)) - folders:
+            path = posixpath.join(chart, "Chart.yaml")
+            if self._selection.includes(path) and releases.exists(path, self._files):
+                with crashes.contained(self._notices, "reading its dependencies", chart):
+                    if not folders.isdisjoint(self._index.used_by(chart)):
+                        yield chart
+
+    def _above_selection(self) -> list[str]:
+        paths = () if self._selection.is_exact else self._selection.paths
+        return sorted({up for path in paths for up in values_files.ancestors(path, self._files)})
+
+    def _nearby(self, folders: set[str]) -> Iterator[str]:
+        """Yield the directories of possible charts for selected values that are outside a chart."""
+        for above in () if folders else self._above_selection():
+            for name in ("", "charts", "helm"):
+                yield from self._files.folders(posixpath.join(above, name))
+
+    def _declared(self, discovered: Discovery) -> Iterator[Release]:
+        # Values that are private to a CI job must not reach untrusted templates.
+        claimed = (file.path for file in discovered.files if helm.NAME in file.sources)
+        paths = [path for path in claimed if not self._files.trust_group(path)]
+        above = (path for folder in self._above_selection() for path in self._files.list(folder))
+        yield from self._of_helmfiles(sorted(filter(helm.is_helmfile, {*paths, *above})))
+        for path in paths:
+            with crashes.contained(self._notices, "reading what it installs", path):
+                text = read_or_none(self._files, path) or Text(path, "")
+                for release in deployed_charts.read(
+                    text, self._files, self._notices, self._is_wanted
+                ):
+                    if release.chart.folder is None:
+                        if list(installations.of_release(release, [])):
+                            self._output.values_files.update(release.unit.files[1:])
+                    elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{path}":
+                        yield release
+
+    def _of_helmfiles(self, paths: Sequence[str]) -> Iterator[Release]:
+        helmfiles: list[Helmfile] = []
+        for path in paths:
+            with crashes.contained(self._notices, "reading what it installs", path):
+                helmfiles.append(Helmfile(path, self._files, self._is_wanted))
+        included = {path for file in helmfiles if not file.failures for path in file.included}
+        self._output.values_files.update(paths, included)
+        for helmfile in (file for file in helmfiles if file.path not in included):
+            if (
+                helmfile.failures
+                and helmfile.names_kafka
+                and self._selection.includes(helmfile.path)
+            ):
+                reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
+                self._report(helmfile.path, f"{reason}; check the output of `helmfile template`")
+            for release in helmfile.releases:
+                if release.chart.folder is not None:
+                    yield release
+                elif self._is_selected(release):
+                    self._output.values_files.update(release.unit.files)
+                    self._add_clusters(release, [*installations.of_release(release, self._notices)])
+
+    def _is_selected(self, release: Release) -> bool:
+        selection, folder = self._selection, release.chart.folder
+        if selection.excluded.ignores(release.unit.path):
+            return False
+        if selection.is_exact:
+            own = [path for path in release.unit.files if not selection.excluded.ignores(path)]
+            return all(map(selection.includes, own))
+        paths = [*release.unit.files]
+        if folder is not None:
+            parts = tuple(posixpath.join(folder, part) for part in ("templates/", "charts/"))
+            paths += [path for path in self._index.below(folder) if path.startswith(parts)]
+        return any(map(selection.includes, paths))
+
+    def _release(self, folder: str, stack: Sequence[Layer]) -> Release:
+        chart = folder or posixpath.basename(posixpath.abspath("."))
+        files = releases.layer_files(stack, *self._known.files(folder))
+        unit = Unit(chart, folder or ".", files, uses_defaults=True)
+        if stack:
+            path = stack[-1].name
+            unit = Unit(f"{chart} + {path.removeprefix(posixpath.join(folder, ''))}", path, files)
+        origin = self._known.defaults(folder).origin
+        return Release(ChartReference(folder=folder), origin, tuple(stack), unit)
+
+    def _add_chart(self, folder: str, declared: Sequence[Release]) -> None:
+        room = MAX_RELEASES
+        try:
+            for result in self._results(folder, declared):
+                if room:
+                    self._add(result._replace(known=result.known[:room]))
+                room -= len(result.known) or 1
+                if room < 0:
+                    self._report(posixpath.join(folder, "Chart.yaml"), _TOO_MANY)
+                    break
+        except BudgetExceeded as problem:
+            self._report(folder, f"this chart {problem}; check the output of `helm template`")
+
+    def _results(self, folder: str, declared: Sequence[Release]) -> Iterator[_Result]:
+        defaults, own = self._known.defaults(folder), self._known.files(folder)
+        keys = {*defaults.entries, *(item.key for item in self._index.dependencies(folder))}
+        stacks = self._values_files.stacks(folder, defaults, keys)
+        used = {path for release in declared for path in release.unit.files[1:]}
+        self._output.values_files.update(used, *map(releases.layer_files, stacks))
+        is_dependency = folder in self._known.enabled or any(
+            path.startswith(posixpath.join(folder, "templates/")) for path in self._installed
+        )
+        chosen = [
+            replace(release, unit=replace(release.unit, files=(*release.unit.files, *own)))
+            for release in declared
+        ]
+        if self._selection.values:
+            self._output.values_files.update(self._selection.values)
+            given = [releases.load_layer(path, self._files) for path in self._selection.values]
+            chosen = [] if is_dependency else [self._release(folder, given)]
+        elif declared or is_dependency:
+            chosen += [
+                self._release(folder, stack)
+                for stack in stacks
+                if stack[-1].name not in used and _is_undeclared(stack[-1].name, folder, declared)
+            ]
+        else:
+            yield from self._by_convention(folder, stacks)
+        yield from map(self._evaluate, filter(self._is_selected, chosen))
+
+    def _by_convention(self, folder: str, stacks: list[tuple[Layer, ...]]) -> Iterator[_Result]:
+        """Yield a release for each values file, and the defaults if none may be for production.
+
+        The file of an optional feature is a release only if it changes Kafka.
+        """
+        evaluate = cache(lambda stack: self._evaluate(self._release(folder, stack)))
+        needs_defaults = True
+        for stack in stacks:
+            if not self._is_selected(self._release(folder, stack)):
+                continue
+            path, result = stack[-1].name, evaluate(stack)
+            is_deployment = path in self._selection.paths or values_files.names_deployment(
+                stack, folder
+            )
+            if is_deployment or result.fingerprint() != evaluate(stack[:-1]).fingerprint():
+                environment = _environment(path, folder)
+                if environment == "production" or (not environment and result.fingerprint()):
+                    needs_defaults = False
+                yield result
+        if needs_defaults and self._is_selected(self._release(folder, ())):
+            yield evaluate(())
+
+    def _evaluate(self, release: Release) -> _Result:
+        folder, files = release.chart.folder or "", self._files
+        problems: list[tuple[str, str]] = []
+        rendered = RenderedChart(folder, {}, frozenset(), frozenset())
+        if self._has_server(folder):
+            rendered = local_charts.render(
+                folder,
+                files.read,
+                files.below,
+                lambda path, reason: problems.append((path, reason)),
+                [release.values],
+                release.name,
+                release.namespace,
+            )
+        known = self._known.installed(folder, release.values, rendered, Budget())
+        return _Result(release, rendered, list(islice(known, MAX_RELEASES + 1)), problems)
+
+    def _add(self, result: _Result) -> None:
+        release, chart, known, problems = result
+        self._add_clusters(release, known)
+        for path, reason in problems:
+            self._report(path, reason)
+        if release.missing and not known and result.fingerprint():
+            reason = f"the values of {release.missing} are unavailable; pass them with --values"
+            self._report(release.origin.path, reason)
+        self._files.charts.append(chart)
+        self._output.charts.append(chart)
+        self._installed.update(chart.texts)
+        # Defaults are read with the loose manifests, which may hold their topics and operator.
+        unit = None if release.unit.uses_defaults else release.unit
+        if unit is None:
+            self._output.defaults.update(dict.fromkeys(chart.texts, release.unit))
+        # The manifests are claimed together, because a Service alone may not mention Kafka.
+        everything = "\n".join(text.content for text in chart.texts.values())
+        self._output.manifests.extend(
+            (name, SourceFile(path, text, True, chart.folder, unit))
+            for name in self._claims(f"{chart.folder}/templates/all.yaml", everything.encode())
+            for path, text in chart.texts.items()
+            if not self._selection.excluded.ignores(path)
+        )
+
+    def _add_clusters(self, release: Release, known: Sequence[ChartValues]) -> None:
+        built = (clusters.cluster(installations.in_release(values, release)) for values in known)
+        self._output.reading.clusters.extend(filter(None, built))
+
+
+def _environment(path: str, folder: str) -> str:
+    return environment_of(environment_word(path.removeprefix(posixpath.join(folder, ""))))
+
+
+def _is_undeclared(path: str, folder: str, declared: Sequence[Release]) -> bool:
+    """Return whether a values file is for a kind of environment that no release deploys."""
+    names = (release.unit.environment or release.unit.path for release in declared)
+    return _environment(path, folder) not in {"", *(_environment(name, folder) for name in names)}
