@@ -14,6 +14,7 @@ from typing import Protocol
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 _READERS = (
+    "properties.ansible",
     "cloud.aws_controllers",
     "kubernetes.cfk",
     "properties.clients",

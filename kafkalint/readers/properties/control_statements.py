@@ -23,14 +23,13 @@ _OTHER_LANGUAGE = regex(
 )
 _NAME = regex(r"\w+")
 _WRITES_A_COMMENT = regex(r"\|\s*comment\b")  # {{ ansible_managed | comment }}
-_LOOP_END = regex(r"(?:\.(?:iter)?items\(\)|\|\s*dict2items)\s*$")
 
 
 class Statement(NamedTuple):
     """A control statement or a comment: offsets of its text, and what it does.
 
     `kind`: "open", "middle", "close", "other" or "comment". `condition` is the expression of
-    a Jinja `if`, `elif` or `for`; `names` are those that it sets itself.
+    a Jinja `if`, `elif`, `for` or `set`; `names` are those that it sets itself.
     """
 
     start: int
@@ -93,8 +92,8 @@ def _with_condition(statement: Statement, rest: str) -> Statement:
         return statement._replace(condition=rest)
     if statement.word == "for":
         names, _, items = rest.partition(" in ")
-        condition = _LOOP_END.sub("", items)
-        return statement._replace(condition=condition, names=tuple(_NAME.findall(names)))
+        return statement._replace(condition=items, names=tuple(_NAME.findall(names)))
     if statement.word == "set":
-        return statement._replace(names=tuple(_NAME.findall(rest.partition("=")[0])))
+        names, _, value = rest.partition("=")
+        return statement._replace(condition=value, names=tuple(_NAME.findall(names)))
     return statement

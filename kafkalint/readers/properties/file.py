@@ -9,6 +9,7 @@ from kafkalint.core.values import HIDDEN, Origin, Value, absent, unknown
 from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret, is_sensitive
 from kafkalint.model.node import KeysUnder
+from kafkalint.model.unit import Unit
 from kafkalint.syntax.properties import Property
 
 SED_MARK = "#init#"
@@ -32,6 +33,7 @@ class PropertyFile:
     settings: dict[str, Value[str]] = field(default_factory=dict)
     replaced: dict[str, Value[str]] = field(default_factory=dict)  # by a later line of the same key
     release: Value[str] = field(default_factory=absent)
+    unit: Unit | None = None  # the role whose defaults were used
     partial: str = ""
     prefixes: list[str] = field(default_factory=list)  # of keys whose rest is a placeholder
     is_open: bool = False  # any key may be set

@@ -1,152 +1,373 @@
-"""Sandboxed evaluation of a safe subset of Jinja expressions.
+"""Bounded evaluation of Jinja syntax trees over plain data.
 
-Only lookups, defaults, joins and comparisons are evaluated. Calls, arithmetic and filters
-that read files or can produce huge output remain unresolved.
+No code is compiled or run. An unknown part of a text stays in it as a `{{ placeholder }}`.
+Such a text can be written, joined and concatenated; any other use is unresolved.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from contextlib import suppress
-from functools import cache, lru_cache
+import operator
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache
 from typing import Any
+
+from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.values import Origin
 
 MAX_EXPRESSION = 2_000
 MAX_RESULT = 20_000
 """Maximum characters in a result; longer than any listener list observed."""
 MAX_DEPTH = 50
-"""Maximum expression depth. Jinja compiles to Python, which rejects 200 nested parentheses."""
-
-_FILTERS = frozenset(
-    "bool count d default first float int join last length list lower mandatory sort string"
-    " ternary trim unique upper".split()
-)
-_NODES = frozenset(
-    "And Compare Concat CondExpr Const Dict Filter Getattr Getitem Keyword List Not Operand"
-    " Or Output Pair Template TemplateData Test Tuple".split()
-)
-_TESTS = frozenset("defined undefined none string number boolean true false".split())
-_TRUE = frozenset({"yes", "on", "1", "true"})
+UNDEFINED: Any = object()
 
 
 class UnresolvedError(Exception):
     """An expression needs an unknown variable or an unsupported operation."""
 
 
-def holds(condition: str, lookup: Callable[[str], Any]) -> bool:
-    """Evaluate the condition of a Jinja `if` statement.
+class Key(str):
+    """A dictionary key with the locations of its value."""
 
-    Raises UnresolvedError even for an undefined variable, since it may be defined elsewhere.
-    """
-
-    def defined(name: str) -> Any:
-        try:
-            return lookup(name)
-        except KeyError:
-            raise UnresolvedError(name) from None
-
-    return render(f"{{{{ 'yes' if ({condition}) else 'no' }}}}", defined) == "yes"
+    origins: tuple[Origin, ...] = ()
 
 
-def render(expression: str, lookup: Callable[[str], Any]) -> str:
-    """Render text with Jinja expressions, or raise UnresolvedError.
+@dataclass(frozen=True)
+class Lazy:
+    """A dictionary such as `hostvars` whose members are computed on access."""
 
-    `lookup` returns a variable's value. It raises KeyError if the variable is undefined and
-    UnresolvedError if its value is unknown.
-    """
-    if len(expression) > MAX_EXPRESSION:
-        raise UnresolvedError(expression)
-    from jinja2 import TemplateError
-
-    filter_errors = (TypeError, ValueError, AttributeError, NameError, SyntaxError)  # of a filter
-    try:
-        names, template = _compiled(expression)
-        variables: dict[str, Any] = {}
-        for name in names:
-            with suppress(KeyError):
-                variables[name] = _check_length(lookup(name))
-        text: str = template.render(variables)
-    except (TemplateError, ArithmeticError, LookupError, RecursionError, *filter_errors) as error:
-        raise UnresolvedError(expression) from error
-    if len(text) > MAX_RESULT:
-        raise UnresolvedError("too long")
-    return text
+    member: Callable[[str], Any]
+    names: Collection[str] | None = None
 
 
-@lru_cache(maxsize=512)
-def _compiled(expression: str) -> tuple[list[str], Any]:
-    """Return the variable names and compiled template, cached for verifying fixes."""
-    environment = _environment()
-    tree = environment.parse(expression)
-    names = [name for name in _names(tree) if name not in environment.globals]
-    return names, environment.from_string(tree)
-
-
-@cache
-def _environment() -> Any:
-    from jinja2 import StrictUndefined
-    from jinja2.sandbox import ImmutableSandboxedEnvironment
-
-    environment = ImmutableSandboxedEnvironment(
-        undefined=StrictUndefined, finalize=_finalize, keep_trailing_newline=True
-    )
-    environment.filters["bool"] = _as_bool
-    environment.filters["join"] = _joined
-    environment.filters["mandatory"] = lambda value: value
-    environment.filters["ternary"] = lambda value, yes, no: yes if value else no
-    return environment
-
-
-def _names(tree: Any) -> dict[str, None]:
-    """Return the variable names in a tree; raise UnresolvedError for unsupported operations."""
-    names: dict[str, None] = {}
-    pending = [(tree, 0)]
-    while pending:
-        node, depth = pending.pop()
-        kind = type(node).__name__
-        if depth > MAX_DEPTH:
-            raise UnresolvedError("nested too deeply")
-        if kind == "Name":
-            names[node.name] = None
-            continue
-        if kind not in _NODES:
-            raise UnresolvedError(kind)
-        if kind == "Filter" and node.name not in _FILTERS:
-            raise UnresolvedError(node.name)
-        if kind == "Test" and node.name not in _TESTS:
-            raise UnresolvedError(node.name)
-        if kind == "Getattr" and node.attr.startswith("_"):
-            raise UnresolvedError(node.attr)
-        pending.extend((child, depth + 1) for child in node.iter_child_nodes())
-    return names
-
-
-def _finalize(value: Any) -> Any:
-    """Convert a scalar for output as Ansible does, and reject collections."""
-    if value is None:
-        return ""
-    if isinstance(value, (str, int, float)):
-        return value
-    from jinja2 import Undefined
-
-    if isinstance(value, Undefined):
-        return value
-    raise UnresolvedError(type(value).__name__)
-
-
-def _joined(items: Any, separator: Any = "") -> str:
-    """Implement Jinja's `join` filter, checking the length first."""
-    texts = [str(item) for item in items]
-    _check_length(range(sum(map(len, texts)) + len(str(separator)) * len(texts)))
-    return str(separator).join(texts)
-
-
-def _check_length(data: Any) -> Any:
-    if isinstance(data, (str, range)) and len(data) > MAX_RESULT:
-        raise UnresolvedError("too long")
+def certain(data: Any) -> Any:
+    """Return `data`, or raise UnresolvedError if it is undefined or a partly unknown text."""
+    if data is UNDEFINED or isinstance(data, Lazy) or (isinstance(data, str) and "{{" in data):
+        raise UnresolvedError
     return data
 
 
-def _as_bool(value: Any) -> bool:
-    """Implement Ansible's `bool` filter."""
-    return value.lower() in _TRUE if isinstance(value, str) else value in (1, True)
+def as_text(data: Any) -> str:
+    """Convert a scalar for output as Ansible does; raise UnresolvedError for anything else."""
+    if data is not None and not isinstance(data, (str, int, float)):
+        raise UnresolvedError
+    return "" if data is None else str(data)
+
+
+def combine(base: Any, *others: Any, recursive: bool = False) -> dict[Any, Any]:
+    """Merge dictionaries like Ansible's filter, keeping the locations of the winning keys."""
+    entries = {key: (key, data) for key, data in base.items()}
+    for key, data in (item for other in others for item in other.items()):
+        before = entries.get(key, (key, None))[1]
+        merges = recursive and isinstance(before, dict) and isinstance(data, dict)
+        entries[key] = key, combine(before, data, recursive=True) if merges else data
+    return dict(entries.values())
+
+
+def iterations(names: Sequence[str], data: Any) -> list[dict[str, Any]]:
+    """Return the local variables of each pass of a loop. Raises UnresolvedError."""
+    if not isinstance(data, (list, dict)):
+        raise UnresolvedError
+    passes = []
+    for index, item in enumerate(data):
+        values = [item] if len(names) == 1 else item
+        if not isinstance(values, list) or len(values) != len(names):
+            raise UnresolvedError
+        loop = {"index": index + 1, "index0": index, "length": len(data)}
+        loop |= {"first": index == 0, "last": index == len(data) - 1}
+        passes.append({**dict(zip(names, values, strict=True)), "loop": loop})
+    return passes
+
+
+def _join(items: Any, separator: Any = "") -> str:
+    texts, separator = [as_text(item) for item in certain(items)], as_text(separator)
+    if sum(map(len, texts)) + len(separator) * len(texts) > MAX_RESULT:
+        raise UnresolvedError
+    return str(separator.join(texts))
+
+
+def _default(data: Any, fallback: Any = "", boolean: bool = False) -> Any:
+    return fallback if data is UNDEFINED or (boolean and not certain(data)) else data
+
+
+def _items(data: Any) -> list[list[Any]]:
+    return [list(item) for item in data.items()]
+
+
+_Functions = Mapping[str, Callable[..., Any]]
+_STRUCTURAL: _Functions = {
+    "combine": combine,
+    "count": lambda data: len(certain(data)),
+    "d": _default,
+    "default": _default,
+    "dict2items": lambda data: [{"key": key, "value": item} for key, item in data.items()],
+    "dictsort": lambda data: sorted(_items(data), key=lambda item: item[0].lower()),
+    "first": lambda data: [*certain(data)][0],  # noqa: RUF015
+    "get": lambda data, key, fallback=None: data.get(certain(key), fallback),
+    "items": _items,
+    "iteritems": _items,
+    "join": _join,
+    "keys": lambda data: list(data.keys()),
+    "last": lambda data: certain(data)[-1],
+    "length": lambda data: len(certain(data)),
+    "list": lambda data: list(certain(data)),
+    "mandatory": lambda data: data,
+    "string": as_text,
+    "ternary": lambda data, yes, no: yes if certain(data) else no,
+    "values": lambda data: list(data.values()),
+}
+"""Filters and methods that accept partly unknown arguments."""
+_EXACT: _Functions = {
+    "bool": lambda data: str(data).lower() in ("yes", "on", "1", "true"),
+    "endswith": str.endswith,
+    "float": float,
+    "index": lambda data, item: data.index(item),
+    "int": int,
+    "lower": lambda data: as_text(data).lower(),
+    "max": max,
+    "min": min,
+    "replace": lambda data, old, new: _join(as_text(data).split(old), new),
+    "sort": sorted,
+    "split": str.split,
+    "startswith": str.startswith,
+    "trim": lambda data: as_text(data).strip(),
+    "unique": lambda data: list(dict.fromkeys(data)),
+    "upper": lambda data: as_text(data).upper(),
+}
+_ARITHMETIC: _Functions = {
+    "+": operator.add,
+    "-": operator.sub,
+    "*": operator.mul,
+    "/": operator.truediv,
+    "//": operator.floordiv,
+    "%": operator.mod,
+}
+_COMPARISONS: _Functions = {
+    **dict.fromkeys(("eq", "==", "="), operator.eq),
+    **dict.fromkeys(("ne", "!="), operator.ne),
+    **dict.fromkeys(("lt", "<"), operator.lt),
+    **dict.fromkeys(("gt", ">"), operator.gt),
+    **dict.fromkeys(("lteq", "le", "<="), operator.le),
+    **dict.fromkeys(("gteq", "ge", ">="), operator.ge),
+    "in": lambda item, items: item in items,
+    "notin": lambda item, items: item not in items,
+}
+_TESTS: _Functions = {
+    "boolean": lambda data: isinstance(data, bool),
+    "false": lambda data: data is False,
+    "mapping": lambda data: isinstance(data, dict),
+    "none": lambda data: data is None,
+    "number": lambda data: isinstance(data, (int, float)),
+    "string": lambda data: isinstance(data, str),
+    "true": lambda data: data is True,
+    "version": lambda one, other, relation="eq": _COMPARISONS[relation](
+        *([int(part) for part in str(version).split(".")] for version in (one, other))
+    ),
+}
+_ERRORS = (TypeError, ValueError, AttributeError, ArithmeticError, LookupError, RecursionError)
+
+
+@lru_cache(maxsize=1024)
+def _parse(source: str) -> list[Any]:
+    from jinja2 import Environment, TemplateError
+
+    if len(source) > MAX_EXPRESSION:
+        raise UnresolvedError
+    try:
+        tree = Environment(trim_blocks=True, keep_trailing_newline=True).parse(source)
+    except TemplateError as error:
+        raise UnresolvedError from error
+    level = tree.body
+    for _ in range(MAX_DEPTH):
+        level = [child for node in level for child in node.iter_child_nodes()]
+    if level:
+        raise UnresolvedError
+    return tree.body
+
+
+@dataclass(frozen=True)
+class Evaluator:
+    """An interpreter for Jinja.
+
+    Attributes:
+        lookup: Returns a variable's value or UNDEFINED, or raises UnresolvedError.
+        local: The variables of loops and `set` statements.
+        used: Collects the locations of the dictionary members that are read.
+    """
+
+    lookup: Callable[[str], Any]
+    local: dict[str, Any]
+    used: list[Origin]
+    budget: Budget
+
+    def render(self, source: str) -> Any:
+        """Render a text; a lone expression keeps its type. Raises UnresolvedError."""
+        try:
+            body = _parse(source)
+            if len(body) == 1 and len(parts := getattr(body[0], "nodes", ())) == 1:
+                return self._value(parts[0])
+            return _join(self._output(body))
+        except (*_ERRORS, BudgetExceeded) as error:
+            raise UnresolvedError from error
+
+    def _output(self, body: Sequence[Any]) -> Iterator[str]:
+        for node in body:
+            kind = type(node).__name__
+            if kind == "Output":
+                yield from map(self._text, node.nodes)
+            elif kind == "If":
+                taken = (part.body for part in (node, *node.elif_) if self._holds(part.test))
+                yield from self._output(next(taken, node.else_))
+            elif kind == "For" and not (node.test or node.else_):
+                names = [name.name for name in getattr(node.target, "items", [node.target])]
+                for local in iterations(names, self._value(node.iter)):
+                    yield from replace(self, local=self.local | local)._output(node.body)
+            elif kind == "Assign" and type(node.target).__name__ == "Name":
+                self.local[node.target.name] = self._value(node.node)
+            else:
+                raise UnresolvedError
+
+    def _text(self, node: Any) -> str:
+        from jinja2.nodes import Name
+
+        try:
+            return as_text(self._value(node))
+        except UnresolvedError:
+            variable = node if isinstance(node, Name) else node.find(Name)
+            return f"{{{{ {variable.name if variable else 'expression'} }}}}"
+
+    def _holds(self, node: Any) -> bool:
+        return bool(certain(self._value(node)))
+
+    def _value(self, node: Any) -> Any:
+        try:
+            data = _NODES[type(node).__name__](self, node)
+        except _ERRORS as error:
+            raise UnresolvedError from error
+        is_long = isinstance(data, (str, list)) and len(data) > MAX_RESULT
+        if is_long or (isinstance(data, int) and data.bit_length() > 64):
+            raise UnresolvedError
+        for leaf in self._leaves(data):
+            self.budget.write(len(leaf) if isinstance(leaf, str) else 0)
+        if isinstance(data, Key):
+            self.used.extend(data.origins)
+        return data
+
+    def _leaves(self, data: Any) -> Iterator[Any]:
+        self.budget.spend()
+        if isinstance(data, (list, dict)):
+            for item in data.values() if isinstance(data, dict) else data:
+                yield from self._leaves(item)
+        else:
+            yield data
+
+    def _exact(self, data: Any) -> Any:
+        for leaf in self._leaves(data):
+            certain(leaf)
+        return data
+
+    def _name(self, node: Any) -> Any:
+        return self.local[node.name] if node.name in self.local else self.lookup(node.name)
+
+    def _access(self, node: Any) -> Any:
+        key = node.attr if hasattr(node, "attr") else self._value(node.arg)
+        return self._member(self._value(node.node), key)
+
+    def _member(self, data: Any, key: Any) -> Any:
+        certain(key)
+        if isinstance(data, Lazy):
+            return data.member(key)
+        if not isinstance(data, dict):
+            return data if data is UNDEFINED else certain(data)[key]
+        if not isinstance(data.get(key), dict):
+            written = next((name for name in data if name == key), None)
+            self.used.extend(written.origins if isinstance(written, Key) else ())
+        return data.get(key, UNDEFINED)
+
+    def _call(self, node: Any) -> Any:
+        is_filter = hasattr(node, "name")
+        name, subject = (node.name, node.node) if is_filter else (node.node.attr, node.node.node)
+        if node.dyn_args or node.dyn_kwargs or len({x.key for x in node.kwargs}) < len(node.kwargs):
+            raise UnresolvedError
+        data = self._value(subject)
+        if name in ("d", "default") and data is not UNDEFINED and len(node.args + node.kwargs) < 2:
+            return data
+        arguments = [data, *map(self._value, node.args)]
+        if name == "join" and not is_filter:
+            arguments.reverse()
+        options = {option.key: self._exact(self._value(option.value)) for option in node.kwargs}
+        return self._apply(name.removeprefix("ansible.builtin."), arguments, options)
+
+    def _apply(self, name: str, arguments: list[Any], options: dict[str, Any]) -> Any:
+        data, *rest = arguments
+        if name == "map" and options.keys() == {"attribute"}:
+            return [self._member(item, options["attribute"]) for item in certain(data)]
+        if name == "map":
+            return [self._apply(rest[0], [item, *rest[1:]], options) for item in certain(data)]
+        if name == "get" and isinstance(data, Lazy):
+            return _default(self._member(data, rest[0]), *(rest[1:] or [None]))
+        if name == "extract":
+            data, keys = self._member(rest[0], data), rest[1:]
+            for key in keys[0] if keys and isinstance(keys[0], list) else keys:
+                data = self._member(data, key)
+            return data
+        if name == "product":
+            (others,) = rest
+            self.budget.spend(len(data) * len(others))
+            return [[item, other] for item in certain(data) for other in certain(others)]
+        function = _STRUCTURAL.get(name) or _EXACT[name]
+        result = function(*(self._exact(arguments) if name in _EXACT else arguments), **options)
+        self.budget.write(len(result) if isinstance(result, (str, list, dict)) else 0)
+        return result
+
+    def _test(self, node: Any) -> Any:
+        data = self._value(node.node)
+        if node.name in ("defined", "undefined"):
+            if isinstance(data, str) and data.startswith("{{"):
+                raise UnresolvedError
+            return (data is UNDEFINED) == (node.name == "undefined")
+        if node.kwargs:
+            raise UnresolvedError
+        return _TESTS[node.name](certain(data), *self._exact([*map(self._value, node.args)]))
+
+    def _compare(self, node: Any) -> Any:
+        (operand,) = node.ops
+        left, right = self._value(node.expr), self._value(operand.expr)
+        if isinstance(right, Lazy) and right.names is not None:
+            right = [*right.names]
+        return _COMPARISONS[operand.op](*self._exact([left, right]))
+
+    def _logic(self, node: Any) -> Any:
+        left = certain(self._value(node.left))
+        return left if bool(left) == (node.operator == "or") else self._value(node.right)
+
+    def _choice(self, node: Any) -> Any:
+        branch = node.expr1 if self._holds(node.test) else node.expr2
+        return "" if branch is None else self._value(branch)
+
+    def _arithmetic(self, node: Any) -> Any:
+        sides = self._value(node.left), self._value(node.right)
+        if node.operator != "+" and not all(isinstance(side, (int, float)) for side in sides):
+            raise UnresolvedError
+        return _ARITHMETIC[node.operator](*sides)
+
+
+_NODES: Mapping[str, Callable[[Evaluator, Any], Any]] = {
+    **dict.fromkeys(("Add", "Sub", "Mul", "Div", "FloorDiv", "Mod"), Evaluator._arithmetic),
+    **dict.fromkeys(("And", "Or"), Evaluator._logic),
+    **dict.fromkeys(("Call", "Filter"), Evaluator._call),
+    **dict.fromkeys(("Getattr", "Getitem"), Evaluator._access),
+    **dict.fromkeys(("List", "Tuple"), lambda self, node: [*map(self._value, node.items)]),
+    "Compare": Evaluator._compare,
+    "Concat": lambda self, node: _join(map(self._text, node.nodes)),
+    "CondExpr": Evaluator._choice,
+    "Const": lambda self, node: node.value,
+    "Dict": lambda self, node: {
+        certain(self._value(pair.key)): self._value(pair.value) for pair in node.items
+    },
+    "Name": Evaluator._name,
+    "Neg": lambda self, node: -self._value(node.node),
+    "Not": lambda self, node: not self._holds(node.node),
+    "TemplateData": lambda self, node: node.data,
+    "Test": Evaluator._test,
+}

@@ -7,6 +7,7 @@ import re
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import Workspace
+from kafkalint.readers.properties.ansible.variables import Variables
 from kafkalint.readers.properties.control_statements import is_template, unsupported_syntax_line
 from kafkalint.readers.properties.file import (
     SED_MARK,
@@ -26,8 +27,10 @@ _TEMPLATES = regex(r"(?i)(?:^|/)templates/|\.(?:j2|jinja2?|tmpl|tpl|template|got
 _COMMENTS = regex(r"(?:^|(?<=[\r\n]))[ \t\f]*[#!][^\r\n]*")
 
 
-def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
-    """Parse a property file or template into settings.
+def read_settings(
+    text: Text, workspace: Workspace, variables: Variables | None = None
+) -> PropertyFile:
+    """Parse a property file or template into settings, by default with its role's variables.
 
     Raises SyntaxProblem if Java would reject the file, LimitExceeded if it is implausibly
     long, and UnreadableError if its template language is unsupported.
@@ -48,7 +51,11 @@ def read_settings(text: Text, workspace: Workspace) -> PropertyFile:
     if _TEMPLATES.search(text.path) is None:
         template = text._replace(content=_COMMENTS.sub("#", text.content))
     file = PropertyFile(text.path, text.origin(1, 1, 1, 1), is_template(template.content))
-    entries = read_template(template, workspace, file) if file.is_rendered else _plain(text, file)
+    entries = (
+        read_template(template, workspace, file, variables)
+        if file.is_rendered
+        else _plain(text, file)
+    )
     if entries:
         file.anchor = entries[0].origin
     return file

@@ -1,6 +1,6 @@
 """Extraction of settings from Jinja (Ansible, Salt) and Go templates.
 
-Control statements are removed as a renderer would, and their effects are recorded: a line
+Statements and expressions are evaluated where the variables are known. Otherwise a line
 inside a condition is optional, and a value that contains a loop is unknown.
 """
 
@@ -8,20 +8,21 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
-from collections.abc import Callable
 from enum import Enum
 from functools import cached_property
 from operator import attrgetter
 from typing import NamedTuple
 
-from kafkalint.core.errors import UnreadableError
+from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Provenance, Span, Value, absent
 from kafkalint.knowledge.definitions.settings import exists_in_any_version
 from kafkalint.readers.interface import Workspace
-from kafkalint.readers.properties.ansible_variables import Variables
+from kafkalint.readers.properties.ansible.role_variables import RoleVariables
+from kafkalint.readers.properties.ansible.variables import Locals, Resolved, Variables, unresolved
 from kafkalint.readers.properties.control_statements import CONDITIONAL, Statement, statements
 from kafkalint.readers.properties.file import PropertyFile, explicit, has_placeholder_in_key
+from kafkalint.readers.properties.jinja_expressions import UnresolvedError, iterations
 from kafkalint.syntax import properties
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Lines, Text
@@ -32,10 +33,11 @@ _BREAK = regex(r"\r\n|\r|\n")
 _EXPRESSION = regex(r"\{\{(?:(?!\{\{|\}\}).){0,300}\}\}", re.DOTALL)
 _VERSIONS = ("kafka_version", "apache_kafka_version", "kafka_release", "kafka_pkg_version")
 _NUMBERS = regex(r"v?(\d\.\d{1,2}(?:\.\d{1,2}){0,2})")
-_LONGEST = 20_000  # of a value that is searched for expressions
-
-Decide = Callable[[str], bool | None]
-"""Whether a Jinja condition holds; None where that cannot be known."""
+_NEW_LINE = regex(r"[ \t]*(?:[#\r\n]|[\w.-]+[ \t]*=|[\w.-]+\.\{\{)")
+_MUTATED = regex(r"\b(\w+)[\w.]{0,99}\.(?:append|extend|update|insert|pop|remove|setdefault)\(")
+_START = attrgetter("start")
+_MAX_OUTPUT = 500_000
+_MAX_PASSES = 2_000
 
 
 class _State(Enum):
@@ -50,7 +52,11 @@ class _State(Enum):
 class _Block:
     """An open block: the state around it, and whether one of its branches was written."""
 
-    def __init__(self, around: _State, has_branches: bool) -> None:
+    def __init__(self, around: _State, has_branches: bool, index: int) -> None:
+        self.index = index  # of the opening statement
+        self.outer: Locals | None = None  # the variables around a loop
+        self.passes: list[Locals] = []  # those that remain
+        self.is_decided = True
         self.around = around
         self.taken: bool | None = False
         branching = has_branches or around is _State.ALTERNATIVE
@@ -60,21 +66,24 @@ class _Block:
         """Enter the next branch, whose condition evaluates to `holds`, and return its state."""
         if self.around is _State.LEFT_OUT or self.taken or holds is False:
             return _State.LEFT_OUT
+        self.is_decided &= holds is not None
         certain = holds is True and self.taken is False
         self.taken = True if certain else None
         return self.around if certain else self.uncertain
 
 
 class _Piece(NamedTuple):
-    """The text between two statements, with its offsets in the output and the template."""
+    """A text or rendered expression, with its offsets in the output and the template."""
 
     start: int
     source: int
     state: _State
+    source_end: int = 0  # set for the result of an expression
+    origins: tuple[Origin, ...] = ()
 
 
 class _Template:
-    """A template's output with statements applied and expressions left unevaluated."""
+    """A template's output, in which unknown expressions remain as placeholders."""
 
     def __init__(self, text: Text, control: list[Statement], variables: Variables) -> None:
         self._lines = Lines(text)
@@ -82,32 +91,107 @@ class _Template:
         self._statements: list[tuple[int, str]] = []  # where each was, and its kind
         self.adds_lines = 0  # the line of a statement that brings in others
         self.written = ""
-        blocks: list[_Block] = []
-        state, branching = _State.WRITTEN, _branching(control)
-        for index, statement in enumerate(control):
-            self._write(text.content, statement)
-            is_below = statement.trims_before and not self.written.endswith("\n")
-            self._statements.append((len(self.written) + is_below, statement.kind))
-            if statement.word in _ADDS_LINES and state is not _State.LEFT_OUT:
-                self.adds_lines = self.adds_lines or self._lines.origin(statement.start, 0).line
-            if statement.kind == "open":
-                blocks.append(_Block(state, index in branching))
-                if statement.word in CONDITIONAL:
-                    state = blocks[-1].enter(_holds(statement, variables.decide))
-            elif statement.kind == "middle" and blocks:
-                state = blocks[-1].enter(_holds(statement, variables.decide))
-            elif statement.kind == "close" and blocks:
-                state = blocks.pop().around
-            self._start_piece(text.content, statement, state, variables.is_ansible)
+        self._variables = variables
+        self._mutated = {name: unresolved(name) for name in _MUTATED.findall(text.content)}
+        self._local: Locals = dict(self._mutated)
+        self._blocks: list[_Block] = []
+        self._branching = _branching(control)
+        self._passes = 0
+        index = 0
+        while index < len(control):
+            self._write(text.content, control[index])
+            index, state = self._execute(control[index], index)
+            self._start_piece(text.content, control[index], state, variables.is_ansible)
+            index += 1
         self._write(text.content, None)
         self._starts = Lines(Text("", self.written)).starts
 
+    def _execute(self, statement: Statement, index: int) -> tuple[int, _State]:
+        """Apply a statement; return the index of the one that output follows, and its state."""
+        state, block = self._pieces[-1].state, self._blocks[-1] if self._blocks else None
+        is_decided = state is _State.LEFT_OUT
+        if statement.word in _ADDS_LINES and not is_decided:
+            self.adds_lines = self.adds_lines or self._lines.origin(statement.start, 0).line
+        if statement.word == "set" and not is_decided:
+            self._assign(statement, state)
+            is_decided = True
+        if statement.kind == "open":
+            self._blocks.append(block := _Block(state, index in self._branching, index))
+            state = self._open(statement, block)
+        elif statement.kind == "middle" and block:
+            state = block.enter(self._holds(statement))
+        elif statement.kind == "close" and block and block.passes:
+            self._local = block.passes.pop(0)
+            return block.index, block.around
+        elif statement.kind == "close" and block:
+            state = self._blocks.pop().around
+            self._local = self._local if block.outer is None else block.outer
+        if not (block.is_decided if block and statement.kind != "other" else is_decided):
+            is_below = statement.trims_before and not self.written.endswith("\n")
+            self._statements.append((len(self.written) + is_below, statement.kind))
+        return index, state
+
+    def _assign(self, statement: Statement, state: _State) -> None:
+        value = None
+        if state is _State.WRITTEN and len(statement.names) == 1:
+            value = self._variables.evaluate(f"{{{{ {statement.condition} }}}}", self._local)
+        assigned = {name: value or unresolved(name) for name in statement.names}
+        self._local = self._local | assigned | self._mutated
+
+    def _holds(self, statement: Statement) -> bool | None:
+        if statement.word == "else":
+            return True
+        return self._variables.decide(statement.condition, self._local)
+
+    def _open(self, statement: Statement, block: _Block) -> _State:
+        if statement.word not in CONDITIONAL:
+            block.is_decided = False
+            return block.around
+        if statement.word != "for" or block.around is _State.LEFT_OUT:
+            return block.enter(self._holds(statement))
+        block.outer = self._local
+        source = f"{{{{ {statement.condition} }}}}"
+        items = self._variables.evaluate(source, self._local, strict=True)
+        data, origins = items if items and " if " not in source else Resolved(None)
+        try:
+            passes = iterations(statement.names, data)
+        except UnresolvedError:
+            self._local = self._local | {x: unresolved(x) for x in (*statement.names, "loop")}
+            return block.enter(None)
+        self._passes += len(passes)
+        block.passes = [
+            self._local | {name: Resolved(item, origins) for name, item in local.items()}
+            for local in passes
+        ]
+        self._local = block.passes.pop(0) if passes else self._local
+        return block.enter(bool(passes))
+
     def _write(self, content: str, behind: Statement | None) -> None:
-        """Append the current piece to the output, up to the statement `behind`."""
-        _, start, state = self._pieces[-1]
+        """Render the current piece, up to the statement `behind`."""
+        start, state = self._pieces[-1].source, self._pieces[-1].state
+        self._append("")
+        if state is _State.LEFT_OUT:
+            return
         piece = content[start : behind.start if behind else None]
-        if state is not _State.LEFT_OUT:
-            self.written += piece.rstrip() if behind and behind.trims_before else piece
+        end = start + len(piece.rstrip() if behind and behind.trims_before else piece)
+        for match in _EXPRESSION.finditer(content, start, end):
+            result = self._variables.resolve(match[0], self._local)
+            if result is None or (result.data and not _EXPRESSION.sub("", result.data)):
+                continue
+            before, after = content[start : match.start()], content[match.end() : end]
+            self._append(before.rstrip() if match[0].startswith("{{-") else before)
+            self._pieces.append(
+                _Piece(len(self.written), match.start(), state, match.end(), result.origins)
+            )
+            self._append(result.data)
+            start = end - len(after.lstrip() if match[0].endswith("-}}") else after)
+            self._pieces.append(_Piece(len(self.written), start, state))
+        self._append(content[start:end])
+
+    def _append(self, text: str) -> None:
+        self.written += text
+        if len(self.written) + 10 * len(self._pieces) > _MAX_OUTPUT or self._passes > _MAX_PASSES:
+            raise LimitExceeded("expands to too much text", path=self._lines.text.path)
 
     def _start_piece(
         self, content: str, statement: Statement, state: _State, is_ansible: bool
@@ -122,13 +206,13 @@ class _Template:
             position = len(content) - len(content[position:].lstrip())
         elif match := _BREAK.match(content, position):
             is_alone = not self.written.rpartition("\n")[2].strip()
-            if is_alone or (is_ansible and content.startswith("{{", match.end())):
+            if is_alone or (is_ansible and not _NEW_LINE.match(content, match.end())):
                 position = match.end()
         self._pieces.append(_Piece(len(self.written), position, state))
 
     @cached_property
-    def entries(self) -> list[tuple[Property, _State, bool]]:
-        """Each entry with its state and whether statements generate its value."""
+    def entries(self) -> list[tuple[Property, _State, bool, Value[str]]]:
+        """Each entry with its state, whether undecided statements generate it, and its value."""
         entries = []
         for entry in properties.read(Text(self._lines.text.path, self.written)):
             (start, end), (value, _) = map(self._offsets, (entry.origin, entry.value_origin))
@@ -137,11 +221,17 @@ class _Template:
                 kind in ("other", "open") or (kind != "comment" and self.written[at:end].strip())
                 for at, kind in inside
             )
-            source = self._source(end - 1) + 1
+            first, last = (bisect_right(self._pieces, at, key=_START) for at in (start, end))
+            pieces = self._pieces[first - 1 : last]
+            rendered = [piece for piece in pieces if piece.source_end]
+            ends = (piece.source_end for piece in rendered)
+            source = max(self._source(end - 1) + 1, self._source(value), *ends)
             places = (self._lines.origin(self._source(at), source) for at in (start, value))
             origin, value_origin = places
             placed = entry._replace(origin=origin, value_origin=value_origin)
-            entries.append((placed, self._piece(start).state, is_generated))
+            entries.append(
+                (placed, self._piece(start).state, is_generated, _value(placed, rendered))
+            )
         return entries
 
     def agrees_with(self, plain: _Template) -> bool:
@@ -149,15 +239,15 @@ class _Template:
         settings = [item for item in self.entries if exists_in_any_version(item[0].key)]
         literal = {
             (entry.line, entry.key, entry.value)
-            for entry, _, _ in plain.entries
+            for entry, *_ in plain.entries
             if exists_in_any_version(entry.key)
         }
         certain = {
             (entry.line, entry.key, entry.value)
-            for entry, state, is_generated in settings
+            for entry, state, is_generated, _ in settings
             if state is _State.WRITTEN and not is_generated
         }
-        lines = {entry.line for entry, _, _ in settings}
+        lines = {entry.line for entry, *_ in settings}
         return certain <= literal and all(line in lines for line, _, _ in literal)
 
     def _offsets(self, place: Origin) -> tuple[int, int]:
@@ -165,11 +255,11 @@ class _Template:
         return self._starts[line - 1] + column - 1, self._starts[end_line - 1] + end_column - 1
 
     def _piece(self, offset: int) -> _Piece:
-        return self._pieces[bisect_right(self._pieces, offset, key=attrgetter("start")) - 1]
+        return self._pieces[bisect_right(self._pieces, offset, key=_START) - 1]
 
     def _source(self, offset: int) -> int:
-        start, source, _ = self._piece(offset)
-        return source + offset - start
+        piece = self._piece(offset)
+        return piece.source + (0 if piece.source_end else offset - piece.start)
 
 
 def _branching(control: list[Statement]) -> set[int]:
@@ -186,28 +276,22 @@ def _branching(control: list[Statement]) -> set[int]:
     return openers
 
 
-def _holds(statement: Statement, decide: Decide) -> bool | None:
-    """Return whether a branch is rendered, or None if unknown or for a non-empty loop."""
-    if statement.word == "else":
-        return True
-    holds = decide(statement.condition) if statement.condition else None
-    return None if holds and statement.word == "for" else holds
-
-
-def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[Property]:
+def read_template(
+    text: Text, workspace: Workspace, file: PropertyFile, variables: Variables | None
+) -> list[Property]:
     """Return the entries of a template and store their settings in `file`.
 
     Values that depend on rendering become unknown. Raises SyntaxProblem if Java would reject
     any output, and UnreadableError if an Ansible task overrides the delimiters.
     """
     control = [*statements(text.content)]
-    local_names = {name for statement in control for name in statement.names}
-    variables = Variables(text.path, workspace, local_names)
-    if variables.has_other_delimiters:
-        message = (
-            "a task gives this template other delimiters than Jinja's: check the rendered file"
-        )
-        raise UnreadableError(message, path=text.path)
+    if variables is None:
+        variables = role = RoleVariables(text.path, workspace)
+        if role.has_other_delimiters:
+            message = "a task gives this template other delimiters than Jinja's"
+            raise UnreadableError(f"{message}: check the rendered file", path=text.path)
+        role.run_tasks()
+        file.unit = role.unit
     template = _Template(text, control, variables)
     if control and not _NAMED_TEMPLATE.search(text.path):
         plain = _Template(text, [], variables)  # to Java, a statement is a key like others
@@ -217,16 +301,17 @@ def read_template(text: Text, workspace: Workspace, file: PropertyFile) -> list[
         file.partial = f"line {template.adds_lines} of the template includes other content"
         file.is_open = True
     entries = []
-    for entry, state, is_generated in template.entries:
+    for entry, state, is_generated, value in template.entries:
         entries.append(entry)
         if has_placeholder_in_key(entry):
             file.record_placeholder(entry.line, entry.key)
         elif is_generated:
             file.doubt(entry.key, "template statements generate the value", entry)
         elif state is _State.WRITTEN:
-            file.write(entry.key, _expanded(entry, variables))
+            file.write(entry.key, value)
+        elif variables.is_complete and not value.sensitive:
+            file.set_conditionally(entry.key, value, is_alternative=True)
         else:
-            value = _expanded(entry, variables)
             file.set_conditionally(entry.key, value, state is _State.ALTERNATIVE)
     return entries
 
@@ -235,29 +320,17 @@ def _release(variables: Variables) -> Value[str]:
     """Return the Kafka release that the Ansible variables specify."""
     for name in _VERSIONS:
         resolved = variables.resolve(f"{{{{ {name} }}}}")
-        numbers = _NUMBERS.fullmatch(resolved.text) if resolved else None
+        numbers = _NUMBERS.fullmatch(resolved.data) if resolved else None
         if resolved is not None and numbers:
             return Value(numbers[1], resolved.origins, Provenance.SUPPLIED)
     return absent()
 
 
-def _expanded(entry: Property, variables: Variables) -> Value[str]:
-    """Return an entry's value with its resolvable expressions rendered."""
+def _value(entry: Property, rendered: list[_Piece]) -> Value[str]:
+    """Return an entry's value with the locations of the variables that it uses."""
     value = explicit(entry)
-    if not value.is_known or "{{" not in value.data or len(value.data) > _LONGEST:
+    if not value.is_known or not rendered:
         return value
-    origins = list(value.origins)
-
-    def replacement(match: re.Match[str]) -> str:
-        resolved = variables.resolve(match.group())
-        if resolved is None:
-            return match.group()
-        origins.extend(resolved.origins)
-        return resolved.text
-
-    data = _EXPRESSION.sub(replacement, value.data).strip()
-    if data == value.data:
-        return value
-    provenance = Provenance.EXPLICIT if "{{" in data else Provenance.SUPPLIED
-    places = tuple(dict.fromkeys(origins))
-    return Value(data, places, provenance, sensitive=value.sensitive)
+    origins = (*value.origins, *(origin for piece in rendered for origin in piece.origins))
+    provenance = Provenance.EXPLICIT if "{{" in value.data else Provenance.SUPPLIED
+    return Value(value.data, tuple(dict.fromkeys(origins)), provenance, sensitive=value.sensitive)

@@ -89,6 +89,7 @@ def cluster(
         name=name.removeprefix("#"),
         anchor=nodes[0].anchor,
         id=name,
+        unit=members[0].file.unit,
         nodes=(*nodes, *others),
         declared_topics=topics,
         related_services=beside,

@@ -41,6 +41,7 @@ def _ensemble(servers: Sequence[Server]) -> Cluster:
         name=name,
         anchor=nodes[0].anchor,
         id=name,
+        unit=servers[0].file.unit,
         nodes=nodes,
         unknown_nodes_reason=_unknown_nodes_reason(servers),
         files=tuple(path for server in servers for path in server.files),

@@ -361,7 +361,7 @@ class TestVariables:
             "{{ base * 1000000000 }}",
             "{{ base.__class__ }}",
             "{{ base | default(boolean=1, boolean=2) }}",
-            "{{ base.upper() }}",
+            "{{ base.zfill(999999999) }}",
             "{{ loop_a }}",
             "{{ vaulted }}",
             "{{ base",

@@ -1,0 +1,51 @@
+"""Reader for Ansible inventories, with the roles or the Confluent collection that they apply."""
+
+from __future__ import annotations
+
+from kafkalint.core.regex import regex
+from kafkalint.readers.interface import reader
+from kafkalint.readers.properties.brokers.detection import may_be_broker
+from kafkalint.readers.properties.zookeeper.detection import may_be_zookeeper
+
+NAME = "ansible"
+
+_INVENTORY_NAME = regex(
+    r"(?:^|/)(?:[^./]+|(?:hosts|inventory)\.[\w-]+)\Z|\.(?:ini|inv|hosts|ya?ml)\Z"
+)
+_NO_INVENTORY = regex(
+    r"(?:^|/)(?:molecule|roles|templates|sample_inventories|(?:group|host)_vars)/"
+    r"|ansible_collections/[^/]+/[^/]+/(?:docs|tests)/|hosts_example|\.(?:j2|te?m?pl|tftpl)\Z"
+)
+_INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+\w[\w.:\[\]-]*+[ \t]*+(?:\r?$|#|\w+=)")
+_YAML_HOST = regex(rb"(?m)^ ++hosts:\s*+(?:#.*\s*+)*+(?:\{ ?)?[\"']?\w[\w.:\[\]-]*[\"']?:\s")
+_VARIABLES = regex(r"(?:^|/)(?:group|host)_vars/")
+
+
+def may_be_inventory(path: str) -> bool:
+    """Return whether a path may be that of an inventory other than a role's test or sample."""
+    return bool(_INVENTORY_NAME.search(path)) and not _NO_INVENTORY.search(path)
+
+
+def is_inventory(path: str, content: bytes) -> bool:
+    """Return whether a file lists hosts in the syntax of an inventory."""
+    if not may_be_inventory(path) or b"apiVersion" in content:
+        return False
+    if b" hosts:" in content:
+        return bool(_YAML_HOST.search(content))
+    return not path.endswith((".yml", ".yaml")) and bool(_INI_HOST.search(content))
+
+
+def is_server_template(path: str, content: bytes) -> bool:
+    """Return whether a file may be an Ansible template for a broker or a ZooKeeper server."""
+    is_template = path.endswith(".j2") or ("roles/" in path and "/templates/" in path)
+    return is_template and (may_be_broker(path, content) or may_be_zookeeper(path, content))
+
+
+def claims(path: str, content: bytes) -> bool:
+    """Return whether a file is an inventory, its Kafka variables or a server's template."""
+    if _VARIABLES.search(path):
+        return "kafka" in path or b"kafka" in content
+    return is_inventory(path, content) or is_server_template(path, content)
+
+
+read = reader("kafkalint.readers.properties.ansible.clusters")

@@ -1,0 +1,192 @@
+"""Ansible inventories as deployment units."""
+
+from __future__ import annotations
+
+import pytest
+
+from kafkalint.cli.pipeline.audit import Options
+from kafkalint.cli.pipeline.reading import read_clusters
+
+HOSTS = "inventories/prod/hosts"
+TASKS = "roles/kafka/tasks/main.yml"
+TEMPLATE = "roles/kafka/templates/server.properties.j2"
+RENDER = "- template: src=server.properties.j2 dest=/etc/kafka/server.properties\n"
+ROLE = {
+    TASKS: RENDER,
+    "roles/kafka/defaults/main.yml": "partitions: 1\nextra: {}\npeers: kafka\n",
+    TEMPLATE: """\
+process.roles=broker,controller
+node.id={{ groups[peers].index(inventory_hostname) + 1 }}
+controller.quorum.voters={% for host in groups[peers] %}
+{{ loop.index }}@{{ host }}:9093{% if not loop.last %},{% endif %}
+{% endfor %}
+
+listeners=PLAINTEXT://{{ ansible_fqdn }}:9092,CONTROLLER://:9093
+num.partitions={{ partitions }}
+{% if rack is defined %}
+broker.rack={{ rack }}
+{% endif %}
+{% for key, value in extra.items() %}
+{{ key }}={{ value }}
+{% endfor %}
+""",
+}
+PROJECT = ROLE | {
+    "site.yml": "- hosts: kafka\n  roles: [kafka]\n",
+    HOSTS: "[east]\nk[01:02] rack=a\n[west]\nk03:2222\n[kafka:children]\neast\nwest\n",
+}
+CONFLUENT = """\
+all:
+  vars:
+    ssl_enabled: true
+    sasl_protocol: scram
+    confluent_package_version: 7.9.1
+    kafka_broker_custom_properties: {min.insync.replicas: 2}
+    kafka_broker_custom_listeners:
+      legacy: {name: LEGACY, port: 9095, ssl_enabled: false, sasl_protocol: none}
+kafka_controller:
+  hosts:
+    c[1:3]:
+kafka_broker:
+  hosts:
+    b1:
+      kafka_broker_custom_properties: {broker.rack: a}
+    b2:
+"""
+
+
+@pytest.fixture
+def read(tree):
+    def reader(files, path="."):
+        tree(files | {".git/HEAD": "ref: refs/heads/main\n"})
+        return read_clusters([path], Options())[:2]
+
+    return reader
+
+
+@pytest.fixture
+def settings(read):
+    def of_first_node(files):
+        (cluster,), notices = read(files)
+        assert not notices
+        return cluster.nodes[0].settings
+
+    return of_first_node
+
+
+@pytest.mark.parametrize("path", [".", "inventories/prod", HOSTS, "roles/kafka"])
+def test_template_is_rendered_for_each_host(read, path):
+    (cluster,), _ = read(PROJECT, path)
+    first, _, last = (node.settings for node in cluster.nodes)
+    assert cluster.unit.name == "inventories/prod"
+    assert not cluster.unknown_nodes_reason
+    assert last["node.id"].data == "3"
+    assert last["controller.quorum.voters"].data == "1@k01:9093,2@k02:9093,3@k03:9093"
+    assert "broker.rack" not in last
+    assert [(x.path, x.line) for x in first["broker.rack"].origins] == [(TEMPLATE, 10), (HOSTS, 2)]
+
+
+def test_each_inventory_is_a_unit(read):
+    lab = "all:\n  vars: {env: dev}\n  children:\n    kafka:\n      hosts:\n        lab-[a:b]:\n"
+    clusters, _ = read(PROJECT | {"inventories/lab/hosts.yml": lab})
+    assert [(x.unit.environment, len(x.nodes)) for x in clusters] == [("dev", 2), ("", 3)]
+
+
+def test_groups_with_separate_quorums_are_separate_clusters(read):
+    variables = {f"group_vars/{name}": f"peers: {name}\n" for name in ("east", "west")}
+    clusters, _ = read(PROJECT | variables)
+    assert [(x.name, len(x.nodes)) for x in clusters] == [("east", 2), ("west", 1)]
+
+
+PRECEDENCE = [
+    (HOSTS, PROJECT[HOSTS] + "[east:vars]\npartitions=N\n"),
+    ("inventories/prod/group_vars/all.yml", "partitions: N"),
+    ("group_vars/all/main.yml", "partitions: N"),
+    ("inventories/prod/group_vars/kafka.yml", "partitions: N"),
+    ("inventories/prod/group_vars/east", "partitions: N"),
+    ("inventories/prod/host_vars/k01.yml", "partitions: N"),
+    ("site.yml", PROJECT["site.yml"] + "  vars: {partitions: N}\n"),
+    ("roles/kafka/vars/main.yml", "partitions: N"),
+    (TASKS, "- set_fact: partitions=N\n" + RENDER),
+    ("site.yml", "- hosts: kafka\n  roles: [{role: kafka, partitions: N}]\n"),
+    ("inventories/prod/extra.yml", "partitions: N"),
+]
+
+
+@pytest.mark.parametrize("count", range(1, len(PRECEDENCE) + 1))
+def test_variable_precedence(settings, count):
+    layers = enumerate(PRECEDENCE[:count], 11)
+    files = {path: text.replace("N", str(number)) for number, (path, text) in layers}
+    assert settings(PROJECT | files)["num.partitions"].data == str(count + 10)
+
+
+@pytest.mark.parametrize(
+    ("task", "expected"),
+    [
+        ("set_fact: {partitions: '{{ partitions + item }}'}\n  loop: [2, 3]", "6"),
+        ("set_fact: {partitions: 9}\n  when: rack == 'b'", "1"),
+        ("set_fact: {partitions: 9}\n  when: ansible_memtotal_mb > 9", "{{ partitions }}"),
+        ("include_vars: '{{ rack }}.yml'", "7"),
+        ("include_vars: '{{ ansible_os_family }}.yml'", "{{ partitions }}"),
+        ("include_tasks: main.yml", "1"),
+    ],
+)
+def test_tasks_set_variables(settings, task, expected):
+    files = {TASKS: f"- {task}\n{RENDER}", "roles/kafka/vars/a.yml": "partitions: 7\n"}
+    assert settings(PROJECT | files)["num.partitions"].data == expected
+
+
+def test_setting_from_a_dictionary_points_at_its_entry(settings):
+    files = {"group_vars/kafka.yml": "extra:\n  log.dirs: /data\n  min.insync.replicas: 2\n"}
+    value = settings(PROJECT | files)["min.insync.replicas"]
+    assert (value.data, [origin.line for origin in value.origins]) == ("2", [13, 3])
+
+
+def test_setting_that_a_later_task_edits_is_unknown(settings):
+    task = "- lineinfile: {path: /etc/kafka/server.properties, line: num.partitions=4}\n"
+    assert settings(PROJECT | {TASKS: RENDER + task})["num.partitions"].is_unknown
+
+
+def test_role_without_inventory_uses_its_defaults_and_facts(read):
+    (cluster,), _ = read(ROLE | {TASKS: "- set_fact: {partitions: 5}\n" + RENDER})
+    assert cluster.unit.uses_defaults
+    assert cluster.nodes[0].settings["num.partitions"].data == "5"
+
+
+@pytest.mark.parametrize(
+    ("files", "reason"),
+    [
+        ({HOSTS: "[kafka]\nk[0:999999999]\n"}, "too many hosts"),
+        ({HOSTS: "[kafka]\nk1\n[kafka:children]\nkafka\n"}, "circular"),
+        ({TASKS: "- lineinfile: path=/opt/kafka/server.properties line=a=1\n"}, "edits"),
+        ({"site.yml": "- hosts: kafka\n  roles: [acme.apache-kafka]\n"}, "not in these files"),
+    ],
+)
+def test_inventory_that_cannot_be_evaluated_is_reported(read, files, reason):
+    _, notices = read(PROJECT | files)
+    assert [(x.kind, x.path) for x in notices if reason in x.message] == [("unreadable", HOSTS)]
+
+
+def test_unrelated_inventory_is_ignored(read):
+    files = {"hosts": "[web]\nw1 kafka=k1:9092\n", "site.yml": "- hosts: web\n  roles: [nginx]\n"}
+    assert read(files) == ((), ())
+
+
+def test_confluent_inventory_overrides_the_defaults_of_the_collection(settings):
+    found = settings({"hosts.yml": CONFLUENT})
+    expected = {
+        "listeners": "INTERNAL://:9092,BROKER://:9091,LEGACY://:9095",
+        "listener.security.protocol.map": "INTERNAL:SASL_SSL,BROKER:SASL_SSL,LEGACY:PLAINTEXT,"
+        "CONTROLLER:SASL_SSL",
+        "controller.quorum.voters": "9991@c1:9093,9992@c2:9093,9993@c3:9093",
+        "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
+        "offsets.topic.replication.factor": "2",
+        "min.insync.replicas": "2",
+        "broker.rack": "a",
+    }
+    assert {key: found[key].data for key in expected} == expected
+    assert found["min.insync.replicas"].origins[0].line == 6
+
+
+def test_sample_inventories_of_the_collection_are_ignored(read):
+    assert read({"docs/sample_inventories/tls.yml": CONFLUENT})[0] == ()
