@@ -147,6 +147,7 @@ class Cluster(Entity):
     Attributes:
         id: Stable across runs and independent of line numbers: "infra/compose.yml#kafka1,kafka2".
         unknown_nodes_reason: Why more nodes may exist; "" if `nodes` is complete.
+        has_all_brokers: Whether the nodes that may be missing are known not to be brokers.
     """
 
     id: str = ""
@@ -157,6 +158,7 @@ class Cluster(Entity):
     declared_topics: tuple[Topic, ...] = ()
     related_services: tuple[RelatedService, ...] = ()
     unknown_nodes_reason: str = ""
+    has_all_brokers: bool = False
     unknown_topics_reason: str = ""
     """Why a running cluster may have more topics than these; files never list them all."""
     files: tuple[str, ...] = ()

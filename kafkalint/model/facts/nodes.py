@@ -204,7 +204,9 @@ def broker_count(cluster: Cluster) -> Value[int]:
             return configured
         return unknown("the platform decides how many brokers there are", cluster.anchor)
     members = brokers(cluster)
-    if cluster.unknown_nodes_reason and not is_fully_described(cluster):
+    if cluster.unknown_nodes_reason and not (
+        cluster.has_all_brokers or is_fully_described(cluster)
+    ):
         return unknown(cluster.unknown_nodes_reason, *(node.anchor for node in members))
     for node in members:
         is_broker(node).need()

@@ -100,3 +100,45 @@ def test_written_settings_are_judged_at_their_line(check: Check) -> None:
     (finding,) = check(written, "replication-factor-below-two").findings
 
     assert finding.locations[0].line == KAFKA.count("\n") + 3
+
+
+SINGLE = KAFKA.replace("name: orders", "name: shop, namespace: retail").replace("s: 3", "s: 1")
+
+
+def test_brokers_are_counted_without_their_controllers(check: Check) -> None:
+    assert found(check("", "broker-count-below-three", beside=SINGLE))
+
+
+def test_kafka_without_namespace_joins_controllers_with_one(check: Check) -> None:
+    controllers = CONTROLLERS.replace("name: controllers", "name: controllers, namespace: retail")
+    (cluster,) = check(beside=controllers).clusters
+
+    assert [node.name for node in cluster.nodes] == ["orders", "controllers"]
+
+
+OVERRIDES = [f"{name}.storage.replication.factor=1" for name in ("config", "offset", "status")]
+
+
+@pytest.mark.parametrize(
+    ("host", "more", "fails"),
+    [
+        ("shop", "", True),
+        ("shop.retail.svc.cluster.local", "", True),
+        ("shop.example.com", "", False),
+        ("orders", "", False),
+        ("shop", "internalTopicReplicationFactor: 1", False),
+        ("shop", f"configOverrides: {{server: {OVERRIDES}}}", False),
+        ("shop", f"configOverrides: {{server: {OVERRIDES[:2]}}}", True),
+        ("shop", "configOverrides: ${OVERRIDES}", False),
+    ],
+)
+def test_connect_defaults_to_three_replicas(
+    check: Check, host: str, more: str, fails: bool
+) -> None:
+    connect = (
+        "apiVersion: platform.confluent.io/v1beta1\nkind: Connect\nmetadata: {name: sinks}\nspec:\n"
+        f"{IMAGE}  dependencies: {{kafka: {{bootstrapEndpoint: '{host}:9071'}}}}\n  {more}\n"
+    )
+    report = check("", "auxiliary-topic-exceeds-brokers", beside=f"{SINGLE}---\n{connect}")
+
+    assert bool(report.findings) is fails

@@ -5,16 +5,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from kafkalint.core.values import known
-from kafkalint.model import Cluster, Topic
+from kafkalint.model import Cluster, RelatedService, Topic
 from kafkalint.model.kubernetes.fields import root
 from kafkalint.model.kubernetes.objects import KubernetesObject
+from kafkalint.model.kubernetes.strimzi_index import share_namespace
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
-from kafkalint.readers.kubernetes import operator_manifests
+from kafkalint.readers.kubernetes import node_parts, operator_manifests
 from kafkalint.readers.kubernetes.cfk import nodes as confluent_nodes
+from kafkalint.syntax.placeholders import placeholder
 
 _GROUP = "platform.confluent.io"
 _CONTROLLER = ("dependencies", "kRaftController", "clusterRef", "name")
 _ENSEMBLE = ("dependencies", "zookeeper", "endpoint")
+_STORAGE_KEYS = tuple(
+    f"{name}.storage.replication.factor" for name in ("config", "offset", "status")
+)
 _FIRST_ID = "platform.confluent.io/broker-id-offset"
 """The annotation that offsets broker IDs when several `Kafka` resources form one cluster."""
 
@@ -52,6 +57,11 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         for resource in resources
         if resource.kind == "KafkaTopic" and _is_for(resource, kafka)
     ]
+    workers = [
+        resource
+        for resource in resources
+        if resource.kind == "Connect" and _connects_to(resource, kafka, resources)
+    ]
     reason = "" if beside else f"its {kind} is not in these files"
     if _FIRST_ID in kafka.annotations:
         reason = f"{_FIRST_ID} is set, so other Kafka resources have brokers of the same cluster"
@@ -65,7 +75,9 @@ def _cluster(kafka: KubernetesObject, resources: Sequence[KubernetesObject]) -> 
         nodes=nodes,
         declared_topics=tuple(map(_topic, topics)),
         unknown_nodes_reason=reason,
-        files=tuple(dict.fromkeys(member.root.path for member in (*members, *topics))),
+        has_all_brokers=_FIRST_ID not in kafka.annotations,
+        related_services=tuple(map(_connect, workers)),
+        files=tuple(dict.fromkeys(member.root.path for member in (*members, *topics, *workers))),
     )
 
 
@@ -73,12 +85,45 @@ def _named(
     resources: Sequence[KubernetesObject], kafka: KubernetesObject, kind: str, name: str
 ) -> KubernetesObject | None:
     """Return the resource of `kind` called `name`, or the only one if `name` is empty."""
-    spaces = ("", kafka.namespace)
     near = [
-        resource for resource in resources if resource.kind == kind and resource.namespace in spaces
+        resource
+        for resource in resources
+        if resource.kind == kind and share_namespace(resource, kafka)
     ]
     named = [resource for resource in near if resource.name == name]
     return next(iter(named or (near if len(near) == 1 and not name else ())), None)
+
+
+def _connects_to(
+    worker: KubernetesObject, kafka: KubernetesObject, resources: Sequence[KubernetesObject]
+) -> bool:
+    if not worker.has("image"):  # a patch
+        return False
+    dependency = root(worker).get("spec", "dependencies", "kafka")
+    if dependency.is_absent:  # The operator discovers the only Kafka of the namespace.
+        return _named(resources, worker, "Kafka", "") is kafka
+    host = dependency.get("bootstrapEndpoint").word.rpartition("://")[2].partition(":")[0]
+    name, _, namespace = host.removesuffix(".cluster.local").removesuffix(".svc").partition(".")
+    is_near = namespace == kafka.namespace if namespace else share_namespace(worker, kafka)
+    return name == kafka.name and is_near
+
+
+def _connect(resource: KubernetesObject) -> RelatedService:
+    place, spec = root(resource).place, root(resource).get("spec")
+    overrides = spec.get("configOverrides", "server")
+    settings = dict(node_parts.written_settings(overrides))
+    replicas = spec.get("internalTopicReplicationFactor").text()
+    if replicas.is_absent:
+        replicas = node_parts.supplied("3", place, "Confluent for Kubernetes defaults to 3")
+    if not overrides.is_open and not any(map(placeholder, settings)):
+        settings = dict.fromkeys(_STORAGE_KEYS, replicas) | settings
+    return RelatedService(
+        f"Connect {resource.name}",
+        place,
+        role="connect",
+        settings=settings,
+        partial="the operator adds settings of its own",
+    )
 
 
 def _is_for(topic: KubernetesObject, kafka: KubernetesObject) -> bool:
