@@ -120,20 +120,9 @@ def broker_address_options() -> Mapping[str, Collection[str]]:
     return options
 
 
-def removed_in_v1(kind: str) -> Mapping[str, str]:
-    """Map the fields removed in `v1` to their replacements; `path=text` denotes one value."""
-    fields: Mapping[str, str] = _data()["removed_in_v1"].get(kind, {})
-    return fields
-
-
-@cache
-def fields(kind: str) -> Mapping[str, frozenset[str]]:
-    """Return the fields that a kind has at each path, with those that only `v1beta2` has."""
-    known = {path: set(names.split()) for path, names in _data()["fields"].get(kind, {}).items()}
-    for path in removed_in_v1(kind):
-        above, _, name = path.partition("=")[0].rpartition(".")
-        known.get(above, set()).add(name)
-    return {path: frozenset(names) for path, names in known.items()}
+def v1_replacement(kind: str, path: str) -> str:
+    """Return what replaces a field that `v1` removed, or ""; `path=text` denotes one value."""
+    return str(_data()["v1_replacements"].get(kind, {}).get(path, ""))
 
 
 def may_prefer_zones(candidates: Collection[str]) -> bool:

@@ -25,14 +25,22 @@ problems:
     title: Field does not exist in the v1 API
     message: "{resource.name} sets {item}, which the v1 API does not have."
     fix:
-      summary: Replace {item} with {replacement}
+      summary: Convert {item} to the v1 API
       note:
+        - when: replacement != ""
+          text: Replace it with {replacement}.
+        - when: replacement == ""
+          text: The v1beta2 API reference of Strimzi 0.51 gives its replacement, if there is one.
         - when: item == "spec.zookeeper"
           text: >-
             Migrate an existing cluster to KRaft with Strimzi 0.45 and Kafka 3.9 first. Removing
             ZooKeeper without a migration loses its metadata.
         - when: item == "spec.storage.overrides"
           text: Use one KafkaNodePool for each storage class.
+  field-not-in-operator:
+    title: Installed operator does not support a field
+    message: "{resource.name} sets {item}, which Strimzi {releases} does not have."
+    fix: Install a Strimzi release that supports {item} together with its CRDs, or remove the field.
 ko:
   title: Strimzi에서 제거된 API 버전이나 필드입니다
   why: Kubernetes는 오퍼레이터의 CRD가 제공하지 않는 API 버전을 거부합니다. 제거된 필드도 거부하며, 클라이언트가 엄격히 검증하지 않으면 알리지 않고 버립니다.
@@ -50,12 +58,18 @@ ko:
       title: v1 API에 없는 필드입니다
       message: "{resource.name}에 v1 API에는 없는 {item} 필드가 있습니다."
       fix:
-        summary: "{item} 대신 {replacement} 필드를 사용합니다"
+        summary: "{item} 필드를 v1 API에 맞게 변환합니다"
         note:
+          - 대신 {replacement} 필드를 사용하십시오.
+          - 대체 필드가 있다면 Strimzi 0.51의 v1beta2 API 레퍼런스에 나와 있습니다.
           - >-
             기존 클러스터는 먼저 Strimzi 0.45와 Kafka 3.9에서 KRaft로 마이그레이션하십시오.
             마이그레이션 없이 ZooKeeper를 제거하면 메타데이터를 잃습니다.
           - 스토리지 클래스마다 KafkaNodePool을 하나씩 사용하십시오.
+    field-not-in-operator:
+      title: 설치된 오퍼레이터가 지원하지 않는 필드입니다
+      message: "{resource.name}에 Strimzi {releases}에는 없는 {item} 필드가 있습니다."
+      fix: "{item} 필드를 지원하는 Strimzi 릴리스를 CRD와 함께 설치하거나 필드를 제거합니다."
 examples:
   - bad: strimzi
     name: brokers in the Kafka resource itself
@@ -105,6 +119,23 @@ examples:
       spec:
         kafka:
           listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+  - bad: strimzi
+    name: a field of a later release
+    text: |
+      apiVersion: operators.coreos.com/v1alpha1
+      kind: Subscription
+      metadata: {name: strimzi}
+      spec: {name: strimzi-kafka-operator, channel: strimzi-0.38.x}
+      ---
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          # finding: field-not-in-operator
+          quotas: {type: strimzi}
   - good: strimzi
     name: the current version
     text: |

@@ -1,10 +1,10 @@
 id: strimzi-field-misplaced
-title: Strimzi resource has a field at the wrong level
+title: Strimzi resource has an unknown field
 impact: broken
 severity: {production: high, test: high, development: medium}
 for: resource
 when: cluster.platform == "strimzi"
-check: kubernetes.strimzi_api.misplaced
+check: kubernetes.strimzi_api.unknown_fields
 references:
   - https://kubernetes.io/docs/reference/using-api/api-concepts/#field-validation
 why: >-
@@ -12,15 +12,31 @@ why: >-
   and the cluster runs with defaults.
 problems:
   field-misplaced:
+    title: Strimzi resource has a field at the wrong level
     message: "{resource.name} sets {item}, which is not a field at that level."
     fix: Move {item} to {target}.
+  field-misspelt:
+    title: Strimzi resource has a misspelt field
+    message: "{resource.name} sets {item}, but the field is called {similar}."
+    fix: Rename {item} to {similar}. Review its value first, because it has had no effect so far.
+  field-unknown:
+    message: "{resource.name} sets {item}, which Strimzi's CRD does not define."
+    fix: Remove {item}, or look up the intended field with `kubectl explain`.
 ko:
-  title: Strimzi 리소스의 필드가 잘못된 위치에 있습니다
+  title: Strimzi 리소스에 알 수 없는 필드가 있습니다
   why: Kubernetes는 알 수 없는 필드를 버립니다. kubectl은 오류를 내지만 Helm과 Argo CD는 나머지를 적용하므로 클러스터가 기본값으로 실행됩니다.
   problems:
     field-misplaced:
+      title: Strimzi 리소스의 필드가 잘못된 위치에 있습니다
       message: "{resource.name}의 {item} 필드는 그 위치에 올 수 없습니다."
       fix: "{item} 필드를 {target} 위치로 옮깁니다."
+    field-misspelt:
+      title: Strimzi 리소스의 필드 이름에 오타가 있습니다
+      message: "{resource.name}에 있는 {item} 필드의 올바른 이름은 {similar}입니다."
+      fix: "{item} 필드를 {similar} 필드로 바꿉니다. 지금까지 적용되지 않던 값이므로 먼저 검토합니다."
+    field-unknown:
+      message: "{resource.name}에 Strimzi CRD에 정의되지 않은 {item} 필드가 있습니다."
+      fix: "{item} 필드를 제거하거나 `kubectl explain`으로 의도한 필드를 찾습니다."
 examples:
   - bad: strimzi
     name: settings and storage one level too high
@@ -90,6 +106,20 @@ examples:
         storage:
           type: persistent-claim
           size: 100Gi
+  - bad: strimzi
+    name: fields that do not exist
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+          # finding: field-misspelt
+          authorisation: {type: simple}
+          # finding: field-unknown
+          nodeSelector: {pool: kafka}
   - good: strimzi
     text: |
       apiVersion: kafka.strimzi.io/v1

@@ -68,6 +68,19 @@ problems:
       note: >-
         Migrate an existing cluster to KRaft with Strimzi 0.45 and Kafka 3.9 first. Removing
         ZooKeeper without a migration loses its metadata.
+  operator-not-pinned:
+    title: Operator upgrades to a release without ZooKeeper
+    impact: outage
+    severity: {production: high, test: high, development: high}
+    message: >-
+      {resource.name} uses ZooKeeper, but the stable channel of its Subscription upgrades Strimzi to
+      0.46 or later.
+    why: Strimzi 0.46 and later neither create nor manage clusters that use ZooKeeper.
+    fix:
+      summary: Set the Subscription's channel to strimzi-0.45.x until the cluster is migrated to KRaft
+      note: >-
+        OLM does not downgrade an operator. If you reinstall it, keep its CRDs, because deleting them
+        deletes every Kafka cluster.
   kraft-not-enabled:
     title: Cluster has neither ZooKeeper nor KRaft
     message: >-
@@ -101,10 +114,16 @@ problems:
     fix: >-
       Set {key}. JBOD storage needs volumes with a unique id each, and a persistent-claim needs a
       size such as 100Gi.
-  storage-type-invalid:
-    title: Storage type does not exist
-    message: A volume of {item} in {resource.name} has the invalid type {kind}.
-    fix: Set type to persistent-claim, or to ephemeral if the data may be lost.
+  value-invalid:
+    title: Strimzi does not allow this value
+    message: "{resource.name} sets {item}, which Strimzi's CRD does not allow."
+    why: Kubernetes rejects the resource, so the operator never sees it.
+    fix: "Use one of these case-sensitive values: {allowed}."
+  type-invalid:
+    title: Field has the wrong type
+    message: "{resource.name} sets {item} to a value of type {actual}, which Strimzi's CRD does not allow."
+    why: Kubernetes rejects the resource, so the operator never sees it.
+    fix: Use an allowed type ({expected}). Quote strings, but not numbers or booleans.
   min-isr-exceeds-brokers:
     title: Transaction log needs more brokers than exist
     message: >-
@@ -185,6 +204,13 @@ ko:
         note: >-
           기존 클러스터는 먼저 Strimzi 0.45와 Kafka 3.9에서 KRaft로 마이그레이션하십시오.
           마이그레이션 없이 ZooKeeper를 제거하면 메타데이터를 잃습니다.
+    operator-not-pinned:
+      title: 오퍼레이터가 ZooKeeper 없는 릴리스로 업그레이드됩니다
+      message: "{resource.name} 리소스는 ZooKeeper를 쓰지만 Subscription의 stable 채널이 Strimzi를 0.46 이상으로 업그레이드합니다."
+      why: Strimzi 0.46부터는 ZooKeeper를 쓰는 클러스터를 생성하거나 관리하지 않습니다.
+      fix:
+        summary: KRaft로 마이그레이션할 때까지 Subscription의 channel을 strimzi-0.45.x로 설정합니다
+        note: OLM은 오퍼레이터를 다운그레이드하지 않습니다. CRD를 삭제하면 모든 Kafka 클러스터가 삭제되므로 재설치할 때 CRD를 유지하십시오.
     kraft-not-enabled:
       title: 클러스터에 ZooKeeper도 KRaft도 없습니다
       message: "{resource.name} 리소스는 ZooKeeper 없이 Kafka {version} 버전을 쓰지만 {annotations} 어노테이션이 켜져 있지 않습니다."
@@ -207,10 +233,16 @@ ko:
       title: 스토리지에 필수 필드가 없습니다
       message: "{resource.name}의 {owner} 스토리지에 {key} 필드가 없습니다."
       fix: "{key} 필드를 설정합니다. JBOD 스토리지에는 고유한 id를 가진 volumes가, persistent-claim에는 100Gi 같은 size가 필요합니다."
-    storage-type-invalid:
-      title: 존재하지 않는 스토리지 유형입니다
-      message: "{resource.name}의 {item} 볼륨 유형({kind})이 올바르지 않습니다."
-      fix: type을 persistent-claim으로, 데이터를 잃어도 된다면 ephemeral로 설정합니다.
+    value-invalid:
+      title: Strimzi가 허용하지 않는 값입니다
+      message: "{resource.name}의 {item} 값은 Strimzi CRD에서 허용되지 않습니다."
+      why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
+      fix: "대소문자를 구분하여 다음 값 중 하나를 사용합니다: {allowed}."
+    type-invalid:
+      title: 필드의 타입이 올바르지 않습니다
+      message: "{resource.name}의 {item} 값은 Strimzi CRD가 허용하지 않는 {actual} 타입입니다."
+      why: Kubernetes가 리소스를 거부하므로 오퍼레이터에 전달되지 않습니다.
+      fix: "허용되는 타입({expected})의 값을 사용합니다. 문자열은 따옴표로 감싸고 숫자와 불리언은 감싸지 않습니다."
     min-isr-exceeds-brokers:
       title: 트랜잭션 로그에 필요한 브로커가 부족합니다
       message: "{resource.name}의 transaction.state.log.min.isr은 {min_isr}이지만 브로커는 {brokers}대입니다."
@@ -523,7 +555,7 @@ examples:
           volumes:
             # finding: storage-field-missing
             - {id: 0, type: persistent-claim}
-            # finding: storage-type-invalid
+            # finding: value-invalid
             - {id: 1, type: persistent, size: 100Gi}
   - bad: strimzi
     name: controllers in a ZooKeeper cluster
@@ -561,6 +593,35 @@ examples:
       kind: ConfigMap
       metadata: {name: metrics}
       data: {rules.yml: "rules: []"}
+  - bad: strimzi
+    name: a number in quotes
+    text: |
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+        # finding: type-invalid
+        zookeeper: {replicas: "3"}
+  - bad: strimzi
+    name: OLM installs every new release
+    text: |
+      apiVersion: operators.coreos.com/v1alpha1
+      kind: Subscription
+      metadata: {name: strimzi}
+      spec: {name: strimzi-kafka-operator, channel: stable}
+      ---
+      apiVersion: kafka.strimzi.io/v1beta2
+      kind: Kafka
+      metadata: {name: orders}
+      spec:
+        kafka:
+          replicas: 3
+          listeners: [{name: tls, port: 9093, type: internal, tls: true}]
+        # finding: operator-not-pinned
+        zookeeper: {replicas: 3}
   - good: strimzi
     name: a ZooKeeper cluster needs no controllers
     text: |

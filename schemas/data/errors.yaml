@@ -457,6 +457,39 @@ Kubernetes does not know the resource:
       only: [namespaces * not found]
       do: kubectl create namespace NAME, or correct it after -n
 
+Kubernetes rejects a field of the resource:
+  others:
+    - "strict decoding error: unknown field"
+    - unknown field * in io.strimzi
+    - field not declared in schema
+    - "Unsupported value: * supported values:"
+    - in body must be of type
+  meaning: The resource does not match the schema in the installed CRD.
+  causes:
+    - cause: The field belongs to another API version or operator release
+      rules: [strimzi-api-removed/field-removed, strimzi-api-removed/field-not-in-operator]
+      do: Check that the CRDs match the operator, because helm upgrade does not update them
+    - cause: The field is misspelt or at the wrong level
+      rules: [strimzi-field-misplaced]
+      do: kubectl explain KIND.spec --recursive lists the fields
+    - cause: The value or its type is not allowed
+      rules: [strimzi-resource-refused/value-invalid, strimzi-resource-refused/type-invalid]
+      only: [Unsupported value, must be of type]
+      do: Use a value or type that the message lists
+
+Strimzi no longer supports ZooKeeper:
+  others: [supports only KRaft-based Apache Kafka clusters]
+  meaning: Strimzi 0.46 and later manage only clusters that use KRaft and node pools.
+  causes:
+    - cause: The operator was upgraded before the cluster was migrated to KRaft
+      rules:
+        - strimzi-resource-refused/zookeeper-unsupported
+        - strimzi-resource-refused/operator-not-pinned
+      do: Return to Strimzi 0.45 without deleting its CRDs, and migrate the cluster first
+    - cause: The annotations for KRaft and node pools are missing
+      rules: [strimzi-resource-refused/kraft-not-enabled]
+      do: On a cluster that never used ZooKeeper, set strimzi.io/kraft and strimzi.io/node-pools to enabled
+
 The disk is full:
   others:
     - No space left on device

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from kafkalint.checks import Problem, Problems, check
 from kafkalint.checks.kubernetes.strimzi_listeners import invalid_listeners
+from kafkalint.checks.kubernetes.strimzi_schema import violations
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Value, all_origins, derive, unknown
 from kafkalint.knowledge import strimzi_operator, versions
 from kafkalint.model import DeclaredResource
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.strimzi import (
-    KEPT_BY,
     KRAFT,
     NODE_POOLS,
     DescribedKafka,
@@ -18,7 +18,6 @@ from kafkalint.model.kubernetes.strimzi import (
     StrimziClient,
     StrimziKafka,
     StrimziResource,
-    StrimziWorkload,
     volumes,
 )
 from kafkalint.syntax.placeholders import placeholder
@@ -33,6 +32,7 @@ _EXCLUSIVE_QUOTAS = ("minAvailableBytesPerVolume", "minAvailableRatioPerVolume")
 @check
 def rejected(resource: DeclaredResource) -> Problems:
     """Yield the problems for which Kubernetes or the operator rejects a Strimzi resource."""
+    yield from violations(resource, "value-invalid", "type-invalid")
     if not isinstance(resource, StrimziResource):
         return
     name = resource.manifest.name
@@ -55,7 +55,7 @@ def rejected(resource: DeclaredResource) -> Problems:
         yield from _metrics_key(resource)
 
 
-def _kafka_version(resource: StrimziWorkload, version: Value[str]) -> Problems:
+def _kafka_version(resource: StrimziResource, version: Value[str]) -> Problems:
     api = resource.manifest.version
     serving = strimzi_operator.possible_releases(api)
     installed = [release for release in resource.operators if release in serving]
@@ -94,6 +94,8 @@ def _zookeeper(resource: StrimziKafka) -> Problems:
     elif is_kraft_only and replicas.is_known and KRAFT not in cluster.resource.annotations:
         origins = (zookeeper.place, *operators.values())
         yield Problem("zookeeper-unsupported", origins, software="Strimzi", version=min(operators))
+    elif resource.automatic_upgrades and _is_disabled(cluster, KRAFT):
+        yield Problem("operator-not-pinned", (zookeeper.place, *resource.automatic_upgrades))
 
 
 def _is_disabled(cluster: DescribedKafka, annotation: str) -> bool:
@@ -142,8 +144,6 @@ def _storage(owner: str, storage: Field) -> Problems:
         missing["volumes"].append(storage)
     for volume in volumes(storage):
         kind = volume.get("type").text()
-        if kind.is_known and kind.data not in KEPT_BY:
-            yield Problem("storage-type-invalid", kind.origins, owner, kind=kind)
         for key, is_required in (("id", is_jbod), ("size", kind.data == "persistent-claim")):
             if is_required and volume.get(key).is_absent:
                 missing[key].append(volume)

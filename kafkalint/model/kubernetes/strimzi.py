@@ -107,32 +107,33 @@ class DescribedKafka(NamedTuple):
         return derive(lambda *numbers: sum(numbers), *counts)
 
 
-class StrimziResource(KubernetesResource):
+class OperatedResource(KubernetesResource):
+    """A resource of one of Strimzi's kinds; `operators` are the releases installed for it."""
+
+    operators: Mapping[str, Origin]
+
+
+class StrimziResource(OperatedResource):
     """A resource of a cluster. `kafka` is None if the cluster's `Kafka` is not in these files."""
 
     kafka: DescribedKafka | None
     index: StrimziIndex
 
 
-class StrimziWorkload(StrimziResource):
-    """A resource that runs Kafka; `operators` are the closest installed Strimzi releases."""
-
-    operators: Mapping[str, Origin]
-
-
-class StrimziKafka(StrimziWorkload):
-    """A `Kafka` resource."""
+class StrimziKafka(StrimziResource):
+    """A `Kafka`; `automatic_upgrades` are where its operator is set to follow new releases."""
 
     kafka: DescribedKafka
+    automatic_upgrades: tuple[Origin, ...]
 
 
-class StrimziClient(StrimziWorkload):
+class StrimziClient(StrimziResource):
     """Connect, MirrorMaker 2 or a bridge; `target` is the field with its `bootstrapServers`."""
 
     target: Field
 
 
-class StrimziConnector(KubernetesResource):
+class StrimziConnector(OperatedResource):
     """A `KafkaConnector` in the directory of the `KafkaConnect` resource `worker`."""
 
     worker: KubernetesObject

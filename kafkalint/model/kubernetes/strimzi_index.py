@@ -147,7 +147,12 @@ def distance(one: KubernetesObject, other: KubernetesObject) -> int:
     """Return 0 for the same file, or else 1 plus the directory steps between the files."""
     if one.root.path == other.root.path:
         return 0
+    depths = one.root.path.count("/") + other.root.path.count("/")
+    return 1 + depths - 2 * shared_depth(one, other)
+
+
+def shared_depth(one: KubernetesObject, other: KubernetesObject) -> int:
+    """Return the number of leading directories that the files of two resources share."""
     mine, theirs = (resource.root.path.split("/")[:-1] for resource in (one, other))
     pairs = zip(mine, theirs, strict=False)
-    shared = sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))
-    return 1 + len(mine) + len(theirs) - 2 * shared
+    return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))

@@ -74,7 +74,9 @@ def _client_resources(
     if manifest.kind == "KafkaConnect":
         for connector in index.of_kind("KafkaConnector"):
             if distance(connector, manifest) <= 1:
-                yield StrimziConnector.of(connector, worker=manifest, index=index)
+                yield StrimziConnector.of(
+                    connector, worker=manifest, index=index, operators=operators
+                )
 
 
 def _cluster_resources(
@@ -84,14 +86,17 @@ def _cluster_resources(
     index: StrimziIndex,
 ) -> Iterator[DeclaredResource]:
     manifest, operators = kafka.resource, operator_releases.installed(kafka.resource, index)
-    resource = StrimziKafka.of(manifest, kafka=kafka, index=index, operators=operators)
+    upgrades = operator_releases.automatic_upgrades(manifest, index)
+    resource = StrimziKafka.of(
+        manifest, kafka=kafka, index=index, operators=operators, automatic_upgrades=upgrades
+    )
     yield resource
     if (authorization := kafka.kafka.get("authorization")).is_known:
         users = authorization.get("superUsers")
         yield KafkaListeners(f"a listener of {resource.name}", resource.anchor, kafka)
         yield KafkaSuperUsers(f"a super user of {resource.name}", users.place, users)
     for member in members:
-        yield StrimziResource.of(member, kafka=kafka, index=index)
+        yield StrimziResource.of(member, kafka=kafka, index=index, operators=operators)
     yield from applications.authorized_clients(
         manifest, index, index.members(manifest, "KafkaUser")
     )
@@ -109,7 +114,7 @@ def _member_resources(
 ) -> Iterator[DeclaredResource]:
     files = {member.root.path for member in members}
     for member in members:
-        yield StrimziResource.of(member, kafka=None, index=index)
+        yield StrimziResource.of(member, kafka=None, index=index, operators={})
     for other in index.of_kind("KafkaTopic", "KafkaUser"):
         if other.root.path in files and not other.labels.get(CLUSTER_LABEL):
             yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)

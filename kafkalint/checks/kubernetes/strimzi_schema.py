@@ -1,0 +1,174 @@
+"""Validation of Strimzi resources against the CRDs of the releases that may run them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from kafkalint.checks import Problem, Problems
+from kafkalint.core.regex import regex
+from kafkalint.core.values import unknown
+from kafkalint.knowledge import strimzi_operator, strimzi_schemas
+from kafkalint.knowledge.definitions.unknown_keys import edit_distance
+from kafkalint.knowledge.strimzi_schemas import ANY, ITEMS, Schema
+from kafkalint.model import DeclaredResource
+from kafkalint.model.kubernetes.fields import Field
+from kafkalint.model.kubernetes.strimzi import OperatedResource, StrimziResource
+from kafkalint.syntax import scalar
+from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+
+_Path = tuple[str, ...]
+_TYPES = {str: "string", bool: "boolean", int: "integer", float: "number"}
+_LITERAL = regex(r"[\w./ -]+")
+_TOKEN = regex(r"[A-Z0-9_-]+|(?i:.*(?:placeholder|replace|change.?me).*)")
+"""Text that a deployment script is likely to replace."""
+
+
+def violations(resource: DeclaredResource, *codes: str) -> Problems:
+    """Yield the schema violations with these codes, or unknown if a newer release may differ."""
+    if not isinstance(resource, OperatedResource):
+        return
+    schema = strimzi_schemas.spec(resource.manifest.kind, resource.manifest.version)
+    if schema is None:
+        return
+    *older, newest = strimzi_schemas.releases()
+    kafka = resource.kafka if isinstance(resource, StrimziResource) else None
+    may_be_newer = newest in schema.releases
+    if resource.operators and schema.releases.issuperset(resource.operators):
+        schema, may_be_newer = replace(schema, releases=frozenset(resource.operators)), False
+    elif kafka and kafka.releases and set(older).issuperset(kafka.releases):
+        may_be_newer = False
+    merged: dict[tuple[str, str], list[Problem]] = {}
+    validator = _Validator(resource, schema)
+    for problem in validator.validate(resource.get("spec"), schema, (), resource.get()):
+        if problem.code in codes:
+            merged.setdefault((problem.code, problem.item), []).append(problem)
+    for (code, item), problems in merged.items():
+        origins = [origin for problem in problems for origin in problem.origins]
+        if may_be_newer and problems[0].values.get("may_be_new"):
+            yield unknown(f"Strimzi {newest} has no {item}, but a later release may", *origins)
+        else:
+            yield Problem(code, origins, item, **problems[0].values)
+
+
+@dataclass(frozen=True)
+class _Validator:
+    resource: OperatedResource
+    spec: Schema
+
+    def validate(
+        self, field: Field, schema: Schema, path: _Path, above: Field
+    ) -> Iterator[Problem]:
+        node = field.node
+        if node is None or not field.is_known or _is_unrendered(node) or ANY in schema.types:
+            return
+        if actual := _wrong_type(node, schema.types):
+            item = _dotted(path)
+            yield Problem("type-invalid", [field.place], item, actual=actual, expected=schema.types)
+            return
+        if schema.values and _LITERAL.fullmatch(field.word) and field.word not in schema.values:
+            yield from self._invalid_value(field, schema, path)
+        for key, child in (*field.entries(), *((ITEMS, item) for item in field.items())):
+            if accepted := _at(schema, (key,)):
+                yield from self.validate(
+                    child, accepted, (*path, key), above if key == ITEMS else field
+                )
+            elif child.is_known and _LITERAL.fullmatch(key) and not placeholder(key):
+                yield self._invalid_field(child, schema, (*path, key), above)
+
+    def _invalid_value(self, field: Field, schema: Schema, path: _Path) -> Iterator[Problem]:
+        item, similar = f"{_dotted(path)}={field.word}", _similar(field.word, schema.values)
+        if problem := self._of_other_version(field, path, item, field.word):
+            yield problem
+        elif similar or not _TOKEN.fullmatch(field.word):
+            yield Problem(
+                "value-invalid",
+                [field.place],
+                item,
+                allowed=schema.values,
+                may_be_new=not (similar or schema.has_fixed_values),
+            )
+
+    def _invalid_field(self, field: Field, parent: Schema, path: _Path, above: Field) -> Problem:
+        item, origins = _dotted(path), [field.place]
+        if problem := self._of_other_version(field, path, item):
+            return problem
+        if similar := _similar(path[-1], parent.fields):
+            return Problem("field-misspelt", origins, item, similar=similar)
+        if target := self._correct_path(parent, path, above):
+            return Problem("field-misplaced", origins, item, target=target)
+        return Problem("field-unknown", origins, item, may_be_new=True)
+
+    def _of_other_version(
+        self, field: Field, path: _Path, item: str, value: str = ""
+    ) -> Problem | None:
+        kind, operators = self.resource.manifest.kind, self.resource.operators
+        for api in (self.spec.api, "v1beta2"):
+            other = _at(strimzi_schemas.spec(kind, api), path)
+            if other is None or (value and value not in other.values):
+                continue
+            if api == self.spec.api:
+                origins = (field.place, *operators.values())
+                return Problem("field-not-in-operator", origins, item, releases=tuple(operators))
+            replacement = strimzi_operator.v1_replacement(kind, item)
+            return Problem("field-removed", [field.place], item, replacement=replacement)
+        return None
+
+    def _correct_path(self, parent: Schema, path: _Path, above: Field) -> str:
+        *here, key = path
+        if "." in key:  # Only Kafka settings have dots.
+            return _dotted((*here, "config", key)) if "config" in parent.fields else ""
+        owners = [[*here, name] for name in parent.fields] + [[*here, "template", "pod"]]
+        if above.get(key).is_absent:
+            owners.insert(0, here[: -2 if here[-1:] == [ITEMS] else -1])
+        for owner in owners:
+            schema, target = _at(self.spec, owner), _dotted((*owner, key))
+            if schema and key in schema.fields:
+                return target
+            if moved := strimzi_operator.v1_replacement(self.resource.manifest.kind, target):
+                return moved
+        return ""
+
+
+def _at(schema: Schema | None, path: Iterable[str]) -> Schema | None:
+    for key in path:
+        if schema is not None:
+            schema = schema.fields.get(key) or schema.fields.get(ANY)
+    return schema
+
+
+def _dotted(path: _Path) -> str:
+    return ".".join(("spec", *path)).replace(f".{ITEMS}", ITEMS)
+
+
+def _is_unrendered(node: Node) -> bool:
+    if node.tag:
+        return True
+    if isinstance(node, Mapping):  # YAML parses `{{ name }}` as a mapping with a complex key.
+        return any(entry.key.style == "?" for entry in node)
+    return isinstance(node, Scalar) and placeholder(node.text) is not None
+
+
+def _wrong_type(node: Node, expected: tuple[str, ...]) -> str:
+    if not isinstance(node, Scalar):
+        actual = "object" if isinstance(node, Mapping) else "array"
+        return "" if actual in expected else actual
+    actual = _TYPES[type(scalar.data(node))]
+    if actual in expected or (actual == "integer" and "number" in expected):
+        return ""
+    if actual != "string" or scalar.number(node) is not None:
+        return actual
+    return actual if _LITERAL.fullmatch(node.text) and not _TOKEN.fullmatch(node.text) else ""
+
+
+def _similar(word: str, names: Iterable[str]) -> str:
+    letters = _letters(word)
+    limit = 1 if len(letters) < 8 else 2
+    distances = ((edit_distance(letters, _letters(name), limit), name) for name in names)
+    distance, name = min(distances, default=(0, ""))
+    return name if distance <= limit else ""
+
+
+def _letters(word: str) -> str:
+    return "".join(filter(str.isalnum, word.lower()))
