@@ -20,7 +20,7 @@ UNRESOLVED = "${unresolved."
 """The start of the placeholder for the result of a missing template, function or value."""
 
 _PLAIN = regex(
-    r"[A-Za-z0-9_./$(][\w ./$(){}+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
+    r"[A-Za-z0-9_./$(][\w ./$(){}*+=,;@%-]*(?:(?<!\s):[\w./$(){}+=,;@%-]+)*(?<!\s)\Z", 256
 )
 
 

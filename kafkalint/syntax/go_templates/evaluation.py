@@ -261,7 +261,7 @@ class _Scope:
 def _field(value: Any, name: str) -> Any:
     if isinstance(value, dict):
         return value.get(name)
-    if is_unresolved(value):
+    if is_unresolved(value) or value == UNKNOWN:
         return value
     raise syntax.TemplateError(
         f".{name} is looked up in {'nothing' if value is None else 'a text'}"

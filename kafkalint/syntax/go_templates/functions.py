@@ -21,6 +21,7 @@ from kafkalint.syntax.go_templates import number_functions as numbers
 from kafkalint.syntax.go_templates import text_functions as texts
 from kafkalint.syntax.go_templates.data import (
     UNKNOWN,
+    UNRESOLVED,
     Function,
     from_node,
     is_true,
@@ -49,9 +50,9 @@ def call(name: str, arguments: list[Any], budget: Budget) -> Any:
     plain = name.removeprefix("must")
     plain = f"{plain[:1].lower()}{plain[1:]}"
     if plain in _ASCII_ONLY:
-        for argument in arguments:
-            if isinstance(argument, str) and (UNKNOWN in argument or not argument.isascii()):
-                raise TemplateError(f"{name} takes a text that is unknown or no ASCII")
+        strings = "".join(argument for argument in arguments if isinstance(argument, str))
+        if UNKNOWN in strings or not strings.isascii():
+            return f"{UNRESOLVED}{plain}}}"
     try:
         if name not in _SHALLOW:
             measure(arguments, budget)
@@ -103,9 +104,13 @@ def _unmarked(data: Any) -> Any:
     return float(data) if isinstance(data, float) else data
 
 
-def _to_json(data: Any) -> str:
+def _to_json(data: Any, indent: int | None) -> str:
     text = json.dumps(
-        _whole_numbers(data), sort_keys=True, separators=(",", ":"), ensure_ascii=False
+        _whole_numbers(data),
+        sort_keys=True,
+        indent=indent,
+        separators=(",", ": " if indent else ":"),
+        ensure_ascii=False,
     )
     return text.replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026")
 
@@ -278,8 +283,8 @@ _FUNCTIONS: dict[str, Function] = {
     "fromYaml": lambda text: _from_yaml(text) or {},
     **dict.fromkeys(("fromYamlArray", "fromJsonArray"), lambda text: _from_yaml(text) or []),
     "fromJson": _from_yaml,
-    "toJson": _to_json,
-    "toPrettyJson": _to_json,
+    "toJson": lambda data: _to_json(data, None),
+    "toPrettyJson": lambda data: _to_json(data, 2),
     "toRawJson": lambda data: json.dumps(
         _whole_numbers(data), sort_keys=True, separators=(",", ":"), ensure_ascii=False
     ),

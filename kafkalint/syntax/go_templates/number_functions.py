@@ -107,7 +107,7 @@ def _is_in(condition: re.Match[str], version: list[int]) -> bool:
     if sign in ("<=", "=<"):
         return known <= numbers
     if sign in ("~", "~>"):
-        return version[:2] == numbers[:2][: len(numbers)] and known >= numbers
+        return known[:2] == numbers[:2] and known >= numbers
     if sign == "^":
         return version[:1] == numbers[:1] and known >= numbers
     return (known == numbers) is (sign != "!=")

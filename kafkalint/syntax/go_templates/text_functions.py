@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from kafkalint.syntax.go_templates.map_functions import type_name
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded, matches
 from kafkalint.core.regex import regex
 from kafkalint.syntax.go_templates.data import UNKNOWN, Function, text_of
@@ -80,9 +81,9 @@ def printf(pattern: str, *values: Any) -> str:
             return "%"
         value = next(remaining)
         is_number = isinstance(value, (int, float))
-        if set(flags) - {"-"} or kind in "xXoT" or (kind == "s" and is_number):
+        if set(flags) - {"-"} or kind in "xXoT":
             raise TemplateError(f"prints a value by {match[0]}")
-        if kind in "vs":
+        if kind == "v" or (kind == "s" and not is_number):
             text = "%!s(<nil>)" if value is None and kind == "s" else _printed(value)
         elif kind == "q":
             text = json.dumps(plain(value), ensure_ascii=False)
@@ -93,7 +94,7 @@ def printf(pattern: str, *values: Any) -> str:
         elif kind in "fFgGe" and isinstance(value, float):
             text = format(value, f".{min(int(precision or 6), _WIDEST)}{kind}")
         else:
-            text = f"%!{kind}({type(value).__name__}={plain(value)})"
+            text = f"%!{kind}({type_name(value)}={plain(value)})"
         size = min(int(width or 0), _WIDEST)
         return text.ljust(size) if "-" in flags else text.rjust(size)
 

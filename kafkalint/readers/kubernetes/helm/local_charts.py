@@ -23,7 +23,7 @@ from kafkalint.readers.kubernetes.helm.dependencies import (
 )
 from kafkalint.readers.kubernetes.helm.installations import upstream_chart
 from kafkalint.syntax import yaml
-from kafkalint.syntax.go_templates.data import WrittenText, from_node, to_yaml
+from kafkalint.syntax.go_templates.data import WrittenText, from_node, text_of, to_yaml
 from kafkalint.syntax.go_templates.evaluation import Evaluator
 from kafkalint.syntax.go_templates.functions import measure
 from kafkalint.syntax.go_templates.map_functions import copied, merged, overlaid
@@ -339,6 +339,8 @@ class _Renderer:
             **self._sources.values(folder, "Chart.yaml"),
             "name": posixpath.basename(name),
         }
+        for key in ("version", "appVersion"):  # text, even if written as numbers
+            description[key] = without_marks(text_of(description.get(key)))
         description["isRoot"] = len(folders) == 1
         is_library = description.get("type") == "library"
         written = overlaid(self._sources.values(folder), over)
