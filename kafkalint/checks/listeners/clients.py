@@ -79,12 +79,14 @@ def _has_known_network(client: RelatedService, container: Container) -> bool:
 
 
 def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterator[Problem]:
+    # Whoever installs a chart without brokers supplies their address.
+    is_placeholder = client.cluster.unit is not None and client.cluster.unit.uses_defaults
     for name, value, match, listed in named_addresses(container):
         variable, written, addresses = Variable(name, value), match["servers"], servers(listed)[0]
         homes = [container.loopback_aliases.get(address.host) for address in addresses]
         defects = [service_defect(address, container) for address in addresses]
-        is_described = client.cluster.nodes or all(
-            is_loopback(address.host) for address in addresses
+        is_described = client.cluster.nodes or (
+            not is_placeholder and all(is_loopback(address.host) for address in addresses)
         )
         if has_own_network(container) and homes and all(homes) and (home := homes[0]):
             yield address_problem(

@@ -102,11 +102,11 @@ class Field(NamedTuple):
         """Return the items of a list, in order; none where it is absent or unknown."""
         if not isinstance(self.node, Sequence):
             return []
-        return [self._item(node) for node in self.node if not _is_unrendered(node)]
+        return [self._item(node) for node in self.node]
 
     def _item(self, node: Node) -> Field:
         reason = self.reason
-        if not reason and node.span.line in self.owner.conditional:
+        if not reason and (node.span.line in self.owner.conditional or _is_unrendered(node)):
             reason = _CONDITION
         return Field(self.owner, node, node.origin, reason)
 

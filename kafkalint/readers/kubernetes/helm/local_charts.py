@@ -343,7 +343,7 @@ class _Renderer:
             description[key] = without_marks(text_of(description.get(key)))
         description["isRoot"] = len(folders) == 1
         is_library = description.get("type") == "library"
-        written = overlaid(self._sources.values(folder), over)
+        written = overlaid(merged({}, self._sources.values(folder)), over)
         measure(written, self._budget)
         values = copied(merged({}, written))
         files = self._index.files(folder)

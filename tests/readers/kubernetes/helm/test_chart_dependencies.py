@@ -31,7 +31,7 @@ dependencies:
      condition: "audit.unset,audit.enabled", tags: [shop]}
   - {name: naming, version: ~2.x-0, repository: "@house", import-values: [owner]}
 """,
-    "platform/values.yaml": "global: {replicas: 3}\norders: {config: {retention.ms: null}}\n",
+    "platform/values.yaml": "global: {replicas: 3}\norders: {config: {retention.ms: 5}}\n",
     "platform/templates/about.yaml": """\
 apiVersion: v1
 kind: ConfigMap
@@ -67,6 +67,7 @@ spec:
     "lib/former/Chart.yaml": "apiVersion: v2\nname: naming\nversion: 1.0.0\ntype: library\n",
 }
 TOPICS = {
+    "{orders: {config: {cleanup.policy: null}}}": {"eu-orders": 3},
     "{}": {"eu-orders": 3},
     "{audit: {enabled: true}, global: {replicas: 2}}": {"eu-orders": 2, "eu-audit": 2},
     "{tags: {shop: false}, team: web}": {},
@@ -234,8 +235,9 @@ def test_unknown_names_cause_no_findings(old: str, new: str) -> None:
 )
 def test_missing_helper_may_add_entries(template: str, indent: int, rule: str) -> None:
     report = audit(f'{template}{{{{- include "lib.more" . | nindent {indent} }}}}\n')
-    assert rule not in rules(report) | {result.rule.id for result in report.passed}
-    assert set() < rules(report) <= rules(audit(template))
+    assert rule in {result.rule.id for result in report.undecided} - rules(report)
+    # A known replication factor of 1 is reported in place of this consequence.
+    assert set() < rules(report) - {"cannot-lose-one-broker"} <= rules(audit(template))
     assert "only partly rendered: no chart in these files defines 'lib.more'" in str(report.notices)
 
 
