@@ -7,10 +7,10 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from kafkalint.syntax.go_templates.map_functions import type_name
 from kafkalint.core.bounded_patterns import PatternError, compile_bounded, matches
 from kafkalint.core.regex import regex
 from kafkalint.syntax.go_templates.data import UNKNOWN, Function, text_of
+from kafkalint.syntax.go_templates.map_functions import type_name
 from kafkalint.syntax.go_templates.syntax import TemplateError
 from kafkalint.syntax.source_map import without_marks
 
