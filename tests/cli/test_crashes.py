@@ -98,7 +98,7 @@ def test_a_crash_says_that_it_is_a_bug_where_it_is_and_how_to_report_it(
 
     notice = next(each for each in outcome.crashes if each["path"] == "topics/main.tf")
     assert notice["line"] == 1
-    place = "facts/availability/failure_outcomes.py:"
+    place = "model/facts/availability/failure_outcomes.py:"
     told = f"this is a bug in kafkalint, not in your files: ValueError at {place}"
     assert notice["message"].startswith(told)
     assert "while checking " in notice["message"]
