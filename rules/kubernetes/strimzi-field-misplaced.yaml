@@ -20,6 +20,8 @@ problems:
     message: "{resource.name} sets {item}, but the field is called {similar}."
     fix: Rename {item} to {similar}. Review its value first, because it has had no effect so far.
   field-unknown:
+    impact: upkeep
+    severity: {production: medium, test: medium, development: low}
     message: "{resource.name} sets {item}, which Strimzi's CRD does not define."
     fix: Remove {item}, or look up the intended field with `kubectl explain`.
 ko:
