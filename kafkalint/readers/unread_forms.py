@@ -79,7 +79,7 @@ _FORMATS = (
         (
             r"(?:\b(?:class|include|contain|require)[\s{('\"]{1,20})[\w:]{0,99}"
             rf"kafka(?:::|_)(?:broker|server)(?!\w|::)|\bservice\s?\{{\s{{0,20}}{_SERVICE}"
-            rf"|{_BROKER}",
+            r"|kafka-server-start|\bfile\s?\{[^\n]{0,99}/server\.properties",
         ),
     ),
     _Format(

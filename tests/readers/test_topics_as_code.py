@@ -97,3 +97,8 @@ def test_topics_are_grouped_by_cluster_and_environment() -> None:
 def test_invalid_file_is_not_checked() -> None:
     report = audit({"orders.yaml": TOPICCTL + "  placement: [\n"})
     assert [notice[:2] for notice in report.notices] == [("unreadable", "orders.yaml")]
+
+
+def test_nais_accepts_exponential_notation() -> None:
+    report = audit({"orders.yaml": NAIS + "    retentionBytes: 2.5e+9\n"})
+    assert report.clusters[0].declared_topics[0].settings["retention.bytes"].data == "2500000000"

@@ -7,10 +7,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from kafkalint.core.regex import regex
 from kafkalint.core.values import Provenance, Value, known, unknown
 from kafkalint.model import Topic
 from kafkalint.model.kubernetes.fields import Field
 
+_EXPONENTIAL = regex(r"\d+(?:\.\d+)?[eE]\+?\d{1,2}")
 _MINUTE_MS = 60_000
 _HOUR_MS = 60 * _MINUTE_MS
 _NAIS_SETTINGS = {
@@ -101,7 +103,7 @@ def _jikkou(item: Field, config_maps: Mapping[str, Sequence[Field]]) -> tuple[Ta
 
 def _nais(document: Field) -> tuple[Target, Topic]:
     config, pool = document.get("spec", "config"), document.get("spec", "pool").word
-    settings = {key: config.get(name).text() for name, key in _NAIS_SETTINGS.items()}
+    settings = {key: config.get(name).text().map(_decimal) for name, key in _NAIS_SETTINGS.items()}
     settings |= {key: _milliseconds(config.get(n), _HOUR_MS) for n, key in _NAIS_HOURS.items()}
     settings |= {key: _or_default(settings[key], data) for key, data in _NAIS_DEFAULTS.items()}
     namespace = document.get("metadata", "namespace").word
@@ -141,6 +143,11 @@ def _settings(mapping: Field) -> dict[str, Value[str]]:
         if words and all(words):
             settings[key] = known(",".join(words), field.place)
     return settings
+
+
+def _decimal(text: str) -> str:
+    """Expand a number such as 3e+9, which reaches Kubernetes as an integer."""
+    return f"{float(text):.0f}" if _EXPONENTIAL.fullmatch(text) else text
 
 
 def _milliseconds(field: Field, unit_ms: int) -> Value[str]:
