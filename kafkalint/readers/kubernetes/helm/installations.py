@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import fnmatch
 import posixpath
 import re
 from collections.abc import Iterator, Sequence
-from functools import cache, cached_property
-from itertools import islice
+from functools import cache, cached_property, reduce
+from itertools import islice, product
 
 from kafkalint.core.notices import Notice
 from kafkalint.core.regex import regex
@@ -25,7 +26,7 @@ from kafkalint.readers.kubernetes.helm import (
     releases,
 )
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues, Command, merged
-from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Release
+from kafkalint.readers.kubernetes.helm.releases import MAX_RELEASES, ChartReference, Layer, Release
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Mapping
@@ -38,6 +39,7 @@ _MAX_SCRIPT_FILES = 20
 MAX_SCRIPTS = 1_000_000
 """Maximum characters of scripts searched for Helm commands, per directory."""
 _RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
+_VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
 _CP_BROKER_KEYS = ("enabled", "brokers", "configurationOverrides")
@@ -59,12 +61,7 @@ def find(
         if not is_resource and not releases.is_chart(folder, workspace):
             folders.setdefault(folder, []).append(file)
     for folder, together in sorted(folders.items()):
-        here = _Folder(folder, workspace, notices)
-        installations = (
-            values._replace(unit=Unit(file.path, file.path, (file.path,)))
-            for file in together
-            for values in here.standalone(file.text)
-        )
+        installations = _Folder(folder, workspace, notices).installations(together)
         yield from islice(installations, MAX_RELEASES)
         if next(installations, None) is not None:
             message = f"only the first {MAX_RELEASES} installations in this folder are checked"
@@ -173,20 +170,22 @@ class _Folder:
     def __init__(self, path: str, workspace: Workspace, notices: list[Notice]) -> None:
         self._notices = notices
         self._path = path
+        self._expanded = cache(self._expand)
         self._workspace = workspace
 
-    def standalone(self, text: Text) -> Iterator[ChartValues]:
-        """Yield the values of a standalone file, inferring the chart from scripts or keys."""
-        name = posixpath.basename(text.path)
-        written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
-        if written is None:
-            return
-        command = self._commands.get(name)
-        if command is None:
-            chart = _PRIVATE if self._has_local_chart_for(written) else _infer_chart(written)
-            yield from values_for(chart, written, written.origin)
-        else:
-            yield from values_for(command.chart, merged(written, command.values), written.origin)
+    def installations(self, files: Sequence[SourceFile]) -> Iterator[ChartValues]:
+        """Yield the releases of the scripts' Helm commands, and of the files that none uses."""
+        pending = {file.path: file.text for file in files}
+        for paths, command in self._commands.items():
+            if any(file.path in paths for file in files):
+                layers = [releases.load_layer(path, self._workspace) for path in paths]
+                yield from _stacked(command.chart, layers, command.values)
+                pending = {path: text for path, text in pending.items() if path not in paths}
+        for path, text in pending.items():
+            written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
+            if written is not None:
+                chart = _PRIVATE if self._has_local_chart_for(written) else _infer_chart(written)
+                yield from _stacked(chart, [Layer(path, written)], releases.empty_values(path))
 
     def _has_local_chart_for(self, written: Mapping) -> bool:
         """Return whether a local chart defines all top-level keys of these values."""
@@ -205,9 +204,9 @@ class _Folder:
         return paths[:_MAX_SCRIPT_FILES]
 
     @cached_property
-    def _commands(self) -> dict[str, Command]:
-        """The first Helm command that uses each values file, by file name."""
-        by_file: dict[str, Command] = {}
+    def _commands(self) -> dict[tuple[str, ...], Command]:
+        """The first Helm command that uses each list of values files."""
+        by_files: dict[tuple[str, ...], Command] = {}
         room = MAX_SCRIPTS
         for path in self._scripts:
             script = self._read(posixpath.basename(path))
@@ -219,15 +218,42 @@ class _Folder:
                 self._notices.append(Notice("unreadable", path, 0, message))
                 break
             for command in chart_values.commands(script):
-                for file in command.files:
-                    by_file.setdefault(posixpath.basename(file), command)
-        return by_file
+                for paths in self._expanded(command.files):
+                    by_files.setdefault(paths, command)
+        return by_files
+
+    def _expand(self, names: tuple[str, ...]) -> list[tuple[str, ...]]:
+        """Return the lists of files that a command can mean: `values-$ENV.yaml` is each match."""
+        listed = self._workspace.list(self._path)
+        choices = []
+        for name in names:
+            path = releases.resolve(self._path, name)
+            pattern = self._join(_VARIABLE.sub("*", posixpath.basename(name)))
+            if releases.exists(path, self._workspace):
+                choices.append([path])
+            elif not pattern.endswith("*") and (matches := fnmatch.filter(listed, pattern)):
+                choices.append(matches)
+        combinations = islice(product(*choices), MAX_RELEASES + 1)
+        return [paths for paths in combinations if len(set(paths)) == len(paths)]
 
     def _join(self, name: str) -> str:
         return posixpath.join(self._path, name)
 
     def _read(self, name: str) -> Text | None:
         return read_or_none(self._workspace, self._join(name))
+
+
+def _stacked(chart: Chart | None, layers: Sequence[Layer], over: Mapping) -> Iterator[ChartValues]:
+    available = [layer.values for layer in layers if layer.values is not None]
+    unseen = next((f"{name} cannot be parsed" for name, values in layers if values is None), "")
+    if available:
+        paths, written = tuple(layer.name for layer in layers), reduce(merged, available)
+        unit = Unit(" + ".join(paths), paths[-1], paths)
+        both = merged(written, over) if over.path != written.path else written
+        yield from (
+            values._replace(unit=unit, unseen=unseen)
+            for values in values_for(chart, both, written.origin)
+        )
 
 
 def upstream_chart(described: Mapping) -> Chart | None:

@@ -213,3 +213,15 @@ zookeeper: {{fullnameOverride: coordinator, replicaCount: 2}}
 """
     write(Path("events"), {"Chart.yaml": DESCRIPTION + DEPENDENCY + sibling, "values.yaml": values})
     assert replicas(software="zookeeper") == {"events": servers}
+
+
+def test_script_combines_the_values_of_a_public_chart() -> None:
+    files = {
+        "install.sh": "helm install a bitnami/kafka --version 20.0.0 -f all.yaml -f in-$SITE.yaml",
+        "all.yaml": "replicaCount: 3",
+        "in-eu.yaml": "heapOpts: -Xmx4g",
+        "in-us.yaml": "replicaCount: 5",
+    }
+    write(Path("kafka"), files)
+    names = [f"kafka/all.yaml + kafka/in-{site}.yaml" for site in ("eu", "us")]
+    assert replicas() == {names[0]: 3, names[1]: 5}
