@@ -1122,7 +1122,8 @@ def test_values_for_another_environment_hide_no_default(
     folder = tree({path: text, **others})
     commit()
     write(folder, {path: text.replace(safe, f"{safe[:-3]}PLAINTEXT")})
-    assert status(*BASE) == 3
+    # A file that names no environment may be for production, so the value is unknown.
+    assert status(*BASE) == (3 if ".env.template" in others else 1)
 
 
 AUTHORIZER = "KAFKA_AUTHORIZER_CLASS_NAME"

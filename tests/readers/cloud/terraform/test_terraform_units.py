@@ -158,3 +158,31 @@ def test_parameters_and_pulumi_variables_declare_the_environment(tree: Tree) -> 
     )
 
     assert {unit.environment for unit in units()} == {"qa", "uat"}
+
+
+@pytest.mark.parametrize(
+    "resource",
+    [
+        '"confluentcloud_kafka_cluster" "this" { availability = "HIGH" }',
+        '"aws_msk_cluster" "this" {\n  client_authentication { unauthenticated = var.open }\n}',
+    ],
+)
+def test_tls_is_met_if_no_input_can_disable_it(tree: Tree, resource: str) -> None:
+    tree({"main.tf": f'variable "open" {{}}\nresource {resource}\n'})
+    (cluster,) = audit_paths(["."], Options()).clusters
+
+    assert checklist(cluster, {}, [])["tls"].status.value == "met"
+
+
+@pytest.mark.parametrize(("key", "is_known"), [('"shop"', True), ("var.team", False)])
+def test_principal_with_an_unknown_key_is_unknown(tree: Tree, key: str, is_known: bool) -> None:
+    text = (
+        'variable "team" {}\n'
+        'resource "confluent_service_account" "app" { for_each = toset(["shop", "crm"]) }\n'
+        'resource "kafka_acl" "read" {\n'
+        '  acl_principal = "User:${confluent_service_account.app[KEY].id}"\n}\n'
+    )
+    tree({"main.tf": text.replace("KEY", key)})
+    (cluster,) = audit_paths(["."], Options()).clusters
+
+    assert cluster.acls[0].principal.is_known == is_known
