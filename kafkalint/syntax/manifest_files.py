@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+FLUX_API = "kustomize.toolkit.fluxcd.io/"
+
+_KUSTOMIZATIONS = ("kustomization.yaml", "kustomization.yml", "Kustomization")
 
 _ENDINGS = (".yaml", ".yml", ".json", ".tpl", ".j2", ".tmpl", ".template")
 
@@ -14,4 +16,4 @@ def is_named_manifest(path: str) -> bool:
 
 def is_kustomization(path: str) -> bool:
     """Return whether the path has the file name of a kustomization."""
-    return path.rpartition("/")[2] in KUSTOMIZATIONS
+    return path.rpartition("/")[2] in _KUSTOMIZATIONS

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import codecs
 from bisect import bisect_right
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from kafkalint.core.errors import LimitExceeded, UnreadableError
 from kafkalint.core.regex import regex
@@ -38,6 +38,8 @@ class Text(NamedTuple):
         masked: Whether template tags are masked (see `template_tags`).
         places: The source map of rendered text, which `origin` applies.
         mark: The encoding declared by a byte order mark.
+        built: The root nodes of documents that were built from several files. They take the
+            place of parsing, and `content` serves only for keyword searches.
     """
 
     path: str
@@ -49,6 +51,7 @@ class Text(NamedTuple):
     masked: bool = False
     places: SourceMap | None = None
     mark: str = ""
+    built: tuple[Any, ...] = ()
 
     @property
     def is_whole(self) -> bool:

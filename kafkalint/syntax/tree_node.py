@@ -285,6 +285,15 @@ class Sequence(Node):
         return f"Sequence({len(self.items)})"
 
 
+def nested(keys: list[str], value: Node) -> Mapping:
+    """Wrap a value in one nested mapping per key, as in `spec: {replicas: 3}`."""
+    for key in reversed(keys):
+        around = Mapping(value.path, value.span)
+        around.entries[key] = Entry(Scalar(value.path, value.span, key), value)
+        value = around
+    return around
+
+
 def plain(node: Node | None, text: Callable[[Scalar], str] = lambda scalar: scalar.text) -> Any:
     """Convert a node to plain dicts and lists, mapping scalars with `text`."""
     if isinstance(node, Mapping):

@@ -64,6 +64,8 @@ def read(text: Text) -> list[Document]:
 
     Raises SyntaxProblem for invalid YAML, and LimitExceeded for excessive size, depth or aliasing.
     """
+    if text.built:
+        return [Document(root) for root in text.built]
     check_size(text)
     content = text.content.lstrip("\ufeff")
     if not content.isascii() and (breaks := _OTHER_BREAK.search(content)):

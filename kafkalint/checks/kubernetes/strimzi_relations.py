@@ -79,7 +79,7 @@ def _wrong_label(resource: KubernetesResource, kind: str, name: str) -> Problem:
 def _unowned(resource: UnownedResource) -> Problems:
     manifest, kafka, index = resource.manifest, resource.kafka, resource.index
     label = manifest.labels.get(CLUSTER_LABEL, "")
-    if placeholder(label) or (not label and manifest.root.path in index.labelled):
+    if placeholder(label):
         return
     if kafka is None:
         if resource.get("metadata", "labels", CLUSTER_LABEL).is_absent:
@@ -127,7 +127,7 @@ def _topic_or_user(resource: StrimziResource, cluster: DescribedKafka) -> Proble
 def _connector(connector: StrimziConnector) -> Problems:
     worker, index = connector.worker, connector.index
     label = connector.manifest.labels.get(CLUSTER_LABEL, "")
-    if placeholder(label) or connector.manifest.root.path in index.labelled:
+    if placeholder(label):
         return
     if not may_be_same_name(label, worker.name):
         if all(other.name == worker.name for other in index.of_kind("KafkaConnect")):

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import posixpath
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from kafkalint import readers
@@ -21,15 +20,14 @@ from kafkalint.readers import Source, unread_forms
 from kafkalint.readers.assembly import join, named_files
 from kafkalint.readers.cloud.terraform import plans
 from kafkalint.readers.interface import Reading, SourceFile
-from kafkalint.readers.kubernetes import helm
+from kafkalint.readers.kubernetes import helm, kustomize, strimzi
 from kafkalint.readers.kubernetes.helm import rendering
 from kafkalint.readers.properties import brokers
 from kafkalint.syntax.escapes import unescaped
-from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
 from kafkalint.workspace import discovery
 from kafkalint.workspace.boundary import Boundary
 from kafkalint.workspace.environment_files import environment_of, environment_word
-from kafkalint.workspace.exclusion import Excluded, is_program, skips_folder
+from kafkalint.workspace.exclusion import Excluded, is_program
 from kafkalint.workspace.git import TrackedFiles
 from kafkalint.workspace.workspace import Files, report_path
 
@@ -84,8 +82,8 @@ def read_clusters(
     selection = rendering.Selection(selected, excluded, options.values, not options.beside)
     releases = rendering.render_charts(discovered, selection, files, claims)
     discovered = releases.remaining(discovered)
-    listed = _listed_manifests(discovered, excluded, files, claims, notices)
-    for name, source_file in (*releases.manifests, *listed):
+    built, replaced = kustomize.build_overlays(discovered, excluded, files, notices)
+    for name, source_file in (*releases.manifests, *built):
         claimed[name].append(source_file)
     for file in discovered.files:
         with crashes.contained(notices, "decoding it", file.path):
@@ -98,7 +96,7 @@ def read_clusters(
                 continue
             if not file.named:
                 files.beside |= {file.path}
-            for name in file.sources:
+            for name in (name for name in file.sources if (name, file.path) not in replaced):
                 claimed[name].append(SourceFile(file.path, text, file.named))
     readings = _Readings(known, claimed, discovered.named_files, files, options)
     readings.add(helm.NAME, releases.reading)
@@ -251,7 +249,9 @@ class _Readings:
     def _read(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
         groups: dict[tuple[str, Unit | None], list[SourceFile]] = {}
         for file in claimed_files:
-            groups.setdefault((self.files.trust_group(file.path), file.unit), []).append(file)
+            # Topics, users and the operator are often in other overlays than their Kafka.
+            unit = None if name == strimzi.NAME and file.text.built else file.unit
+            groups.setdefault((self.files.trust_group(file.path), unit), []).append(file)
         whole = Reading()
         for path in {group for group, _ in groups} & {file.path for file in claimed_files}:
             whole.cut_short(path, _OVERWRITTEN)
@@ -316,36 +316,6 @@ def _standard_input(paths: Sequence[str], options: Options) -> dict[str, bytes]:
             remedy="kafkalint check --stdin-filename docker-compose.yml - < FILE",
         )
     return {options.stdin_filename: options.stdin}
-
-
-def _listed_manifests(
-    discovered: discovery.Discovery,
-    excluded: Excluded,
-    files: Files,
-    claims: discovery.Claims,
-    notices: list[Notice],
-) -> Iterator[tuple[str, SourceFile]]:
-    """Return (reader name, file) for Kustomize resources that discovery missed by name."""
-    taken: dict[tuple[str, str], SourceFile] = {}
-    for file in discovered.files:
-        if not is_kustomization(file.path):
-            continue
-        from kafkalint.readers.kubernetes import kustomize
-
-        with crashes.contained(notices, "reading what it lists", file.path):
-            try:
-                for path in kustomize.resources(files.take(file.path, file.written)):
-                    is_walked = not any(skips_folder(part, ()) for part in path.split("/")[:-1])
-                    if (is_named_manifest(path) and is_walked) or excluded.ignores(path):
-                        continue
-                    if path in files.list(posixpath.dirname(path)) and (text := files.read(path)):
-                        for name in claims(f"{path}.yaml", text.content.encode()):
-                            taken[name, path] = SourceFile(path, text, file.named)
-            except InputError as problem:
-                where = problem.path or file.path
-                notices.append(Notice("unreadable", where, problem.line, problem.message))
-    claimed = {(name, file.path) for file in discovered.files for name in file.sources}
-    return ((name, file) for (name, path), file in taken.items() if (name, path) not in claimed)
 
 
 def _with_observers(

@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, absent, unknown
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.syntax.manifest_files import is_kustomization
 from kafkalint.syntax.placeholders import MORE_ENTRIES, placeholder
 from kafkalint.syntax.scalar import boolean, integer
 from kafkalint.syntax.scalar import text as scalar_text
@@ -82,11 +81,7 @@ class Field(NamedTuple):
         elif _is_unrendered(entry.value):
             reason = "a template that could not be rendered sets it"
         elif isinstance(entry.value, Scalar) and (hole := placeholder(entry.value.text)):
-            overlay = hole[2:-1]  # as `Customized.apply` marks what an overlay changes
-            is_patched = is_kustomization(overlay)
-            reason = (
-                f"{overlay} changes it" if is_patched else f"{hole} has no value in these files"
-            )
+            reason = f"{hole} has no value in these files"
         return Field(self.owner, entry.value, entry.origin, reason)
 
     def entries(self) -> Iterator[tuple[str, Field]]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from kafkalint.model.unit import Unit
 from kafkalint.syntax.tree_node import Mapping
 
 
@@ -23,6 +24,7 @@ class KubernetesObject(NamedTuple):
     annotations: dict[str, str]
     root: Mapping
     conditional: frozenset[int] = frozenset()
+    unit: Unit | None = None  # the unit that built it
 
     @property
     def group(self) -> str:

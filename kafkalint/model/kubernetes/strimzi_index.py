@@ -6,7 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from kafkalint.model.kubernetes.objects import KubernetesObject
+from kafkalint.model.unit import Unit
 from kafkalint.syntax.placeholders import may_be_same_name, placeholder
+from kafkalint.workspace.environment_files import environment_of, environment_word
 
 GROUP = "kafka.strimzi.io"
 CLUSTER_LABEL = "strimzi.io/cluster"
@@ -18,13 +20,9 @@ _LABELLED = (_POOL, "KafkaTopic", "KafkaUser")
 
 
 class StrimziIndex:
-    """The resources of Strimzi's own kinds in all files, in order.
+    """The resources of Strimzi's own kinds in all files, in order."""
 
-    `labelled` are the files to whose resources Kustomize adds labels.
-    """
-
-    def __init__(self, objects: Sequence[KubernetesObject], labelled: set[str]) -> None:
-        self.labelled = labelled
+    def __init__(self, objects: Sequence[KubernetesObject]) -> None:
         self._by_kind: dict[str, list[KubernetesObject]] = {}
         for resource in objects:
             self._by_kind.setdefault(resource.kind, []).append(resource)
@@ -44,13 +42,18 @@ class StrimziIndex:
         """Return the resources of a kind that name `kafka` by their label.
 
         Where several `Kafka` have its name (an environment each, or alternatives), a resource
-        belongs to the closest one; node pools may be shared by several that are equally close.
+        belongs to the closest one; several that are equally close share node pools, and overlays
+        share all kinds.
         Of resources with one name the closest to `kafka` counts, and the last of a file.
         """
         closest: dict[str, KubernetesObject] = {}
+        is_shared = kind == _POOL or kafka.unit is not None
+        has_own = kafka.unit and any(pool.unit is kafka.unit for pool in self.of_kind(_POOL))
         for member in self.of_kind(kind):
+            if kind == _POOL and has_own and member.unit is not kafka.unit:
+                continue
             owners = self._owners[id(member)]
-            if not any(owner is kafka for owner in owners[: None if kind == _POOL else 1]):
+            if not any(owner is kafka for owner in owners[: None if is_shared else 1]):
                 continue
             known = closest.get(member.name)
             is_later = known is not None and known.root.path == member.root.path
@@ -62,20 +65,20 @@ class StrimziIndex:
         """Yield the node pools, topics and users that no `Kafka` in these files selects."""
         return (member for member in self.of_kind(*_LABELLED) if not self._owners[id(member)])
 
-    def external_cluster_members(self) -> dict[str, list[KubernetesObject]]:
-        """Group topics and users by their cluster label if no file describes that cluster."""
-        result: dict[str, list[KubernetesObject]] = {}
+    def external_cluster_members(self) -> list[list[KubernetesObject]]:
+        """Group topics and users by unit and cluster label if no file describes that cluster."""
+        result: dict[tuple[str, Unit | None], list[KubernetesObject]] = {}
         for member in self.of_kind("KafkaTopic", "KafkaUser"):
             label = member.labels.get(CLUSTER_LABEL, "")
             kafka = self.closest(member)
             is_stray = kafka is not None and distance(member, kafka) <= 1
-            if (
-                label
-                and label not in self.cluster_names
-                and not (is_stray or self._owners[id(member)])
-            ):
-                result.setdefault(label, []).append(member)
-        return result
+            is_described = self._owners[id(member)] or any(
+                other.name == label and _share_environment(member, other)
+                for other in self.of_kind("Kafka")
+            )
+            if label and not is_described and not is_stray:
+                result.setdefault((label, member.unit), []).append(member)
+        return list(result.values())
 
     def closest(self, resource: KubernetesObject, name: str = "") -> KubernetesObject | None:
         """Return the nearest `Kafka` in the resource's namespace, optionally by name."""
@@ -85,6 +88,7 @@ class StrimziIndex:
                 kafka
                 for kafka in self.clusters
                 if share_namespace(kafka, resource) and name in ("", kafka.name)
+                if _share_environment(resource, kafka)
             ]
             nearest = min(possible, key=lambda kafka: distance(kafka, resource), default=None)
             self._closest[key] = nearest
@@ -118,11 +122,23 @@ def _owners(
         kafka
         for kafka in clusters
         if share_namespace(resource, kafka)
+        and _share_environment(resource, kafka)
         and (label == kafka.name or _may_name(label, kafka.name, distance(resource, kafka)))
     ]
     named = [kafka for kafka in named if kafka.name == label] or named
     least = min((distance(resource, kafka) for kafka in named), default=0)
     return [kafka for kafka in named if distance(resource, kafka) == least]
+
+
+def _share_environment(member: KubernetesObject, kafka: KubernetesObject) -> bool:
+    """Return whether a resource of one unit may be for the `Kafka` of another."""
+    if member.unit is kafka.unit:
+        return True
+    own, other = (
+        environment_of(environment_word(item.unit.name if item.unit else item.root.path))
+        for item in (member, kafka)
+    )
+    return own in ("", other or "production")
 
 
 def _is_complete(kafka: KubernetesObject) -> bool:
@@ -144,15 +160,21 @@ def share_namespace(one: KubernetesObject, other: KubernetesObject) -> bool:
 
 
 def distance(one: KubernetesObject, other: KubernetesObject) -> int:
-    """Return 0 for the same file, or else 1 plus the directory steps between the files."""
-    if one.root.path == other.root.path:
+    """Return 0 for the same file, or else 1 plus the directory steps between the files.
+
+    Built resources count as being in the directory of their unit.
+    """
+    if one.root.path == other.root.path and one.unit is other.unit:
         return 0
-    depths = one.root.path.count("/") + other.root.path.count("/")
-    return 1 + depths - 2 * shared_depth(one, other)
+    return 1 + len(_folders(one)) + len(_folders(other)) - 2 * shared_depth(one, other)
+
+
+def _folders(resource: KubernetesObject) -> list[str]:
+    path = f"{resource.unit.path}/" if resource.unit else resource.root.path
+    return path.removeprefix("./").split("/")[:-1]
 
 
 def shared_depth(one: KubernetesObject, other: KubernetesObject) -> int:
     """Return the number of leading directories that the files of two resources share."""
-    mine, theirs = (resource.root.path.split("/")[:-1] for resource in (one, other))
-    pairs = zip(mine, theirs, strict=False)
+    pairs = zip(_folders(one), _folders(other), strict=False)
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], pairs))

@@ -10,10 +10,9 @@ from kafkalint.core.values import Origin, Span, Value
 from kafkalint.model import Cluster
 from kafkalint.readers.cloud.assembled_text import Encoded, LocatedText
 from kafkalint.readers.cloud.resource import Reference, Resource, Stack
-from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
+from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence, nested
 
 _ANYWHERE = Span(1, 1, 1, 1)
 

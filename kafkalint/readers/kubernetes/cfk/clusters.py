@@ -27,7 +27,7 @@ _FIRST_ID = "platform.confluent.io/broker-id-offset"
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters, treating the resources of a directory as one deployment."""
     reading = Reading()
-    by_folder, _ = operator_manifests.read(files, workspace, reading, _GROUP)
+    by_folder = operator_manifests.read(files, reading, _GROUP)
     for resources in by_folder.values():
         clusters = [
             resource

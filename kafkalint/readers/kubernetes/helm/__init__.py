@@ -45,7 +45,9 @@ def claims(path: str, content: bytes) -> bool:
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the clusters that the Helm releases in these files install."""
-    claimed = [file for file in files if claims(file.path, file.text.plain.encode())]
+    claimed = [
+        file for file in files if file.text.built or claims(file.path, file.text.plain.encode())
+    ]
     if not claimed:
         return Reading()
     from kafkalint.readers.kubernetes.helm.clusters import read_charts

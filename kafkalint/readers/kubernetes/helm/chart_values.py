@@ -13,10 +13,9 @@ from kafkalint.model import Image, Unit
 from kafkalint.model.kubernetes.fields import Field, in_bytes
 from kafkalint.readers.containers.image_references import parse_image
 from kafkalint.readers.kubernetes import node_parts
-from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.readers.kubernetes.node_parts import DirectorySpec
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
+from kafkalint.syntax.tree_node import Entry, Mapping, Scalar, nested
 
 
 def merged(base: Mapping, over: Mapping) -> Mapping:

@@ -20,7 +20,7 @@ from kafkalint.readers.kubernetes.helm import (
     zookeeper_pods,
 )
 from kafkalint.readers.kubernetes.helm.chart_values import ChartValues
-from kafkalint.readers.kubernetes.kustomize import nested
+from kafkalint.syntax.tree_node import nested
 
 _ROLES = (24, 0, 0)
 """The first chart of bitnami/kafka with a server.properties and pods for each role."""

@@ -57,7 +57,7 @@ def find(
         for release in declared:
             yield from of_release(release, notices)
         folder = posixpath.dirname(file.path)
-        is_resource = declared or _RESOURCE.search(file.text.plain)
+        is_resource = declared or file.text.built or _RESOURCE.search(file.text.plain)
         if not is_resource and not releases.is_chart(folder, workspace):
             folders.setdefault(folder, []).append(file)
     for folder, together in sorted(folders.items()):

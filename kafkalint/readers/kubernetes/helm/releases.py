@@ -19,10 +19,9 @@ from kafkalint.core.values import Origin, Span
 from kafkalint.model import Unit
 from kafkalint.readers.interface import Workspace
 from kafkalint.readers.kubernetes.helm.chart_values import merged
-from kafkalint.readers.kubernetes.kustomize import nested
 from kafkalint.syntax import yaml
 from kafkalint.syntax.text import Text
-from kafkalint.syntax.tree_node import Mapping, Node, Scalar
+from kafkalint.syntax.tree_node import Mapping, Node, Scalar, nested
 
 MAX_RELEASES = 100
 """Maximum releases of one chart, and environments of one helmfile."""

@@ -26,7 +26,7 @@ _RELEASE = regex(r"(?<!\d)(?:\d\.\d+-)?(\d+\.\d+)\.\d+\Z")
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build a cluster for each `KafkaCluster` resource."""
     reading = Reading()
-    by_folder, _ = operator_manifests.read(files, workspace, reading, _GROUP)
+    by_folder = operator_manifests.read(files, reading, _GROUP)
     resources = (resource for together in by_folder.values() for resource in together)
     reading.clusters.extend(
         _cluster(resource)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from kafkalint.readers.interface import reader
-from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.syntax.manifest_files import is_named_manifest
 
 NAME = "strimzi"
 
@@ -15,10 +15,9 @@ _DISKS = b"storage.k8s.io/"  # the API group of StorageClass
 
 
 def claims(path: str, content: bytes) -> bool:
-    """Return whether the file may define, patch or refer to Strimzi resources."""
-    if any(mark in content for mark in (_API, _ADDRESS, _DISKS, *_OPERATOR)):
-        return is_named_manifest(path)
-    return is_kustomization(path) and b"afka" in content  # with patches for them
+    """Return whether the file may define or refer to Strimzi resources."""
+    marks = (_API, _ADDRESS, _DISKS, *_OPERATOR)
+    return is_named_manifest(path) and any(mark in content for mark in marks)
 
 
 read = reader("kafkalint.readers.kubernetes.strimzi.clusters")

@@ -47,20 +47,22 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Build the Strimzi clusters in these files, with notices for invalid documents."""
     reading = Reading()
     kinds = ("ConfigMap", "StorageClass", *applications.KINDS, *operator_releases.KINDS)
-    by_folder, customized = operator_manifests.read(files, workspace, reading, GROUP, kinds)
-    labelled = {path for folder in customized.labelled for path in workspace.list(folder)}
-    resources = StrimziIndex(
-        [resource for group in by_folder.values() for resource in group], labelled
-    )
-    reading.clusters.extend(_cluster(kafka, resources) for kafka in resources.clusters)
+    by_folder = operator_manifests.read(files, reading, GROUP, kinds)
+    resources = StrimziIndex([resource for group in by_folder.values() for resource in group])
+
+    def add(cluster: Cluster, resource: KubernetesObject) -> None:
+        reading.clusters.append(cluster.in_unit(resource.unit) if resource.unit else cluster)
+
+    for kafka in resources.clusters:
+        add(_cluster(kafka, resources), kafka)
     for client in strimzi_clients.clients(None, resources):
         service = strimzi_clients.related_service(client)
         declared, *connectors = _client_resources(client, None, resources)
         if is_auditable_alone(service) or connectors or client.resource.has("version"):
             cluster = client_only_cluster([service], "strimzi", (service.anchor.path,))
-            reading.clusters.append(replace(cluster, resources=(declared, *connectors)))
-    for name, members in resources.external_cluster_members().items():
-        reading.clusters.append(_external_cluster(name, members, resources))
+            add(replace(cluster, resources=(declared, *connectors)), client.resource)
+    for members in resources.external_cluster_members():
+        add(_external_cluster(members[0].labels[CLUSTER_LABEL], members, resources), members[0])
     return reading
 
 
@@ -105,7 +107,7 @@ def _cluster_resources(
     for client in clients:
         yield from _client_resources(client, kafka, index)
     for other in index.unowned():
-        if distance(other, manifest) <= NEARBY_DISTANCE:
+        if other.unit is manifest.unit and distance(other, manifest) <= NEARBY_DISTANCE:
             yield UnownedResource.of(other, cluster_name=manifest.name, kafka=manifest, index=index)
 
 
@@ -116,7 +118,11 @@ def _member_resources(
     for member in members:
         yield StrimziResource.of(member, kafka=None, index=index, operators={})
     for other in index.of_kind("KafkaTopic", "KafkaUser"):
-        if other.root.path in files and not other.labels.get(CLUSTER_LABEL):
+        if (
+            other.unit is members[0].unit
+            and other.root.path in files
+            and not other.labels.get(CLUSTER_LABEL)
+        ):
             yield UnownedResource.of(other, cluster_name=name, kafka=None, index=index)
 
 
@@ -135,12 +141,18 @@ def _external_cluster(
         platform="strimzi",
         declared_topics=tuple(topic(member) for member in members if _is_managed(member)),
         unknown_nodes_reason=f"the Kafka resource {name} is not in these files",
-        files=tuple(dict.fromkeys(member.root.path for member in members)),
+        files=_files(members),
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,
         resources=tuple(_member_resources(name, members, resources)),
     )
+
+
+def _files(members: Sequence[KubernetesObject]) -> tuple[str, ...]:
+    units = dict.fromkeys(member.unit for member in members if member.unit)
+    inputs = (path for unit in units for path in unit.files)
+    return tuple(dict.fromkeys((*(member.root.path for member in members), *inputs)))
 
 
 def _is_managed(resource: KubernetesObject) -> bool:
@@ -178,7 +190,7 @@ def _cluster(resource: KubernetesObject, resources: StrimziIndex) -> Cluster:
         unknown_nodes_reason=""
         if pools or described.has_inline_brokers
         else "its KafkaNodePools are not in these files",
-        files=tuple(dict.fromkeys(member.root.path for member in together)),
+        files=_files(together),
         acls=tuple(acls(users)),
         quotas=dict(quotas(users)),
         unknown_acls_reason=_MORE_ACLS,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from kafkalint.core.regex import regex
 from kafkalint.readers.interface import reader
-from kafkalint.syntax.manifest_files import is_kustomization, is_named_manifest
+from kafkalint.syntax.manifest_files import FLUX_API, is_kustomization, is_named_manifest
 
 NAME = "kubernetes"
 
@@ -21,7 +21,7 @@ _KINDS = regex(
 
 def claims(path: str, content: bytes) -> bool:
     """Return whether the file may define or patch a broker workload or a related resource."""
-    if is_kustomization(path):
+    if is_kustomization(path) or (FLUX_API.encode() in content and is_named_manifest(path)):
         return True
     return (
         b"apiVersion" in content

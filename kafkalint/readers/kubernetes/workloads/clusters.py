@@ -19,7 +19,7 @@ from kafkalint.readers.containers.clusters import Deployment
 from kafkalint.readers.containers.members import MAX_SERVERS, ContainerMember
 from kafkalint.readers.containers.unrelated_zookeepers import Program
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
-from kafkalint.readers.kubernetes import kustomize, objects
+from kafkalint.readers.kubernetes import objects
 from kafkalint.readers.kubernetes.workloads import pod_containers
 from kafkalint.readers.kubernetes.workloads import pods as workloads
 from kafkalint.readers.kubernetes.workloads.pods import Workload
@@ -28,6 +28,7 @@ from kafkalint.readers.properties import file_grouping
 from kafkalint.readers.properties.brokers import clusters as property_file_clusters
 from kafkalint.readers.properties.brokers.broker_file import BrokerFile
 from kafkalint.readers.properties.brokers.host_files import HostFiles
+from kafkalint.syntax.manifest_files import is_named_manifest
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Node, Scalar
 
@@ -60,19 +61,15 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 reading.notices.append(Notice("skipped", together[0].path, 0, message))
             else:
                 running.append(together)
-    customized = kustomize.around(folders if running else (), workspace, reading)
-    patches = _patches(files, customized.patch_files)
     for together in running:
-        resources = [
-            customized.apply(resource)
-            for file in together
-            if file.path not in patches
-            for resource in _objects(file, reading)
-        ]
+        resources = [resource for file in together for resource in _objects(file, reading)]
         for applied in _deployments(resources):
-            deployed = Resources(applied, customized, reading.notices)
+            deployed = Resources(applied, reading.notices)
             clusters = _clusters(deployed)
             reading.clusters.extend(clusters or _configured_only(deployed, workspace))
+    if any(file.text.built for file in files):  # generators load property files
+        used = (path for cluster in reading.clusters for path in cluster.used_files)
+        reading.consumed.update(path for path in used if not is_named_manifest(path))
     return reading
 
 
@@ -91,19 +88,6 @@ def _configured_only(resources: Resources, workspace: Workspace) -> Iterator[Clu
     host = HostFiles(workspace)
     for group in file_grouping.grouped(members):
         yield property_file_clusters.cluster(group, (), host)
-
-
-def _patches(files: Sequence[SourceFile], listed: set[str]) -> set[str]:
-    """Return the `listed` patch files, except those that define a new, complete workload."""
-    patches = [file for file in files if file.path in listed]
-    others = [file for file in files if file.path not in listed] if patches else []
-    described = {name for file in others for name in _workloads(_manifest(file.text).objects)}
-    deployed = set()
-    for file in patches:  # a complete workload has a selector
-        whole = (patch for patch in _manifest(file.text).objects if patch.has("selector"))
-        if _workloads(whole) - described:
-            deployed.add(file.path)
-    return listed - deployed
 
 
 def _serve_others(files: Sequence[SourceFile], workspace: Workspace) -> bool:

@@ -108,9 +108,6 @@ def _describe(
 ) -> tuple[DescribedContainer, Field, Environment] | None:
     """Return a container's description, field and environment, or None if it is unrelated."""
     reference = written_text(item.get("image"))
-    untagged = reference.or_else("").partition(":")[0]
-    if untagged in resources.customized.images:
-        reference = reference.map(lambda _: f"{untagged}:${{newTag}}")
     image = None if reference.is_absent else parse_image(reference)
     name, repository = item.get("name").word, image.repository if image else ""
     named = [variable.get("name").word for variable in item.get("env").items()]
@@ -231,7 +228,7 @@ def _inject_ports(described: DescribedContainer, pod: Pod, resources: Resources)
     if described.missing or not name:
         return
     service = pod_network.service_with_port(name, pod, resources)
-    if service is not None and not resources.customized.renames(service):
+    if service is not None:
         variables[name] = Value("tcp://CLUSTER-IP:9092", (root(service).place,))
 
 

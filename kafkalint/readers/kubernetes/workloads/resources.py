@@ -14,7 +14,6 @@ from kafkalint.core.notices import Notice
 from kafkalint.core.values import Value, absent, all_origins, known, unknown
 from kafkalint.model.kubernetes.fields import Field, root
 from kafkalint.model.kubernetes.objects import KubernetesObject
-from kafkalint.readers.kubernetes.kustomize import Overlays
 from kafkalint.syntax.scalar import is_text
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
@@ -50,12 +49,10 @@ class Resources:
     def __init__(
         self,
         objects: Sequence[KubernetesObject],
-        customized: Overlays,
         notices: list[Notice],
     ) -> None:
         self.objects = objects
         self.notices = notices
-        self.customized = customized
         self._by_name: dict[tuple[str, str], list[KubernetesObject]] = {}
         for resource in sorted(objects, key=lambda item: item.root.path.endswith(_APPLIED)):
             self._by_name.setdefault((resource.kind, resource.name), []).append(resource)

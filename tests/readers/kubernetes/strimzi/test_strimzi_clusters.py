@@ -118,7 +118,7 @@ def test_namespaces_keep_pools_apart(tmp_path: Path) -> None:
     assert broker_count(cluster).is_unknown
 
 
-def test_value_that_an_overlay_patches_is_unknown_in_the_base(tmp_path: Path) -> None:
+def test_overlay_replaces_the_values_of_its_base(tmp_path: Path) -> None:
     overlay = """\
 resources: [../../base]
 patches:
@@ -133,54 +133,14 @@ patches:
     files = {
         "base/kafka.yaml": KAFKA.replace("replicas: 2", "replicas: 1"),
         "base/pool.yaml": POOL.replace("replicas: 3", "replicas: 1"),
+        "base/kustomization.yaml": "resources: [kafka.yaml, pool.yaml]\n",
         "overlays/production/kustomization.yaml": overlay,
         "overlays/production/replicas.yaml": f"{patch}spec: {{replicas: 3}}\n",
     }
     report = check(tmp_path, files)
     count = broker_count(the_cluster(report))
-    assert count.is_unknown and count.reason.endswith("production/kustomization.yaml changes it")
+    assert count.data == 3
     assert not {"broker-count-below-three", "min-isr-too-low"} & rules(report)
-
-
-_PATCH = "patch: '[{op: replace, path: /spec/kafka/listeners/0/tls, value: true}]'"
-
-_MERGE = "patches: [{patch: '{kind: Kafka, metadata: {name: orders}, spec: {kafka: %s}}'}]"
-_OPERATION = "patches: [{target: {kind: Kafka}, patch: '[{%s}]'}]"
-
-
-@pytest.mark.parametrize(
-    ("change", "is_known"),
-    [
-        (f"patches: [{{target: {{kind: Kafka, name: 'ord.*'}}, {_PATCH}}}]", False),
-        (f"patches: [{{target: {{kind: Kaf, name: 'ord.*'}}, {_PATCH}}}]", True),
-        (f"patches: [{{target: {{kind: Kafka, name: 'ord'}}, {_PATCH}}}]", True),
-        (
-            f"patches: [{{target: {{kind: Kafka, name: a-orders}}, {_PATCH}}}]\nnamePrefix: a-",
-            False,
-        ),
-        ("components: [../part]", False),
-        (
-            "replacements:\n- source: {kind: ConfigMap, name: c}\n  targets:\n  - select: {kind: "
-            "Kafka}\n    fieldPaths: [spec.kafka.listeners.0.tls]",
-            False,
-        ),
-        ("transformers: [any.yaml]", False),
-        (_MERGE % "{$patch: replace}", False),
-        (_MERGE % "{listeners: [{name: secure}]}", False),
-        (_OPERATION % "op: move, from: /spec/kafka/listeners, path: /a", False),
-        (_OPERATION % "op: add, path: /spec/kafka, value: {version: 4.3.1}", False),
-    ],
-)
-def test_whatever_an_overlay_may_change_is_unknown(
-    tmp_path: Path, change: str, is_known: bool
-) -> None:
-    plain = KAFKA.replace("tls: true", "tls: false").replace("internal", "loadbalancer")
-    files = {
-        "base/kafka.yaml": f"{plain}---\n{POOL}",
-        "base/kustomization.yaml": f"resources: [kafka.yaml]\n{change}\n",
-        "part/kustomization.yaml": f"kind: Component\npatches: [{{target: {{}}, {_PATCH}}}]\n",
-    }
-    assert ("sasl-over-plaintext" in rules(check(tmp_path, files))) is is_known
 
 
 def test_overlay_changes_nothing_but_its_own_base(tmp_path: Path) -> None:
@@ -288,7 +248,8 @@ spec: {partitions: 12, replicas: 3}
 """
     report = check(tmp_path, {"kafka.yaml": f"{KAFKA}---\n{POOL}", "topics.yaml": topic})
     assert "strimzi-resource-without-effect" in rules(report)
-    customized = {"kustomization.yaml": "commonLabels: {strimzi.io/cluster: orders}\n"}
+    labels = "commonLabels: {strimzi.io/cluster: orders}\n"
+    customized = {"kustomization.yaml": f"resources: [kafka.yaml, topics.yaml]\n{labels}"}
     assert "strimzi-resource-without-effect" not in rules(check(tmp_path, customized))
 
 

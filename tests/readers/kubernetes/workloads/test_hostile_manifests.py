@@ -68,7 +68,11 @@ def test_repetition_takes_little(
 
 @pytest.mark.parametrize(
     "kustomization",
-    ["patches: [{path: kafka.yaml}]\n", "resources: [kafka.yaml]\npatches: [{path: kafka.yaml}]\n"],
+    [
+        "patches: [{path: kafka.yaml, target: {kind: Job}}]\n",
+        "kind: Component\npatches: [{path: kafka.yaml}]\n",
+        "resources: [kafka.yaml]\npatches: [{path: kafka.yaml}]\n",
+    ],
 )
 def test_standalone_workload_is_not_a_patch(
     kustomization: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -83,12 +87,15 @@ def test_manifest_of_any_name_is_read_where_a_kustomization_lists_it(
     path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    kustomization = f"resources: [{path}, binary.conf, gone.conf, ../elsewhere.conf]\n"
+    kustomization = f"resources: [{path}, binary.conf, gone.conf]\n"
     write(tmp_path, {"kustomization.yaml": kustomization, path: stateful_set()})
     (tmp_path / "binary.conf").write_bytes(b"\0")
     report = audit_paths(["."], Options())
-    assert [cluster.files for cluster in report.clusters] == [(path,)]
-    assert [(each.kind, each.path) for each in report.notices] == [("unreadable", "binary.conf")]
+    assert [cluster.files for cluster in report.clusters] == [(path, "kustomization.yaml")]
+    assert [(each.kind, each.path) for each in report.notices] == [
+        ("unreadable", "kustomization.yaml")
+    ]
+    assert "binary.conf" in report.notices[0].message
 
 
 def test_no_value_of_a_secret_is_shown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -150,6 +157,6 @@ def test_patches_of_many_workloads_take_little(
     with effort() as spent:
         report = audit_paths(["."], Options())
     assert spent.seconds < 4
-    left_out = [each.path for each in report.notices if "patches change too much" in each.message]
+    left_out = [each.path for each in report.notices if "too complex" in each.message]
     assert left_out == ([] if is_known else ["kustomization.yaml"])
     assert bool(report.clusters) is is_known

@@ -224,66 +224,6 @@ spec:
     assert read_one(started).nodes[0].settings["clientPort"].data == "2181"
 
 
-KUSTOMIZATION = """\
-apiVersion: kustomize.config.k8s.io/v1beta1
-kind: Kustomization
-resources: [../base]  # kafka
-"""
-
-
-@pytest.mark.parametrize(
-    ("change", "is_known"),
-    [
-        ("", {"replicas": True, "partitions": True, "version": True}),
-        (
-            "replicas: [{name: kafka, count: 5}]",
-            {"replicas": False, "partitions": True, "version": True},
-        ),
-        (
-            "images: [{name: confluentinc/cp-kafka, newTag: 8.1.0}]",
-            {"replicas": True, "partitions": True, "version": False},
-        ),
-        (
-            "patches: [{path: partitions.yaml}]",
-            {"replicas": True, "partitions": False, "version": True},
-        ),
-        (
-            "patches: [{target: {kind: StatefulSet}, patch: '[{op: remove, "
-            "path: /spec/template/spec/containers/0/image}]'}]",
-            {"replicas": True, "partitions": True, "version": False},
-        ),
-    ],
-)
-def test_value_patched_by_overlay_is_unknown_in_base(
-    read: Callable[..., Reading], change: str, is_known: dict[str, bool]
-) -> None:
-    partitions = '- {name: KAFKA_NUM_PARTITIONS, value: "6"}\n'
-    own = VARIABLES + POD_NAME + ADVERTISED + POD_INDEX
-    patch = """\
-    apiVersion: apps/v1
-    kind: StatefulSet
-    metadata: {name: kafka}
-    spec:
-      template:
-        spec:
-          containers: [{name: kafka, env: [{name: KAFKA_NUM_PARTITIONS, value: "24"}]}]
-    """
-    (cluster,) = read(
-        {
-            "base/kafka.yaml": stateful_set(own + partitions),
-            "prod/kustomization.yaml": KUSTOMIZATION + change,
-            "prod/partitions.yaml": patch,
-        }
-    ).clusters
-
-    node = cluster.nodes[0]
-    assert {
-        "replicas": node.replicas.is_known,
-        "partitions": "$" not in (node.settings["num.partitions"].data or "$"),
-        "version": node.version.is_known,
-    } == is_known
-
-
 @pytest.mark.parametrize(
     ("command", "is_read"), [("[bin/zookeeper-server-start.sh, /zoo.cfg]", True), ("${RUN}", False)]
 )

@@ -1,0 +1,196 @@
+"""Deployment units from Kustomize builds, as input for the readers of manifests."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+
+from kafkalint.core import crashes
+from kafkalint.core.budget import Budget, BudgetExceeded
+from kafkalint.core.errors import InputError
+from kafkalint.core.notices import Notice
+from kafkalint.core.regex import regex
+from kafkalint.model import Unit
+from kafkalint.readers.cloud import aws_controllers
+from kafkalint.readers.interface import SourceFile, Workspace, read_or_none
+from kafkalint.readers.kubernetes import cfk, helm, koperator, strimzi, workloads
+from kafkalint.readers.kubernetes.kustomize import Overlays, building, entry_points, trees
+from kafkalint.readers.kubernetes.kustomize.kustomizations import Kustomization, Loader, is_remote
+from kafkalint.readers.kubernetes.kustomize.resources import Build, Resource
+from kafkalint.syntax import tree_node, yaml
+from kafkalint.syntax.manifest_files import is_kustomization
+from kafkalint.syntax.text import Text
+from kafkalint.workspace.discovery import Discovery
+from kafkalint.workspace.exclusion import Excluded
+
+_READERS = (aws_controllers, cfk, helm, koperator, strimzi, workloads)
+_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
+_MENTION = regex(r"(?i)kafka|zookeeper|confluent|strimzi")
+_DEPLOYMENT = regex(
+    r"(?m)\bkind\W{1,4}Kafka(?:NodePool|Topic|Cluster)?\b"
+    r"|\b(?:image|newName|chart)\W{1,4}(?:\S{0,200}/)?(?:(?:cp-)?kafka|cp-server)(?![\w/.-])"
+    r"|PROCESS_ROLES|process\.roles|ADVERTISED_LISTENERS|advertised\.listeners"
+)
+"""Evidence of brokers or topics, as opposed to clients."""
+_BROKER_NAME = regex(r"(?i)\bkafka(?:-(?:cluster|brokers?|base|kraft))?(?![\w-])")
+_BASES = {"base", "bases"}
+_MAX_STEPS = 8_000_000
+"""The limit for all builds together, since any number of overlays can share a large base."""
+_ADVICE = "check the output of `kustomize build`"
+
+
+def build_all(
+    discovered: Discovery, excluded: Excluded, workspace: Workspace, notices: list[Notice]
+) -> Overlays:
+    """Build the entry points that concern Kafka, and add notices for what is left out."""
+    built, replaced = result = Overlays([], set())
+    loader, steps = Loader(workspace), _MAX_STEPS
+    named = discovered.named_files | {file.path for file in discovered.files if file.named}
+    tops = entry_points.find(discovered, loader)
+    folders = Counter(top.folder for top in tops)
+    for top in tops:
+        texts = _inputs(top, loader)
+        if excluded.ignores(top.root.path) or not any(map(_mentions_kafka, texts)):
+            continue
+        build = Build(Budget())
+        if top.root.word("kind") == "Component":  # unused, so its patches apply to nothing
+            patches = [text for text in texts if text.path in top.files]
+            replaced.update(_replaced(top, patches, build, loader))
+            continue
+        build.budget.steps = allowed = min(build.budget.steps, steps)
+        with crashes.contained(notices, "building it", top.root.path):
+            manifests = _build(top, loader, build, folders[top.folder] > 1)
+            replaced.update(_replaced(top, texts, build, loader))
+            built += [
+                (reader, file._replace(named=not named.isdisjoint((file.path, *unit.files))))
+                for reader, file in manifests
+                if (unit := file.unit) and not excluded.ignores(file.path)
+            ]
+            if any(text.path in named for text in texts):
+                notices += _notices(top, build, texts)
+        steps -= allowed - build.budget.steps
+    return result
+
+
+def _inputs(top: Kustomization, loader: Loader) -> list[Text]:
+    paths = {path for layer in loader.closure(top) for path in (*layer.files, *layer.includes)}
+    texts = (read_or_none(loader.workspace, path) for path in sorted(paths) if loader.is_file(path))
+    return [*filter(None, texts)]
+
+
+@lru_cache(maxsize=1024)
+def _mentions_kafka(text: Text) -> bool:
+    return _MENTION.search(text.plain) is not None
+
+
+def _replaced(
+    top: Kustomization, texts: Sequence[Text], build: Build, loader: Loader
+) -> Iterator[tuple[str, str]]:
+    """Yield the claims that a build replaces.
+
+    Templates and the values of `helmCharts` keep their readers. So does a complete workload that is listed as
+    a patch of nothing, which would otherwise be hidden from the audit.
+    """
+    names = {name for resource in build.resources for name, _ in resource.names}
+    patches = {path for layer in loader.closure(top) for path in layer.files}
+    releases = {text.path for text in texts if _RELEASE.search(text.plain)}
+    for text in texts:
+        may_hide = text.path in patches and not build.gaps and "selector" in text.plain
+        if may_hide and any(
+            root.get("spec", "selector") and root.word("metadata", "name") not in names
+            for root in yaml.roots(text)
+        ):
+            continue
+        is_release = text.path in releases or (bool(releases) and text.path in patches)
+        for reader in _READERS if text.path not in loader.invalid else ():
+            if reader is not helm or is_release:
+                yield reader.NAME, text.path
+
+
+def _build(
+    top: Kustomization, loader: Loader, build: Build, shares_folder: bool
+) -> list[tuple[str, SourceFile]]:
+    """Return the built manifests with their readers; a failure becomes the only gap."""
+    try:
+        building.run(top, loader, build)
+        # A kustomization can name the release of an operator.
+        layers = [Resource(layer.root) for layer in loader.closure(top)]
+        claimed = [*_claimed([*build.resources, *layers], build.budget)]
+    except (InputError, BudgetExceeded, RecursionError) as error:
+        cause = error if isinstance(error, InputError) else InputError("it is too complex")
+        message = f"does not build: {cause.message}"
+        build.gaps = [InputError(message, path=cause.path, line=cause.line)]
+        return []
+    path = top.root.path
+    is_flux = not is_kustomization(path)
+    unit = Unit(
+        name=f"{top.folder} + {path}" if is_flux else top.folder,
+        path=path if is_flux and shares_folder else top.folder,
+        files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
+        uses_defaults=not is_flux and not _BASES.isdisjoint(top.folder.split("/")),
+    )
+    return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
+
+
+def _claimed(resources: Sequence[Resource], budget: Budget) -> Iterator[tuple[str, Text, set[str]]]:
+    """Yield the readers of each file's built resources, with the files that changed them."""
+    by_path: dict[str, list[Resource]] = {}
+    for resource in resources:
+        if resource.kind != "CustomResourceDefinition":
+            by_path.setdefault(resource.root.path, []).append(resource)
+    references = {
+        (item.word("kind"), item.word("name"))
+        for resource in resources
+        if resource.kind == "HelmRelease" and (spec := resource.root.get("spec"))
+        for item in (*trees.items(spec, "valuesFrom"), *filter(None, [spec.get("chartRef")]))
+    }
+    for path, group in by_path.items():
+        roots = tuple(resource.root for resource in group)
+        lines = [line for root in roots for line in _outline(root, "", budget)]
+        text = Text(path, "".join(lines), built=roots)
+        content = text.content.encode(errors="replace")
+        name = path if is_kustomization(path) else f"{path}.yaml"
+        has_release = _RELEASE.search(text.content)
+        is_referenced = any((resource.kind, resource.name) in references for resource in group)
+        for reader in _READERS:
+            is_claimed = reader.claims(name, content)
+            if (is_referenced or (has_release and is_claimed)) if reader is helm else is_claimed:
+                yield reader.NAME, text, {file for resource in group for file in resource.files}
+
+
+def _outline(node: tree_node.Node, key: str, budget: Budget) -> Iterator[str]:
+    """Yield a `key: value` line for each node, in which readers search for keywords."""
+    line = f"{key}: {trees.text_of(node)}\n"
+    budget.spend()
+    budget.write(len(line))
+    yield line
+    if isinstance(node, tree_node.Mapping):
+        for entry in node:
+            yield from _outline(entry.value, entry.key.text, budget)
+    elif isinstance(node, tree_node.Sequence):
+        for item in node:
+            yield from _outline(item, "-", budget)
+
+
+def _notices(top: Kustomization, build: Build, texts: Sequence[Text]) -> Iterator[Notice]:
+    path = top.root.path
+    if build.gaps and any(_DEPLOYMENT.search(text.plain) for text in texts):
+        gap = build.gaps[0]
+        place = "" if gap.path in ("", path) else f" ({gap.path}:{gap.line})"
+        line = 0 if place else gap.line
+        yield Notice("unreadable", path, line, f"{gap.message}{place}; {_ADVICE}")
+        return
+    changes_brokers = any(map(_is_for_brokers, build.unmatched))
+    for item in build.unread:
+        name = trees.text_of(item)
+        if is_remote(name) and (changes_brokers or _BROKER_NAME.search(name)):
+            line = item.span.line if item.path == path else 0
+            yield Notice("unreadable", path, line, f"its remote base is not fetched; {_ADVICE}")
+            return
+
+
+def _is_for_brokers(change: tree_node.Node) -> bool:
+    kind, name = change.word("kind"), change.word("name") or change.word("metadata", "name")
+    is_workload = kind in ("", "StatefulSet", "HelmRelease")
+    return kind in ("Kafka", "KafkaNodePool") or (is_workload and bool(_BROKER_NAME.search(name)))
