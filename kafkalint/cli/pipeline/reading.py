@@ -80,10 +80,12 @@ def read_clusters(
     claimed: dict[str, list[SourceFile]] = {name: [] for name in known}
     selected = [report_path(path) for path in (*on_disk, *stdin)]
     selection = rendering.Selection(selected, excluded, options.values, not options.beside)
-    releases = rendering.render_charts(discovered, selection, files, claims)
+    overlays = kustomize.build_overlays(discovered, excluded, files, notices)
+    discovered = overlays.remaining(discovered)
+    built = [file for name, file in overlays.built if name == helm.NAME]
+    releases = rendering.render_charts(discovered, selection, files, claims, built)
     discovered = releases.remaining(discovered)
-    built, replaced = kustomize.build_overlays(discovered, excluded, files, notices)
-    for name, source_file in (*releases.manifests, *built):
+    for name, source_file in (*releases.manifests, *overlays.built):
         claimed[name].append(source_file)
     for file in discovered.files:
         with crashes.contained(notices, "decoding it", file.path):
@@ -96,7 +98,7 @@ def read_clusters(
                 continue
             if not file.named:
                 files.beside |= {file.path}
-            for name in (name for name in file.sources if (name, file.path) not in replaced):
+            for name in file.sources:
                 claimed[name].append(SourceFile(file.path, text, file.named))
     readings = _Readings(known, claimed, discovered.named_files, files, options)
     readings.add(helm.NAME, releases.reading)

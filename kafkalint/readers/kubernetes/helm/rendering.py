@@ -74,9 +74,16 @@ class Output:
 
 
 def render_charts(
-    discovered: Discovery, selection: Selection, files: Files, claims: Claims
+    discovered: Discovery,
+    selection: Selection,
+    files: Files,
+    claims: Claims,
+    built: Sequence[SourceFile] = (),
 ) -> Output:
-    """Evaluate the selected releases, and register the rendered charts in `files`."""
+    """Evaluate the selected releases, and register the rendered charts in `files`.
+
+    `built` holds the releases that Kustomize overlays build, with the resources that they use.
+    """
     paths = [*(file.path for file in discovered.files), *(f"{path}/" for path in selection.paths)]
     folders = {files.enclosing_chart(path.removeprefix("./")) for path in paths}
     is_excerpt = any(
@@ -85,7 +92,7 @@ def render_charts(
         if report_path(files.repository(f"{start}/")) != start
         for path in (start, *files.list(start))
     )
-    is_claimed = any(helm.NAME in file.sources for file in discovered.files)
+    is_claimed = built or any(helm.NAME in file.sources for file in discovered.files)
     if folders <= {None} and not (
         is_claimed or selection.values or (is_excerpt and not discovered.files)
     ):
@@ -93,4 +100,4 @@ def render_charts(
     from kafkalint.readers.kubernetes.helm.units import Units
 
     charts = {folder for folder in folders if folder is not None}
-    return Units(selection, files, claims).evaluate(discovered, charts)
+    return Units(selection, files, claims).evaluate(discovered, charts, built)

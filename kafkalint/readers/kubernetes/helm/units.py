@@ -76,10 +76,12 @@ class Units:
         self._has_server = cache(lambda at: local_charts.has_server(at, files.read, files.below))
         self._installed: set[str] = set()
 
-    def evaluate(self, discovered: Discovery, folders: set[str]) -> Output:
+    def evaluate(
+        self, discovered: Discovery, folders: set[str], built: Sequence[SourceFile]
+    ) -> Output:
         """Evaluate the charts in `folders`, their parents, and the declared releases."""
         declared: dict[str, list[Release]] = {}
-        for release in self._declared(discovered):
+        for release in (*self._declared(discovered), *self._of_overlays(built)):
             if release.chart.folder is not None:
                 declared.setdefault(release.chart.folder, []).append(release)
         wanted: dict[str, int] = {}
@@ -143,6 +145,24 @@ class Units:
                             self._output.values_files.update(release.unit.files[1:])
                     elif UNRESOLVED not in dict(release.layers) and "/templates/" not in f"/{path}":
                         yield release
+
+    def _of_overlays(self, built: Sequence[SourceFile]) -> Iterator[Release]:
+        for file in built:
+            if (overlay := file.unit) is None:
+                continue
+            texts = [other.text for other in built if other.unit is overlay]
+            with crashes.contained(self._notices, "reading what it installs", file.path):
+                declared = deployed_charts.read(
+                    file.text, self._files, self._notices, self._is_wanted, texts
+                )
+                for release in declared:
+                    if release.chart.folder is None:
+                        self._output.values_files.update(release.unit.files[1:])
+                    elif UNRESOLVED not in dict(release.layers):
+                        files = (*release.unit.files, *overlay.files)
+                        name = f"{overlay.name}:{release.name}"
+                        unit = replace(release.unit, name=name, path=overlay.path, files=files)
+                        yield replace(release, unit=unit)
 
     def _of_helmfiles(self, paths: Sequence[str]) -> Iterator[Release]:
         helmfiles: list[Helmfile] = []

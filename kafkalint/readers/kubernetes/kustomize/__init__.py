@@ -27,6 +27,14 @@ class Overlays(NamedTuple):
     built: list[tuple[str, SourceFile]]
     replaced: set[tuple[str, str]]
 
+    def remaining(self, discovered: Discovery) -> Discovery:
+        """Return the discovered files without the claims that the builds replace."""
+        files = []
+        for file in discovered.files:
+            sources = (name for name in file.sources if (name, file.path) not in self.replaced)
+            files.append(file._replace(sources=tuple(sources)))
+        return discovered._replace(files=files)
+
 
 def build_overlays(
     discovered: Discovery, excluded: Excluded, workspace: Workspace, notices: list[Notice]

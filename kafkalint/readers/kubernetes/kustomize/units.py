@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
 
 from kafkalint.core import crashes
@@ -25,7 +25,8 @@ from kafkalint.workspace.discovery import Discovery
 from kafkalint.workspace.exclusion import Excluded
 
 _READERS = (aws_controllers, cfk, helm, koperator, strimzi, workloads)
-_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
+_FLUX_RELEASE = regex(r"\bkind\W{1,4}HelmRelease")
+_ANY_RELEASE = regex(r"\bkind\W{1,4}(?:HelmRelease|Application)")
 _MENTION = regex(r"(?i)kafka|zookeeper|confluent|strimzi")
 _DEPLOYMENT = regex(
     r"(?m)\bkind\W{1,4}Kafka(?:NodePool|Topic|Cluster)?\b"
@@ -84,17 +85,25 @@ def _mentions_kafka(text: Text) -> bool:
     return _MENTION.search(text.plain) is not None
 
 
+def _release_test(top: Kustomization, loader: Loader) -> Callable[[str], object]:
+    """Return a test for Helm releases. Unpatched Argo CD applications remain units of their own."""
+    keys = (key for layer in loader.closure(top) for key in layer.root.entries)
+    has_patches = any(key.startswith(("patches", "replacements", "transformers")) for key in keys)
+    return (_ANY_RELEASE if has_patches else _FLUX_RELEASE).search
+
+
 def _replaced(
     top: Kustomization, texts: Sequence[Text], build: Build, loader: Loader
 ) -> Iterator[tuple[str, str]]:
     """Yield the claims that a build replaces.
 
-    Templates and the values of `helmCharts` keep their readers. So does a complete workload that is listed as
+    Templates and Helm values keep their readers. So does a complete workload that is listed as
     a patch of nothing, which would otherwise be hidden from the audit.
     """
     names = {name for resource in build.resources for name, _ in resource.names}
     patches = {path for layer in loader.closure(top) for path in layer.files}
-    releases = {text.path for text in texts if _RELEASE.search(text.plain)}
+    has_release = _release_test(top, loader)
+    releases = {text.path for text in texts if has_release(text.plain)}
     for text in texts:
         may_hide = text.path in patches and not build.gaps and "selector" in text.plain
         if may_hide and any(
@@ -116,7 +125,7 @@ def _build(
         building.run(top, loader, build)
         # A kustomization can name the release of an operator.
         layers = [Resource(layer.root) for layer in loader.closure(top)]
-        claimed = [*_claimed([*build.resources, *layers], build.budget)]
+        claimed = [*_claimed([*build.resources, *layers], _release_test(top, loader), build.budget)]
     except (InputError, BudgetExceeded, RecursionError) as error:
         cause = error if isinstance(error, InputError) else InputError("it is too complex")
         message = f"does not build: {cause.message}"
@@ -133,7 +142,9 @@ def _build(
     return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
 
 
-def _claimed(resources: Sequence[Resource], budget: Budget) -> Iterator[tuple[str, Text, set[str]]]:
+def _claimed(
+    resources: Sequence[Resource], is_release: Callable[[str], object], budget: Budget
+) -> Iterator[tuple[str, Text, set[str]]]:
     """Yield the readers of each file's built resources, with the files that changed them."""
     by_path: dict[str, list[Resource]] = {}
     for resource in resources:
@@ -151,7 +162,7 @@ def _claimed(resources: Sequence[Resource], budget: Budget) -> Iterator[tuple[st
         text = Text(path, "".join(lines), built=roots)
         content = text.content.encode(errors="replace")
         name = path if is_kustomization(path) else f"{path}.yaml"
-        has_release = _RELEASE.search(text.content)
+        has_release = is_release(text.content)
         is_referenced = any((resource.kind, resource.name) in references for resource in group)
         for reader in _READERS:
             is_claimed = reader.claims(name, content)

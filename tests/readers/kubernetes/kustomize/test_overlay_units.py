@@ -148,6 +148,20 @@ def test_helm_release_takes_generated_values() -> None:
     assert min_isr(check({**STRIMZI, **files})) == {"prod": "1 at prod/kafka.yaml:2"}
 
 
+def test_overlay_patches_the_release_of_a_local_chart() -> None:
+    release = RELEASE.replace("HelmRepository, name: bitnami", "GitRepository, name: platform")
+    release = release.replace("chart: kafka", "chart: ./kafka")
+    patch = json_patch("{op: add, path: /spec/values/isr, value: 1}", "kind: HelmRelease")
+    files = {
+        "kafka/Chart.yaml": "apiVersion: v2\nname: kafka\nversion: 1.0.0\n",
+        "kafka/values.yaml": "isr: 2\n",
+        "kafka/templates/kafka.yaml": KAFKA.replace("replicas: 2", "replicas: {{ .Values.isr }}"),
+        "base/kafka.yaml": release,
+        PROD: BASE + patch,
+    }
+    assert min_isr(check({**STRIMZI, **files})) == {"prod:kafka": f"1 at {PROD}:5"}
+
+
 DOUBLING = "\n    - ".join(f"{{op: copy, from: /spec, path: /spec/a{n}}}" for n in range(60))
 FAILURES = {
     "cannot remove /spec/zookeeper": json_patch("{op: remove, path: /spec/zookeeper}"),
