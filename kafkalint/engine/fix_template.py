@@ -190,7 +190,8 @@ class FixTemplate:
         if cluster.platform == "compose":
             return f"compose-{effect}"
         if self.entries and effect == self.effect:
-            if cluster.running is not None:
+            is_only_topics = cluster.platform == "kafka" and not cluster.nodes
+            if cluster.running is not None or is_only_topics:
                 return ""
             if cluster.managed is not None or cluster.platform in _ROLLING:
                 return "managed-restart"
