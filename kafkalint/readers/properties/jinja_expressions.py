@@ -204,7 +204,7 @@ class Evaluator:
         """Render a text; a lone expression keeps its type. Raises UnresolvedError."""
         try:
             body = _parse(source)
-            if len(body) == 1 and len(parts := getattr(body[0], "nodes", ())) == 1:
+            if len(body) == 1 and len(parts := getattr(body[0], "nodes", [])) == 1:
                 return self._value(parts[0])
             return _join(self._output(body))
         except (*_ERRORS, BudgetExceeded) as error:

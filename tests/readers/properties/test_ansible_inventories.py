@@ -188,5 +188,20 @@ def test_confluent_inventory_overrides_the_defaults_of_the_collection(settings):
     assert found["min.insync.replicas"].origins[0].line == 6
 
 
+def test_copy_of_the_collection_changes_its_defaults(settings):
+    role = "collections/ansible_collections/confluent/platform/roles/variables"
+    found = settings(
+        {
+            "hosts.yml": CONFLUENT,
+            "site.yml": "- hosts: kafka_broker\n  roles: [confluent.platform.kafka_broker]\n",
+            f"{role}/defaults/main.yml": "kafka_broker_configure_multiple_listeners: false\n",
+            f"{role}/vars/main.yml": "kafka_broker_properties: {a: {num.io.threads: 16}}\n",
+        }
+    )
+    assert found["listeners"].data == "INTERNAL://:9092"
+    assert "num.io.threads" in found
+    assert "inter.broker.listener.name" not in found
+
+
 def test_sample_inventories_of_the_collection_are_ignored(read):
     assert read({"docs/sample_inventories/tls.yml": CONFLUENT})[0] == ()

@@ -18,6 +18,7 @@ _NO_INVENTORY = regex(
 )
 _INI_HOST = regex(rb"(?m)^\[[\w.-]+\]\s*+(?:[#;].*\s*+)*+\w[\w.:\[\]-]*+[ \t]*+(?:\r?$|#|\w+=)")
 _YAML_HOST = regex(rb"(?m)^ ++hosts:\s*+(?:#.*\s*+)*+(?:\{ ?)?[\"']?\w[\w.:\[\]-]*[\"']?:\s")
+_CONFLUENT = regex(rb"confluent\.(?:platform\.)?kafka_broker\b|_(?:custom|final)_properties\b")
 _VARIABLES = regex(r"(?:^|/)(?:group|host)_vars/")
 
 
@@ -41,11 +42,23 @@ def is_server_template(path: str, content: bytes) -> bool:
     return is_template and (may_be_broker(path, content) or may_be_zookeeper(path, content))
 
 
+def is_confluent_file(path: str, content: bytes) -> bool:
+    """Return whether a file is a part of cp-ansible, or a playbook or variables for it."""
+    is_candidate = b"kafka_broker" in content or b"_final_properties" in content
+    return (
+        is_candidate
+        and path.endswith((".yml", ".yaml", ".j2"))
+        and bool(_CONFLUENT.search(content))
+    )
+
+
 def claims(path: str, content: bytes) -> bool:
     """Return whether a file is an inventory, its Kafka variables or a server's template."""
     if _VARIABLES.search(path):
         return "kafka" in path or b"kafka" in content
-    return is_inventory(path, content) or is_server_template(path, content)
+    return any(
+        test(path, content) for test in (is_inventory, is_server_template, is_confluent_file)
+    )
 
 
 read = reader("kafkalint.readers.properties.ansible.clusters")

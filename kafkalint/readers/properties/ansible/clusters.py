@@ -13,7 +13,7 @@ from kafkalint.core.regex import regex
 from kafkalint.core.values import absent, known, unknown
 from kafkalint.model import Cluster, Node, Unit
 from kafkalint.readers.interface import Reading, SourceFile, Workspace, read_or_none
-from kafkalint.readers.properties.ansible import confluent, is_inventory
+from kafkalint.readers.properties.ansible import confluent, is_confluent_file, is_inventory
 from kafkalint.readers.properties.ansible.hosts import Host, Site
 from kafkalint.readers.properties.ansible.inventory import Inventory
 from kafkalint.readers.properties.ansible.projects import Projects
@@ -41,7 +41,8 @@ _Placed = tuple[str, PropertyFile]
 def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
     """Evaluate the inventories among `files`, or else those nearest to them."""
     reading, projects, beside = Reading(), Projects(workspace), HostFiles(workspace)
-    paths = [x.path for x in files if is_inventory(x.path, x.text.content.encode(errors="replace"))]
+    contents = {file.path: file.text.content.encode(errors="replace") for file in files}
+    paths = [path for path, content in contents.items() if is_inventory(path, content)]
     has_kafka_files = len(paths) < len(files)
     paths = paths or sorted({x for file in files for x in projects.inventories_near(file.path)})
     for path in paths:
@@ -61,7 +62,9 @@ def read_files(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                     Notice("unreadable", problem.path or path, problem.line, message)
                 )
     if reading.clusters:
-        reading.consumed.update(x.path for x in files if "_final_properties" in x.text.content)
+        reading.consumed.update(
+            path for path in contents if is_confluent_file(path, contents[path])
+        )
     reading.consumed.update(beside.units())
     return reading
 

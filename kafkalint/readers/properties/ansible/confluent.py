@@ -7,17 +7,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from posixpath import dirname
+from posixpath import dirname, join
 from typing import Any
 
 from kafkalint.core.errors import UnreadableError
 from kafkalint.core.values import Provenance, Value, unknown
 from kafkalint.knowledge.secrets.detection import is_secret
 from kafkalint.readers.properties.ansible.hosts import Host, Site
-from kafkalint.readers.properties.ansible.variables import Locals, Resolved, unresolved
+from kafkalint.readers.properties.ansible.variables import Locals, Resolved, definitions, unresolved
 from kafkalint.readers.properties.brokers.host_files import release_of
 from kafkalint.readers.properties.file import PropertyFile
 from kafkalint.readers.properties.jinja_expressions import UNDEFINED, Key, combine
+from kafkalint.syntax.tree_node import Node, Scalar
 
 BROKERS, CONTROLLERS, ZOOKEEPER = "kafka_broker", "kafka_controller", "zookeeper"
 
@@ -28,6 +29,7 @@ _DEFAULTS = {
     "ssl_client_authentication": "'none'",
     "sasl_protocol": "'none'",
     "rbac_enabled": "false",
+    "kafka_broker_metrics_reporter_enabled": "'control_center' in groups",
     "oauth_enabled": "false",
     "auth_mode": "'ldap' if rbac_enabled | bool else 'oauth' if oauth_enabled | bool else 'none'",
     "default_internal_replication_factor": "3",
@@ -36,7 +38,8 @@ _DEFAULTS = {
     "kafka_broker_inter_broker_listener_name": "'broker'"
     " if kafka_broker_configure_multiple_listeners | bool else 'internal'",
     "kafka_broker_listeners": "kafka_broker_default_listeners"
-    " | combine(kafka_broker_custom_listeners | default({}, true), recursive=true)",
+    " | combine(kafka_broker_custom_listeners | default({}, true), recursive=true)"
+    " if kafka_broker_configure_multiple_listeners | bool else kafka_broker_default_listeners",
     "kafka_broker_default_listeners": "{'internal': {'name': 'INTERNAL', 'port': 9092,"
     " 'sasl_protocol': sasl_protocol if auth_mode in ('none', 'mtls') else 'oauth'}} | combine("
     "{'broker': {'name': 'BROKER', 'port': 9091}}"
@@ -92,6 +95,8 @@ _CLIENT_AUTH = (
     " else 'required' if listener.ssl_mutual_auth_enabled | bool else 'none' }}"
 )
 _STORES = [f"ssl.{x}store.{y}" for x in ("key", "trust") for y in ("location", "password")]
+_COPIES = ("", *(f"{x}ansible_collections/confluent/platform" for x in ("", "collections/")))
+_REMOVABLE = frozenset({*_KAFKA, "advertised.listeners", "listener.security.protocol.map"})
 _GENERATED = "cp-ansible generates it during the installation"
 _FIRST_CONTROLLER_ID = 9991
 
@@ -115,14 +120,26 @@ def server_files(site: Site) -> Iterator[tuple[str, PropertyFile]]:
             yield name, _Server(site, name, group).build()
 
 
+def _copied_variables(site: Site, kind: str) -> dict[str, Node]:
+    """Return the `defaults` or `vars` of the project's copy of the collection, if it has one."""
+    roots = dirname(site.inventory.path), site.project.folder
+    folders = (join(root, copy, "roles/variables", kind) for root in roots for copy in _COPIES)
+    layers = (x for folder in folders for x in site.project.tasks.variable_set(folder, "main"))
+    return next(layers, {})
+
+
 class _Server(Host):
     def __init__(self, site: Site, name: str, group: str) -> None:
         super().__init__(site, name, site.project.folder or dirname(site.inventory.path))
         self._group = group
+        self._copied = _copied_variables(site, "defaults")
         self._file = PropertyFile(site.inventory.path, site.inventory.hosts[name].origin)
 
     def definition(self, name: str) -> Resolved:
         value = super().definition(name)
+        copied = self._copied.get(name)
+        if value.data is UNDEFINED and isinstance(copied, Scalar) and "{" not in copied.text:
+            return Resolved(self.convert(name, copied).data)
         if value.data is UNDEFINED and name in _DEFAULTS:
             return self.evaluate(f"{{{{ {_DEFAULTS[name]} }}}}") or unresolved(name)
         return value
@@ -220,6 +237,11 @@ class _Server(Host):
             advertised = endpoint.replace("HOST", f"listener.hostname | default({_ADDRESS})")
             self._set_list("advertised.listeners", advertised, bound)
         self._security(used, internal, of_controllers)
+        if self.decide("kafka_broker_metrics_reporter_enabled | bool"):
+            self._set("confluent.metrics.reporter.topic.replicas", "{{ factor }}", factor=factor)
+        if copied := _copied_variables(self.site, "vars").get(f"{self._group}_properties"):
+            for key in _REMOVABLE.difference(*map(definitions, copied.all())):
+                self._file.settings.pop(key, None)
 
     def _quorum(self) -> list[dict[str, Any]]:
         """Set the node's identity and its quorum, and return the controller listeners."""
