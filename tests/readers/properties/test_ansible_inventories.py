@@ -199,8 +199,8 @@ def test_copy_of_the_collection_changes_its_defaults(settings):
         }
     )
     assert found["listeners"].data == "INTERNAL://:9092"
-    assert "num.io.threads" in found
-    assert "inter.broker.listener.name" not in found
+    assert found["num.io.threads"].is_known
+    assert found["inter.broker.listener.name"].is_unknown
 
 
 def test_sample_inventories_of_the_collection_are_ignored(read):

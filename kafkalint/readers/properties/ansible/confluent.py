@@ -241,7 +241,9 @@ class _Server(Host):
             self._set("confluent.metrics.reporter.topic.replicas", "{{ factor }}", factor=factor)
         if copied := _copied_variables(self.site, "vars").get(f"{self._group}_properties"):
             for key in _REMOVABLE.difference(*map(definitions, copied.all())):
-                self._file.settings.pop(key, None)
+                if key in self._file.settings:
+                    reason = "the project's copy of cp-ansible omits it, unlike the released one"
+                    self._file.settings[key] = unknown(reason, self._file.anchor)
 
     def _quorum(self) -> list[dict[str, Any]]:
         """Set the node's identity and its quorum, and return the controller listeners."""
