@@ -76,11 +76,11 @@ def layer_files(layers: Sequence[Layer], *others: str) -> tuple[str, ...]:
 
 
 def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
-    """Identify the releases of one chart in one file by a file that only one of them uses."""
-    uses = Counter((release.chart, path) for release in releases for path in release.unit.files)
+    """Identify each release of one manifest or helmfile by a file that only it uses."""
+    uses = Counter(path for release in releases for path in release.unit.files)
     for release in releases:
         unit = release.unit
-        own = (path for path in unit.files if uses[release.chart, path] == 1)
+        own = (path for path in unit.files if uses[path] == 1)
         yield replace(release, unit=replace(unit, path=next(own, unit.name)))
 
 
