@@ -112,7 +112,8 @@ def _describe(
     name, repository = item.get("name").word, image.repository if image else ""
     named = [variable.get("name").word for variable in item.get("env").items()]
     texts = [word.text for _, word in command_words(item)]
-    if not roles.may_concern_kafka(name, repository, named, texts):
+    imports_settings = item.get("envFrom").is_filled and roles.is_called_kafka(name)
+    if not imports_settings and not roles.may_concern_kafka(name, repository, named, texts):
         return None
     environment = pod_environment.read(item, pod, resources)
     described = _started(item, pod, image, environment, pod_volumes.read(item, pod, resources))

@@ -97,6 +97,17 @@ def test_generated_setting_points_at_its_env_file() -> None:
     assert min_isr(check({**PODS, **files})) == {"prod": "1 at prod/kafka.env:2"}
 
 
+def test_broker_with_an_unknown_image_is_recognised_by_imported_variables() -> None:
+    overlay = """\
+resources: [../pods]
+images: [{name: apache/kafka, newName: example.org/shop, newTag: 1.0-kafka}]
+configMapGenerator: [{name: settings, behavior: merge, literals: [KAFKA_PROCESS_ROLES=broker]}]
+"""
+    removal = "{op: remove, path: /spec/template/spec/containers/0/env}"
+    report = check({**PODS, PROD: overlay + json_patch(removal, "kind: StatefulSet")})
+    assert min_isr(report) == {"prod": "2 at pods/kustomization.yaml:3"}
+
+
 def test_topics_of_other_overlays_join_the_cluster_of_their_environment() -> None:
     files = {PROD: BASE, "dev/kustomization.yaml": BASE}
     for name in ("dev", "prod"):
