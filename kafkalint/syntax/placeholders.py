@@ -16,6 +16,8 @@ MORE_ENTRIES = "__MORE_ENTRIES__"
 """A key or list item that stands for entries of a template that could not be rendered."""
 RELEASE_NAME = "release-name"
 """The name of a Helm release that nothing names, as in the output of `helm template`."""
+FROM_RELEASE = "${unresolved.release}"
+"""A value that is computed from the unknown name, namespace or state of a Helm release."""
 
 _HINT = regex(r"[{$<%@#]|__")
 _DELIMITERS = (

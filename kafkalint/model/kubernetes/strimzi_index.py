@@ -7,7 +7,7 @@ from itertools import takewhile
 
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.model.unit import Unit
-from kafkalint.syntax.placeholders import may_be_same_name, placeholder
+from kafkalint.syntax.placeholders import FROM_RELEASE, may_be_same_name, placeholder
 from kafkalint.workspace.environment_files import environment_of, environment_word
 
 GROUP = "kafka.strimzi.io"
@@ -118,6 +118,8 @@ def _owners(
 ) -> list[KubernetesObject]:
     """Return the closest of the clusters that a resource may name by its label."""
     label = resource.labels.get(CLUSTER_LABEL, "")
+    if label == FROM_RELEASE and len(clusters) == 1:
+        label = clusters[0].name
     named = [
         kafka
         for kafka in clusters

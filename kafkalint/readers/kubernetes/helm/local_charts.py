@@ -134,7 +134,7 @@ class RenderedChart(NamedTuple):
     def has(self, folder: str) -> bool:
         """Return whether the chart or subchart in `folder` has templates and all rendered."""
         start = posixpath.join(folder, "templates/")
-        paths = [path for path in self.templates if path.startswith(start)]
+        paths = [path for path in self.templates if path.startswith(start) and _is_manifest(path)]
         return bool(paths) and self.failed.isdisjoint(paths)
 
 
@@ -143,21 +143,20 @@ def render(
     load: Load,
     below: List,
     cut_short: CutShort,
-    releases: Sequence[Mapping] = (),
+    values: Mapping,
     name: str = "",
     namespace: str = "",
 ) -> RenderedChart:
-    """Render the chart in `folder` with the values of each release.
+    """Render the chart in `folder` with the values of a release.
 
-    Templates whose output differs between releases count as failed. Values that are computed from
-    the release's `name` or `namespace` are unknown unless these are given.
+    Output that is computed from the release's `name` or `namespace` is unknown unless it is given.
     """
     index = chart_index(load, below)
     paths = frozenset(path for path in index.below(folder) if _TEMPLATE.search(f"/{path}"))
     given = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
     try:
         renderer = _Renderer(_sources(index, folder), given, cut_short)
-        texts = renderer.texts(folder, releases)
+        texts = renderer.texts(folder, values)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
         return RenderedChart(folder, {}, paths, paths)
@@ -254,31 +253,28 @@ class _Renderer:
         self.used: set[str] = set()
         self.failed: set[str] = set()
 
-    def texts(self, folder: str, releases: Sequence[Mapping]) -> dict[str, Text]:
-        """Return the output of each template that renders identically in all releases."""
-        written = [from_node(release, self._marks) for release in releases]
-        outputs, *others = (self._release(folder, values) for values in written or [{}])
+    def texts(self, folder: str, values: Mapping) -> dict[str, Text]:
+        """Return the output of each template that renders."""
         texts = {}
-        for path, marked in outputs.items():
-            content, places = self._marks.read(marked)
-            if any(without_marks(other.get(path, "")) != content for other in others):
-                self.failed.add(path)
+        for path, marked in self._release(folder, from_node(values, self._marks)).items():
             if path not in self.failed:
+                content, places = self._marks.read(marked)
                 texts[path] = Text(path, content, places=places)
         return texts
 
     def _release(self, folder: str, over: dict[str, Any]) -> dict[str, str]:
-        self._budget = Budget()
         self._tags = merged(self._sources.values(folder), over).get("tags")
         name = str(self._sources.values(folder, "Chart.yaml").get("name", ""))
         charts = list(self._chart((folder,), name, over).all())
         definitions = self._definitions(charts)
         first, later = Evaluator(definitions, self._budget), Evaluator(definitions, Budget(), True)
         outputs: dict[str, list[str]] = {}  # aliases render a template several times
-        for chart in (chart for chart in charts if chart.is_rendered):
+        for chart in charts:
+            self.used.update(chart.templates)
+            if not chart.is_rendered:
+                continue
             data = self._data(chart, _INSTALL)
             next_data = self._data(chart._replace(values=copied(chart.values)), _UPGRADE)
-            self.used.update(chart.templates)
             for path in filter(_is_manifest, chart.templates):
                 data["Template"] = next_data["Template"] = {
                     "Name": chart.named(path),

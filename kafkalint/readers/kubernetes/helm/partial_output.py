@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from kafkalint.core.regex import regex
+from kafkalint.model.kubernetes.strimzi_index import CLUSTER_LABEL
 from kafkalint.syntax.go_templates.data import UNRESOLVED
 from kafkalint.syntax.go_templates.syntax import TemplateError
-from kafkalint.syntax.placeholders import MORE_ENTRIES
+from kafkalint.syntax.placeholders import FROM_RELEASE, MORE_ENTRIES
 from kafkalint.syntax.source_map import without_marks
 
 OTHER_NAME = "qzjxwvk-name"
@@ -33,7 +34,9 @@ def common_output(installed: str, upgraded: str) -> str:
 def _common_line(marked: str, other: str) -> str:
     if _NAMESPACE.fullmatch(other):  # the same as no namespace: the installer chooses it
         return ""
-    for invented, default in _DEFAULTS.items():
+    # The label selects a Kafka by name, which may well be that of the namespace.
+    is_reference = CLUSTER_LABEL in other and OTHER_NAMESPACE in other
+    for invented, default in () if is_reference else _DEFAULTS.items():
         other = other.replace(invented, default)
     line = without_marks(marked)
     if line == other:
@@ -42,7 +45,7 @@ def _common_line(marked: str, other: str) -> str:
     if key is None or not other.startswith(key[0]):
         raise TemplateError(_DEPENDS)
     offsets = [offset for offset, character in enumerate(marked) if without_marks(character)]
-    return f"{marked[: offsets[key.end() - 1] + 1]}{UNRESOLVED}release}}"
+    return f"{marked[: offsets[key.end() - 1] + 1]}{FROM_RELEASE}"
 
 
 def with_open_blocks(marked: str) -> str:

@@ -281,7 +281,7 @@ class Units:
                 files.read,
                 files.below,
                 lambda path, reason: problems.append((path, reason)),
-                [release.values],
+                release.values,
                 release.name,
                 release.namespace,
             )

@@ -160,7 +160,7 @@ def rendered(values: str, name: str = "eu") -> dict[str, Any]:
     layer = positioned.mapping(Text("eu.yaml", values))
     assert layer is not None
     chart = local_charts.render(
-        "platform", files.read, files.below, lambda _, why: pytest.fail(why), [layer], name, "shop"
+        "platform", files.read, files.below, lambda _, why: pytest.fail(why), layer, name, "shop"
     )
     return by_name("\n---\n".join(text.content for text in chart.texts.values()))
 
@@ -248,6 +248,20 @@ def test_failure_is_reported_only_for_kafka(action: str) -> None:
     write(Path(), {"templates/web.yaml": f"kind: Ingress\n{action}"})
     assert not audit(KAFKA).incomplete
     assert audit(KAFKA + action).incomplete
+
+
+def test_loopback_address_counts_only_in_a_release() -> None:
+    exporter = EXPORTER % "{{ .Values.host }}"
+    write(Path(), {"values.yaml": "host: localhost\n"})
+    assert "client-cannot-connect" not in rules(audit(exporter))
+    write(Path(), {"values-prod.yaml": "host: 127.0.0.1\n"})
+    assert "client-cannot-connect" in rules(audit(exporter))
+
+
+def test_label_from_the_unknown_namespace_selects_the_only_kafka() -> None:
+    topic = yaml.safe_dump(yaml.safe_load(TOPIC % "LABEL"))
+    report = audit(f"{KAFKA}---\n" + topic.replace("LABEL", "{{ .Release.Namespace }}"))
+    assert [len(cluster.declared_topics) for cluster in report.clusters] == [1]
 
 
 def test_dependency_cycle_is_reported() -> None:
