@@ -231,6 +231,7 @@ class EditProver:
             return
         clusters = self._solver.read(self._paths, {})
         self._places = proof.EntityIndex(clusters)
+        self._inherited = {item.id: item.unit.inherited for item in clusters if item.unit}
         self._before = proof.flatten_model(clusters)
         groups: dict[tuple[object, ...], list[Change]] = {}
         for change in wanted:
@@ -269,7 +270,9 @@ class EditProver:
     def _ways_of(self, change: Change) -> list[CandidateEdit]:
         entity = self._places.of(change)[0].entity
         ways = edits.possible_edits(change, entity, self._solver.source)
-        return list(dict.fromkeys(islice(ways, _MAX_CANDIDATES)))
+        inherited = set(self._inherited.get(change.cluster, ()))
+        own = (way for way in ways if inherited.isdisjoint(_by_path(flatten_edits([way]))))
+        return list(dict.fromkeys(islice(own, _MAX_CANDIDATES)))
 
     def _try(self, tasks: Sequence[_Task]) -> None:
         """Verify all tasks at once, splitting them recursively on failure.

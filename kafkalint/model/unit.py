@@ -17,6 +17,8 @@ class Unit:
             `environment = "dev"`, or the name of a helmfile environment; "" if there is none.
         uses_defaults: Whether it is a base, module, role or chart that nothing in the repository
             uses. Its users may override the defaults with which it is audited.
+        inherited: The files of its bases. Its fixes do not edit them, because that would change
+            other units, which may not even be part of the audit.
     """
 
     name: str
@@ -24,3 +26,4 @@ class Unit:
     files: tuple[str, ...] = ()
     environment: str = ""
     uses_defaults: bool = False
+    inherited: tuple[str, ...] = ()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from functools import lru_cache
@@ -133,11 +134,14 @@ def _build(
         return []
     path = top.root.path
     is_flux = not is_kustomization(path)
+    own = path if is_flux and shares_folder else top.folder
+    inputs = (text.path for text in _inputs(top, loader) if text.path != path)
     unit = Unit(
         name=f"{top.folder} + {path}" if is_flux else top.folder,
-        path=path if is_flux and shares_folder else top.folder,
+        path=own,
         files=(path, *sorted({file for _, _, files in claimed for file in files} - {path})),
         uses_defaults=not is_flux and not _BASES.isdisjoint(top.folder.split("/")),
+        inherited=tuple(file for file in inputs if posixpath.relpath(file, own).startswith("../")),
     )
     return [(reader, SourceFile(text.path, text, unit=unit)) for reader, text, _ in claimed]
 

@@ -74,6 +74,12 @@ def test_overlay_is_found_from_any_of_its_files(path: str) -> None:
     assert min_isr(check({}, *report.clusters[0].files)) == min_isr(report)
 
 
+def test_fixes_edit_the_overlay_but_not_its_base() -> None:
+    findings = check({**STRIMZI, PROD: BASE + LOWER}).findings
+    solutions = [finding.solver.solve(finding) for finding in findings if finding.solver]
+    assert {edit.path for solution in solutions for edit in solution.edits} == {PROD}
+
+
 def test_unused_base_is_audited_with_its_defaults() -> None:
     (cluster,) = check(STRIMZI).clusters
     assert cluster.unit and cluster.unit.uses_defaults
