@@ -207,6 +207,16 @@ def _best_plan(tasks: Sequence[_Task]) -> Plan:
     return {change: way for task in tasks for change, way in (*task.plans, {})[0].items()}
 
 
+def _files_of_other_units(finding: Finding, clusters: Iterable[Cluster]) -> set[str]:
+    """Return the files that a fix must not edit, because units without the problem use them."""
+    unit = finding.cluster.unit
+    if unit is None:
+        return set()
+    affected = {cluster.unit.path for cluster in finding.clusters if cluster.unit}
+    others = (other for other in clusters if other.unit and other.unit.path not in affected)
+    return {*unit.inherited, *(path for other in others for path in other.files)}
+
+
 class EditProver:
     """A verifier of edits to one file group that batches them to minimize reloads."""
 
@@ -231,7 +241,11 @@ class EditProver:
             return
         clusters = self._solver.read(self._paths, {})
         self._places = proof.EntityIndex(clusters)
-        self._inherited = {item.id: item.unit.inherited for item in clusters if item.unit}
+        self._protected = {
+            change: _files_of_other_units(finding, clusters)
+            for finding in findings
+            for change in self._solver.changes(finding)
+        }
         self._before = proof.flatten_model(clusters)
         groups: dict[tuple[object, ...], list[Change]] = {}
         for change in wanted:
@@ -270,8 +284,8 @@ class EditProver:
     def _ways_of(self, change: Change) -> list[CandidateEdit]:
         entity = self._places.of(change)[0].entity
         ways = edits.possible_edits(change, entity, self._solver.source)
-        inherited = set(self._inherited.get(change.cluster, ()))
-        own = (way for way in ways if inherited.isdisjoint(_by_path(flatten_edits([way]))))
+        protected = self._protected[change]
+        own = (way for way in ways if protected.isdisjoint(_by_path(flatten_edits([way]))))
         return list(dict.fromkeys(islice(own, _MAX_CANDIDATES)))
 
     def _try(self, tasks: Sequence[_Task]) -> None:

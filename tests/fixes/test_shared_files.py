@@ -1,0 +1,43 @@
+"""A fix for one deployment unit does not change the others."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+
+ROOT_MODULE = """\
+variable "brokers" {}
+
+resource "aws_msk_configuration" "orders" {
+  server_properties = <<-EOT
+    default.replication.factor=3
+  EOT
+}
+
+resource "aws_msk_cluster" "orders" {
+  kafka_version          = "3.9.x"
+  number_of_broker_nodes = var.brokers
+  configuration_info {
+    arn      = aws_msk_configuration.orders.arn
+    revision = aws_msk_configuration.orders.latest_revision
+  }
+}
+"""
+
+
+def edited_files() -> set[str]:
+    findings = audit_paths(["."], Options(select=("rf-exceeds-brokers",))).findings
+    assert findings
+    return {edit.path for finding in findings for edit in finding.solution.edits}
+
+
+def test_shared_module_is_edited_only_if_all_units_have_the_problem(
+    tree: Callable[[Mapping[str, str]], Path],
+) -> None:
+    tree({"main.tf": ROOT_MODULE, "dev.tfvars": "brokers = 2\n", "prod.tfvars": "brokers = 3\n"})
+    assert edited_files() == set()
+
+    tree({"prod.tfvars": "brokers = 2\n"})
+    assert edited_files() == {"main.tf"}
