@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
+from itertools import chain
 from typing import NamedTuple
 
 from kafkalint.core import crashes
@@ -22,6 +23,7 @@ from kafkalint.engine.findings import AUTO, Environment, Finding, Passed, Severi
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, facts
+from kafkalint.model.unread import UnreadInput
 
 _SERIOUS = (Severity.HIGH, Severity.CRITICAL)
 
@@ -80,6 +82,20 @@ class _Outcome(NamedTuple):
     item: str = ""
     reason: str = ""
     accepted: str | None = None  # why the configuration accepts it
+    is_proven: bool = True  # if not, an escalation to "broken" does not apply
+
+    @property
+    def impact(self) -> str:
+        """The impact of a failure."""
+        problem = self.rule.problem(self.code)
+        return problem.impact_on(self.scope) if self.is_proven else problem.impact
+
+    def severity_in(self, environment_name: str) -> Severity | None:
+        """Return the severity of a failure, or None if it is off in the environment."""
+        problem = self.rule.problem(self.code)
+        if self.is_proven:
+            return problem.severity_on(self.scope, environment_name)
+        return problem.severity.get(environment_name)
 
 
 def evaluate(
@@ -191,7 +207,7 @@ class _ClusterEvaluator:
         evaluator = _ClusterEvaluator(self._cluster, other, [], self._is_shown)
         evaluator.evaluate_all(rules)
         for case in (*self._failed, *self._unreported):
-            severity = case.rule.problem(case.code).severity_on(case.scope, other)
+            severity = case.severity_in(other)
             if severity is not None:
                 evaluator._failed.append(case._replace(severity=severity))
         return Counter(cases[0].severity for cases in evaluator._kept() if cases[0].severity)
@@ -260,7 +276,42 @@ class _ClusterEvaluator:
         outcome = _Outcome(
             rule, subject, evidence, locations, severity, scope, problem.code, problem.item
         )
-        (self._failed if severity else self._unreported).append(outcome)
+        if outcome.impact == "broken" and (reason := self._missing_proof(problem, locations)):
+            if problem_type.impact == "broken":
+                if severity:
+                    self._undecided.append(
+                        outcome._replace(severity=None, code="", item="", reason=reason)
+                    )
+                return
+            outcome = outcome._replace(is_proven=False)
+            outcome = outcome._replace(severity=outcome.severity_in(self._name))
+        (self._failed if outcome.severity else self._unreported).append(outcome)
+
+    def _missing_proof(self, problem: Problem, locations: Sequence[Origin]) -> str:
+        """Return why the files do not prove a problem and how to decide it; "" if they do."""
+        if self._cluster.running is not None:
+            return ""
+        unresolved = (
+            UnreadInput(value.reason, "supply the value or use `kafkalint live`")
+            for value in problem.values.values()
+            if isinstance(value, Value) and value.is_unknown
+        )
+        overriding = filter(None, map(self._overridable.get, locations))
+        unread = next(chain(unresolved, overriding, self._cluster.unread), None)
+        return f"{unread.reason}; {unread.hint}" if unread else ""
+
+    @cached_property
+    def _overridable(self) -> dict[Origin, UnreadInput]:
+        """The locations of the settings that an unread input can override."""
+        inputs: dict[Origin, UnreadInput] = {}
+        for node in self._cluster.nodes:
+            for unread in node.unread:
+                if unread.keys is None:  # defaults are located at the node
+                    inputs[node.anchor] = inputs[node.settings_anchor or node.anchor] = unread
+                for key, value in node.settings.items():
+                    if unread.keys is None or key in unread.keys:
+                        inputs.update(dict.fromkeys(value.origins[:1], unread))
+        return inputs
 
     def _leave_undecided(
         self, rule: Rule, subject: _Subject, expression: Expression | None, result: object
@@ -335,7 +386,7 @@ class _ClusterEvaluator:
             item=first.item,
             defaults=defaults,
             marks=tuple(sorted({case.subject.mark for case in cases})),
-            impact=problem.impact_on(first.scope),
+            impact=first.impact,
             is_default=self._cluster.running is None
             and all(self._entity_anchors.issuperset(case.evidence.written) for case in cases),
         )

@@ -18,6 +18,7 @@ from kafkalint.model.monitoring import Alert, ScrapeTarget
 from kafkalint.model.node import Node
 from kafkalint.model.running import ConsumerGroup, Partition, Running
 from kafkalint.model.unit import Unit
+from kafkalint.model.unread import UnreadInput
 
 
 class Topic(Part):
@@ -59,7 +60,8 @@ class RelatedService(Part):
     """A service related to the cluster, such as an exporter, a UI, Connect or a client.
 
     `role`: "exporter", "ui", "connect", "schema-registry", "rest-proxy", "ksqldb", "init",
-    "cruise-control", "operator", "client", "host" (a file beside the brokers' own).
+    "cruise-control", "operator", "client", "host" (a file beside the brokers' own),
+    "collector" (an agent with a built-in exporter, which needs no scraping).
     `settings` are its Kafka-related keys as text, by the key of that program
     ("config.storage.replication.factor").
     """
@@ -154,6 +156,7 @@ class Cluster(Entity):
     platform: str = "vm"  # as in the report: "compose", "swarm", "strimzi", "msk", "live"…
     reader: str = ""  # the package that read it: "terraform", "cloudformation", "compose"…
     unit: Unit | None = None  # None for loose files and running clusters
+    unread: tuple[UnreadInput, ...] = ()  # what can override any of its values
     nodes: tuple[Node, ...] = ()
     declared_topics: tuple[Topic, ...] = ()
     related_services: tuple[RelatedService, ...] = ()

@@ -12,6 +12,7 @@ from kafkalint.knowledge.certificates import PemCertificate
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model.container import Container, Pod
 from kafkalint.model.entity import Entity, Part
+from kafkalint.model.unread import UnreadInput
 
 LONGEST = 10_000
 """The maximum length of a checked value; real values reach a third of it at most."""
@@ -62,6 +63,7 @@ class Node(Part):
     settings: dict[str, Value[str]] = field(default_factory=dict)
     partial: str = ""
     open_keys: Keys[str] | None = None  # what `partial` is about; None: any key at all
+    unread: tuple[UnreadInput, ...] = ()  # what can override its settings
     supplied: frozenset[str] = frozenset()  # keys that a platform sets, possibly to unknown values
     version: Value[str] = absent()  # Kafka's "3.9"
     patch_release: Value[str] = absent()  # with its patch level, "3.9.1", where no image has it

@@ -70,6 +70,10 @@ _PROJECT_FOLDER = regex(
     r"(?i)(?:^|[/_-])(?:cdk|pulumi|iac|infra|infrastructure|constructs|stacks|recipes)[/_-]"
 )
 _LANGUAGES = (".ts", ".js", ".mjs", ".cjs", ".py", ".go", ".java", ".kt", ".cs", ".rb")
+TEST_DATA = regex(
+    r"(?i)^((?:.+/)?(?:__)?(?:fixtures?|test[-_]?data|snapshots?|src/test/resources)(?:__)?)/"
+)
+"""Matches a path in a directory of test inputs, which is the first group."""
 
 _PACKED_CHART = regex(r"(?:^|/)charts/(?:[\w.-]*-)?kafka-v?\d[\w.+-]*\.tgz\Z")
 

@@ -14,6 +14,7 @@ from kafkalint.engine.findings import AUTO, Finding, Severity
 from kafkalint.engine.rule import Rule
 from kafkalint.engine.suppression import Suppressions
 from kafkalint.model import Cluster, Entity, Listener, Node, Topic, facts
+from kafkalint.model.unread import UnreadInput
 
 FILE = "compose.yml"
 HEAD = """id: {id}
@@ -427,3 +428,21 @@ def test_the_other_environment_is_counted_without_its_findings() -> None:
     chosen = judgement.environments[id(development)]
     assert (chosen.name, chosen.other) == ("development", "production")
     assert chosen.other_counts == {Severity.HIGH: 1}
+
+
+class TestBrokenNeedsProof:
+    def evaluate(self, impact: str, *unread: UnreadInput) -> evaluation.Evaluation:
+        node = Node("kafka", at(1), settings={"num.partitions": written("0", 5)}, unread=unread)
+        positive = rule('node["num.partitions"] > 0', kind="node", message="Zero", impact=impact)
+        return judge(positive, of=cluster(nodes=(node,)))
+
+    def test_overridable_setting_is_undecided_with_reason_and_hint(self) -> None:
+        result = self.evaluate("broken", UnreadInput("run.sh is missing", "add it"))
+        assert (result.findings, result.passed) == ([], [])
+        assert [check.reason for check in result.undecided] == ["run.sh is missing; add it"]
+
+    def test_input_that_overrides_other_keys_does_not_matter(self) -> None:
+        assert self.evaluate("broken", UnreadInput("a loop", keys=frozenset({"log.dirs"}))).findings
+
+    def test_other_impacts_are_reported(self) -> None:
+        assert self.evaluate("outage", UnreadInput("run.sh is missing")).findings

@@ -10,11 +10,11 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.visible import visible
 from kafkalint.engine.findings import ENVIRONMENTS, Report
+from kafkalint.workspace.exclusion import TEST_DATA
 
 BASELINE = "kafkalint-baseline.json"
 """The default name of the baseline file."""
 
-_TEST_DATA = regex(r"(?i)^((?:.+/)?(?:__)?(?:fixtures?|test-?data|snapshots?)(?:__)?)/")
 _SPECIAL = regex(r"([\\*?\[\]!#])")
 _PLAIN = regex(r"/[\w./-]*")
 
@@ -31,7 +31,7 @@ def text(report: Report) -> str:
     """Render an initial `.kafkalint.yaml` for the clusters and findings of `report`."""
     lines = ["# What holds for every check with kafkalint. Correct what is marked as a guess.", ""]
     lines += _section("environments", _environments(report))
-    folders = sorted({match[1] for path in _paths(report) if (match := _TEST_DATA.match(path))})
+    folders = sorted({match[1] for path in _paths(report) if (match := TEST_DATA.match(path))})
     lines += _section("exclude", [f"  - {_pattern(path)}/  # guess: test data" for path in folders])
     if any(cluster.nodes for cluster in report.clusters):
         alerts = [cluster.path for cluster in report.clusters if cluster.id.endswith("#alerts")]
@@ -56,7 +56,7 @@ def guesses(report: Report) -> list[Guess]:
     by_folder: defaultdict[str, list[Guess]] = defaultdict(list)
     for cluster in report.clusters:
         chosen = report.environment_of(cluster)
-        if cluster.path and cluster.nodes and not _TEST_DATA.match(cluster.path):
+        if cluster.path and cluster.nodes and not TEST_DATA.match(cluster.path):
             folder, slash, _ = cluster.path.partition("/")
             by_folder[folder + slash].append(Guess(cluster.path, chosen.name, chosen.reason))
     result = []

@@ -114,7 +114,8 @@ def read_clusters(
     assembled = _with_observers(assembled, readings, options)
     judged = readings.judged(configuration.applied_to(assembled))
     clusters = tuple(
-        named_files.collapse_sample_cluster(cluster, discovered.named_files) for cluster in judged
+        named_files.collapse_sample_cluster(cluster, discovered.named_files)
+        for cluster in named_files.mark_fixtures(judged, discovered.named_files)
     )
     with crashes.contained(notices, "choosing the environments of mounted files"):
         mounted = _mounted_elsewhere(claimed.get(brokers.NAME, ()), judged, options)

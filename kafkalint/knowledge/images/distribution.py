@@ -69,17 +69,21 @@ def load_file_or_sample(
         load_sample(draft, name)
 
 
-def load_sample(draft: ImageConfiguration, name: str, *leaving_out: str) -> None:
+def load_sample(
+    draft: ImageConfiguration, name: str, *leaving_out: str, uses_zookeeper: bool = False
+) -> None:
     """Load Kafka's sample file `name` into the draft, except the prefixes `leaving_out`.
 
     Where the version is not known, lines on which the possible versions differ are unknown.
     """
     for key, entry in _file(name).items():
         if not key.startswith(leaving_out):
-            _start_line(draft, name, key, entry)
+            _start_line(draft, name, key, entry, uses_zookeeper)
 
 
-def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) -> None:
+def _start_line(
+    draft: ImageConfiguration, name: str, key: str, entry: Entry, uses_zookeeper: bool
+) -> None:
     if isinstance(entry, str):
         draft.supply(key, entry)
         return
@@ -88,7 +92,7 @@ def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) ->
         if text is not None:
             draft.supply(key, text)
         return
-    texts = {value_at(entry, version) for version in _possible(draft)}
+    texts = {value_at(entry, version) for version in _possible(draft, uses_zookeeper)}
     folders = {posixpath.dirname(text or "") for text in texts}
     if len(texts) == 1:
         text = texts.pop()
@@ -100,13 +104,13 @@ def _start_line(draft: ImageConfiguration, name: str, key: str, entry: Entry) ->
         draft.set_unknown(key, f"{key} in {name} depends on the Kafka version")
 
 
-def _possible(draft: ImageConfiguration) -> list[str]:
+def _possible(draft: ImageConfiguration, uses_zookeeper: bool) -> list[str]:
     """Return the possible Kafka versions; only those before 4.0 if ZooKeeper is configured."""
-    names_zookeeper = any(name.endswith("ZOOKEEPER_CONNECT") for name in draft.written)
+    uses_zookeeper |= any(name.endswith("ZOOKEEPER_CONNECT") for name in draft.written)
     return [
         version
         for version in versions.known_from(versions.OLDEST)
-        if not names_zookeeper or _parts(version) < (4, 0)
+        if not uses_zookeeper or _parts(version) < (4, 0)
     ]
 
 

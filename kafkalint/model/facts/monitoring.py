@@ -72,7 +72,9 @@ def has_metrics_pipeline(cluster: Cluster) -> Value[bool]:
     """Return whether an exporter, the brokers or a platform expose the metrics."""
     if cluster.managed is not None:
         return known(True, cluster.anchor)
-    exporters = [service for service in cluster.related_services if service.role == "exporter"]
+    exporters = [
+        service for service in cluster.related_services if service.role in ("exporter", "collector")
+    ]
     if exporters:
         return known(True, *(exporter.anchor for exporter in exporters))
     for target in cluster.scrape_targets:

@@ -288,6 +288,7 @@ def _merge(parts: Sequence[Cluster]) -> Cluster:
         nodes=_with_distinct_names([node for part in parts for node in part.nodes]),
         declared_topics=tuple(topic for part in parts for topic in part.declared_topics),
         related_services=tuple(service for part in parts for service in part.related_services),
+        unread=tuple(unread for part in parts for unread in part.unread),
         resources=tuple(resource for part in parts for resource in part.resources),
         unknown_nodes_reason=first.unknown_nodes_reason if len(brokers) == 1 else _MAYBE_MORE,
         files=tuple(dict.fromkeys(path for part in parts for path in part.files)),

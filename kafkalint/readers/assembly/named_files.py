@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence, Set
+from collections.abc import Callable, Iterable, Iterator, Sequence, Set
 
 from kafkalint.core.record import replace
 from kafkalint.core.values import Origin
 from kafkalint.knowledge.images import distribution
 from kafkalint.model import Cluster
 from kafkalint.model.facts import once
+from kafkalint.model.unread import UnreadInput
+from kafkalint.workspace.exclusion import TEST_DATA
 
 
 def collapse_sample_cluster(cluster: Cluster, named_files: Set[str]) -> Cluster:
@@ -24,6 +26,20 @@ def collapse_sample_cluster(cluster: Cluster, named_files: Set[str]) -> Cluster:
             return cluster
     beside = tuple(service for service in cluster.related_services if service.role == "host")
     return replace(cluster, nodes=(), related_services=beside, is_sample=True)
+
+
+def mark_fixtures(clusters: Iterable[Cluster], named_files: Set[str]) -> Iterator[Cluster]:
+    """Yield the clusters, with test fixtures marked as incomplete unless the user named them.
+
+    Fixtures that only configure clients are dropped. Tests run Compose projects as they are.
+    """
+    unread = UnreadInput("a test may complete this fixture", "pass the file by name")
+    for cluster in clusters:
+        is_fixture = cluster.files and all(map(TEST_DATA.match, cluster.files))
+        if not is_fixture or cluster.platform == "compose" or named_files & {*cluster.files}:
+            yield cluster
+        elif cluster.nodes or not cluster.related_services:
+            yield replace(cluster, unread=(*cluster.unread, unread))
 
 
 def context_file_filter(beside: Set[str]) -> Callable[[Cluster, Sequence[Origin]], bool]:

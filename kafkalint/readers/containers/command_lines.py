@@ -19,6 +19,7 @@ _OWN = (
     r"|/opt/bitnami/scripts/\w+/(?:run|entrypoint)\.sh|docker-entrypoint\.sh"
 )
 _IMAGE_START = regex(_OWN)
+_LIBRARIES = ("/etc/confluent/docker/", "/etc/kafka/docker/", "/opt/bitnami/scripts/")
 _SERVER = regex(r"kafka-server-start|kafka\.Kafka\b")
 _ZOOKEEPER = regex(r"zookeeper-server-start|zkServer\.sh|QuorumPeerMain")
 _PROGRAMS = (
@@ -44,7 +45,7 @@ _ONE_OFF_SCRIPT = regex(
     r"(?:\s|$|[\"';&])"
 )
 _ENDS = regex(
-    r"(?:|\[\[?|(?:/opt/[\w.-]+/bin/|/(?:usr/)?(?:local/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
+    r"(?:|\[\[?|(?:(?:[\w.${}/-]*/)?bin/)?(?:cub|kcat|kafkacat|nc|nslookup|getent|dig|curl|wget"
     r"|kafka-(?:topics|configs|acls|console-\w+|consumer-groups|broker-api-versions|storage)(?:\.sh)?"
     r"|echo|printf|sleep|exit|true|false|test|set|for|wait|grep|cat|tail|head|date|mkdir"
     r"|chown|chmod|keytool|openssl|export|local|read|break|continue|return))\Z"
@@ -188,6 +189,14 @@ def _one_off(line: str, text: str) -> str:
 def starts_no_server(start: Start) -> bool:
     """Return whether the command runs only programs that cannot start a server."""
     return all(_ENDS.match(command.program) for command in shell.commands(start.text.or_else("")))
+
+
+def sourced_files(start: Start) -> Iterator[str]:
+    """Yield the files that the command loads into its shell, except those of known images."""
+    text = start.text.or_else("")
+    for command in shell.commands(text) if "source " in text or ". " in text else ():
+        if command.program in ("source", "."):
+            yield from (path for path in command.words[1:2] if not path.startswith(_LIBRARIES))
 
 
 def properties_file(text: str) -> str:

@@ -14,6 +14,9 @@ from kafkalint.readers.containers.files import ContainerFiles
 from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Scalar
 
+UNRENDERED_VARIABLES = "a template adds variables"
+"""A reason for `missing`. In Kubernetes, the last variable with a name overrides the others."""
+
 
 class DescribedContainer(NamedTuple):
     """A container as its deployment files declare it.

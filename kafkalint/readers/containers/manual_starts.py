@@ -30,7 +30,8 @@ def apply(
     if entries is not None:
         draft.copy(entries)
     else:
-        draft.partial = _load_distribution_file(draft, path)
+        uses_zookeeper = "zookeeper.connect" in dict(command_lines.overrides(described.start))
+        draft.partial = _load_distribution_file(draft, path, uses_zookeeper)
     jvm.read(draft)
     return draft.finish()
 
@@ -44,12 +45,12 @@ def _copied(described: DescribedContainer, path: str) -> list[Property] | None:
         return None
 
 
-def _load_distribution_file(draft: ImageConfiguration, path: str) -> str:
+def _load_distribution_file(draft: ImageConfiguration, path: str, uses_zookeeper: bool) -> str:
     """Load a file of the Kafka distribution into `draft`; return the reason on failure, or ""."""
     for name in _SHIPPED:
         if path.endswith(f"config/{name}") and draft.family.role in ("broker", "zookeeper"):
             try:
-                distribution.load_sample(draft, name)
+                distribution.load_sample(draft, name, uses_zookeeper=uses_zookeeper)
             except KeyError:
                 break
             return ""

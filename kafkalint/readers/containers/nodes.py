@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from posixpath import dirname
 
 from kafkalint.core.record import replace
 from kafkalint.core.regex import regex
@@ -14,6 +15,7 @@ from kafkalint.knowledge.images.configuration import RANDOM_ID
 from kafkalint.knowledge.images.property_lines import conceal
 from kafkalint.knowledge.startup import StartupError
 from kafkalint.model import Container, Image, Node, Variable
+from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.containers import (
     command_lines,
     manual_starts,
@@ -21,9 +23,12 @@ from kafkalint.readers.containers import (
 )
 from kafkalint.readers.containers import files as container_files
 from kafkalint.readers.containers.command_lines import Start
-from kafkalint.readers.containers.described_container import DescribedContainer
+from kafkalint.readers.containers.described_container import (
+    UNRENDERED_VARIABLES,
+    DescribedContainer,
+)
 from kafkalint.readers.containers.files import ContainerFiles
-from kafkalint.syntax.placeholders import placeholder
+from kafkalint.syntax.placeholders import literal, placeholder
 from kafkalint.syntax.properties import Property
 from kafkalint.syntax.text import Lines
 
@@ -44,6 +49,7 @@ _NEEDED_AT_START = frozenset(
     "controller.quorum.bootstrap.servers inter.broker.listener.name zookeeper.connect".split()
 )
 """Settings that Kafka may need to start, and that an unidentified image may set itself."""
+_UNREAD_SCRIPT = "the start script {} is not in these files and may change settings"
 _LOGIN_FILES = (
     "/opt/bitnami/kafka/config/kafka_jaas.conf",
     "/opt/bitnami/kafka/conf/kafka_jaas.conf",
@@ -85,6 +91,7 @@ def build(
         replaced={key: old for key, old in written.items() if old.is_replaced_by(settings[key])},
         partial=partial,
         open_keys=open_keys,
+        unread=tuple(_unread_inputs(described)),
         version=version,
         container=container,
         host=host,
@@ -100,6 +107,18 @@ def build(
         files=files,
     )
     return node, applied
+
+
+def _unread_inputs(described: DescribedContainer) -> Iterator[UnreadInput]:
+    start = described.start
+    sourced = command_lines.sourced_files(start)
+    for script in (start.script, *(path for path in sourced if not described.files.has(path))):
+        if script:
+            yield UnreadInput(_UNREAD_SCRIPT.format(script))
+    if reason := _edited(described):
+        yield UnreadInput(reason)
+    if described.missing == UNRENDERED_VARIABLES:
+        yield UnreadInput(described.missing, "check the rendered manifest")
 
 
 def _random_id(described: DescribedContainer) -> tuple[Origin, ...]:
@@ -211,7 +230,9 @@ def _image_configuration(described: DescribedContainer, version: Value[str]) -> 
         return manual_starts.apply(described, environment, version)
     family = family or _generic_family(described)
     tag = described.image.tag if described.image else absent()
-    mounted = _mounted(described.files, family)
+    mounted = dict.fromkeys(_mounted_from_elsewhere(described, family)) | _mounted(
+        described.files, family
+    )
     applied = images.apply(
         family,
         environment,
@@ -225,9 +246,7 @@ def _image_configuration(described: DescribedContainer, version: Value[str]) -> 
         applied.partial = f"the file that is mounted at {unread[0]} cannot be read"
         applied.settings = {key: x for key, x in applied.settings.items() if not x.is_default}
     if start.runs == "unknown" and not applied.partial:
-        applied.partial = (
-            f"the start script {start.script} is not in these files and may change settings"
-        )
+        applied.partial = _UNREAD_SCRIPT.format(start.script)
     return applied
 
 
@@ -241,6 +260,18 @@ def _mounted(files: ContainerFiles, family: Family) -> dict[str, list[Property] 
     return {
         path: entries for path, entries in read.items() if entries is not None or files.text(path)
     }
+
+
+def _mounted_from_elsewhere(described: DescribedContainer, family: Family) -> Iterator[str]:
+    """Yield the image's configuration files that come from an absolute or unresolved host path."""
+    targets = {
+        mount.target.or_else("").rstrip("/")
+        for mount in described.mounts
+        if mount.kind == "bind" and literal(mount.source).or_else("/").startswith(("/", "~"))
+    }
+    for path, effect in family.config_files.items():
+        if effect != "overwritten" and targets & {path, dirname(path)}:
+            yield path
 
 
 def _exported(start: Start) -> dict[str, Value[str]]:

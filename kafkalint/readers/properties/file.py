@@ -10,11 +10,12 @@ from kafkalint.knowledge.secrets import lines
 from kafkalint.knowledge.secrets.detection import is_secret, is_sensitive
 from kafkalint.model.node import KeysUnder
 from kafkalint.model.unit import Unit
+from kafkalint.model.unread import UnreadInput
 from kafkalint.syntax.properties import Property
 
 SED_MARK = "#init#"
 """A marker that init containers replace with sed: `#init#broker.id=#init#`."""
-_KEY_PLACEHOLDER = regex(r"[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
+_KEY_PLACEHOLDER = regex(r"\$?[{}]|<[#%\w]|%\w+%|@\w+@|\$\w")
 _VALUE_PLACEHOLDER = regex(r"#init#|(?<![${])\{[A-Za-z_]\w*\}(?!\})")  # sed's and str.format's
 _MAX_ORIGINS = 20
 
@@ -37,6 +38,8 @@ class PropertyFile:
     partial: str = ""
     prefixes: list[str] = field(default_factory=list)  # of keys whose rest is a placeholder
     is_open: bool = False  # any key may be set
+    last_open_line: int = 0  # the last placeholder that may set any key
+    script: UnreadInput | None = None  # a script that edits the file
     _texts: dict[str, set[str | None]] = field(default_factory=dict)
     """The possible values of each key, with None for an unknown value."""
 
@@ -84,6 +87,21 @@ class PropertyFile:
             self.prefixes.append(prefix)
         else:
             self.is_open = True
+            self.last_open_line = line
+
+    @property
+    def unread(self) -> tuple[UnreadInput, ...]:
+        """What can override the settings: a script, or a placeholder on a later line."""
+        if self.script is not None:
+            return (self.script,)
+        line = self.last_open_line
+        earlier = frozenset(
+            key
+            for key, value in self.settings.items()
+            if any(place.path == self.path and place.line < line for place in value.origins)
+        )
+        reason = f"line {line} is a placeholder that may override earlier settings"
+        return (UnreadInput(reason, "check the rendered file", earlier),) if earlier else ()
 
     @property
     def open_keys(self) -> KeysUnder | None:

@@ -25,6 +25,8 @@ def redirected_client(node: Node) -> tuple[Listener, str, Value[str]] | None:
         return None
     for sought in node.cluster.client_bootstrap_addresses:
         host, _, port = (sought.data or "").lower().partition(":")
+        if node.cluster.member(host) and sought.origins[0].path in node.cluster.files:
+            continue  # a client in the same network, which resolves all names of the container
         answering = [
             listener for listener in _all_listeners(node.cluster) if port in _ports(listener)
         ]

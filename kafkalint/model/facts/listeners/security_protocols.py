@@ -55,7 +55,8 @@ def protocol_of(node: Node, name: str, bound: Value[str], names: Sequence[str]) 
         )
     mapping = protocol_map(node)
     if mapping.is_unknown:
-        if KEY not in node.settings and name in PROTOCOLS and not bound.is_default:
+        is_from_image = mapping.origins == (node.anchor,)
+        if is_from_image and name in PROTOCOLS and not bound.is_default:
             return _named_after_protocol(node, name, bound)  # maps hardly contradict names
         return unknown(mapping.reason, *mapping.origins)
     if mapping.is_known:

@@ -20,6 +20,9 @@ TEMPORARY = ("/tmp", "/var/tmp", "/run", "/var/run", "/dev/shm")
 _LOG_FILE_PATH = regex(
     r"/var/log(?:/|\Z)|/(?:opt|usr/local|usr/share|home/[\w.-]+)/kafka[^/]*/logs(?:/|\Z)"
 )
+_CONFIGURATION_PATH = regex(
+    r"(?:/(?:conf|configs?|secrets|certs|localtime)/?|\.(?:properties|conf|cfg|jks|sh|sock))\Z"
+)
 PERSISTENT_MOUNT_KINDS = frozenset({"volume", "bind"})
 _AUXILIARY = (
     "secret",
@@ -241,9 +244,14 @@ def _storage_of_unknown_path(directory: Directory, container: Container) -> Valu
     """Return "container" if nothing persistent is mounted, otherwise an unknown value."""
     if container.partial:
         return unknown(container.partial, directory.node.anchor)
-    if not any(mount.kind in PERSISTENT_MOUNT_KINDS for mount in container.mounts):
+    if not any(map(_may_hold_data, container.mounts)):
         return known("container", directory.node.anchor)
     return unknown(directory.path.reason, *directory.path.origins)
+
+
+def _may_hold_data(mount: Mount) -> bool:
+    is_for_data = not mount.read_only and not _CONFIGURATION_PATH.search(mount.target.or_else(""))
+    return mount.kind in PERSISTENT_MOUNT_KINDS and is_for_data
 
 
 def _written_origins(directory: Directory) -> tuple[Origin, ...]:

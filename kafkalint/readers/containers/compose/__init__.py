@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from posixpath import basename
 
 from kafkalint.core.record import replace
-from kafkalint.model import Cluster
+from kafkalint.model import Cluster, Unit
+from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.containers import clusters as container_clusters
 from kafkalint.readers.containers.clusters import Deployment
 from kafkalint.readers.containers.compose import described_services
@@ -17,6 +19,8 @@ from kafkalint.readers.interface import Reading, SourceFile, Workspace
 
 NAME = "compose"
 claims = may_be_compose
+
+_ENVIRONMENT_VARIABLES = ("ENVIRONMENT", "DEPLOY_ENV", "ENV")
 
 
 def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
@@ -36,13 +40,31 @@ def read(files: Sequence[SourceFile], workspace: Workspace) -> Reading:
                 known_notices:
             ]  # Problems in a project without Kafka are irrelevant.
         reading.clusters.extend(
-            cluster
+            _in_unit(cluster, stack, project)
             for cluster in project_clusters
             if stack.touched is None or any(n.name in stack.touched for n in cluster.nodes)
         )
         reading.consumed.update(project.used)
     reading.notices.extend(dict.fromkeys(documents.notices))
     return reading
+
+
+def _in_unit(cluster: Cluster, stack: grouping.Stack, project: Project) -> Cluster:
+    base, documents = project.files[0], project.documents
+    if base in documents.playbooks or base in documents.workflows:
+        return cluster
+    variables = project.scopes[base].variables
+    declared = (variables[name] for name in _ENVIRONMENT_VARIABLES if name in variables)
+    env_files = (stack.env_file,) if stack.env_file else ()
+    unit = Unit(
+        name=f"{base} + {basename(stack.overlay)}" if stack.overlay else base,
+        path=stack.overlay or base,
+        files=(*(path for path, _ in stack.layers), *env_files),
+        environment=next((value.text for value in declared if not value.is_doubtful), ""),
+    )
+    reason = f"COMPOSE_FILE in {stack.env_file} lists a file that could not be loaded"
+    unread = (UnreadInput(reason, "add that file"),) if stack.is_incomplete else ()
+    return replace(cluster, unit=unit, unread=unread, files=(*cluster.files, *env_files))
 
 
 def _clusters(project: Project) -> list[Cluster]:

@@ -26,7 +26,9 @@ _LOOPBACK_SETTING = regex(
     re.X,
 )
 """A connector setting with a loopback address for a database, registry or other server."""
-_CONFIG_FILE = regex(r"(?i)\.(?:ya?ml|json|toml|conf|cfg|ini|properties|py|sql)(?:\Z|[\s\"'])")
+_CONFIG_FILE = regex(
+    r"(?i)\.(?:ya?ml|json|toml|conf|cfg|ini|properties|py|sql|alloy|river)(?:\Z|[\s\"'])"
+)
 _SERVERS = regex(
     r"""(?imx) ^ [^\#\n]*?
     (?<![a-z]) (?:bootstrap[._-]?servers? | brokers? | (?:metadata\.|kafka_)broker[._]list) ["']?
@@ -40,9 +42,18 @@ _BEATS_HOSTS = regex(
 )
 """Filebeat's output, or the module of Metricbeat."""
 _FLUENT_BROKERS = regex(r"(?im)^[ \t]*brokers[ \t]+(?P<servers>[a-z][\w.-]*:\d+)[ \t]*$")
-_IN_FOLDERS = regex(r"\.(?:conf|sql)\Z|/application\.(?:ya?ml|properties)\Z")
-_FOLDERS = regex(r"/(?:pipeline|etc|conf|config|[\w-]+\.d)/?\Z")
+_IN_FOLDERS = regex(r"\.(?:conf|sql|alloy)\Z|/application\.(?:ya?ml|properties)\Z")
+_FOLDERS = regex(r"/(?:pipeline|alloy|etc|conf|config|[\w-]+\.d)/?\Z")
 """Configuration directories of programs such as Logstash and Fluentd."""
+_BUILT_IN_EXPORTER = regex(
+    r"(?m)^[ \t]*(?:prometheus\.exporter\.kafka\s|kafka_?metrics(?:/[\w-]+)?:|kafka_exporter:)"
+)
+"""The Kafka exporters of Grafana Alloy, the OpenTelemetry Collector and Grafana Agent."""
+
+
+def collects_metrics(reader: Reader) -> bool:
+    """Return whether a mounted file configures an agent's built-in Kafka exporter."""
+    return any(_BUILT_IN_EXPORTER.search(text.content) for text in _mounted(reader))
 
 
 def read(reader: Reader) -> dict[str, Value[str]]:

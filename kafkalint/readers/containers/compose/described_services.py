@@ -126,7 +126,8 @@ def _described(reader: Reader) -> DescribedContainer | None:
     project, service = reader.project, reader.service
     builds_server = False
     in_files = client_files.read(reader) or applications.read(reader)
-    if not (in_files or _may_concern_kafka(reader)):
+    is_collector = client_files.collects_metrics(reader)
+    if not (in_files or is_collector or _may_concern_kafka(reader)):
         builds_server = builds.starts_server(reader)
         if not builds_server:
             return None
@@ -148,6 +149,8 @@ def _described(reader: Reader) -> DescribedContainer | None:
     finished = project.awaited(reader.name, "service_completed_successfully")
     awaited = start.runs == "unknown" and finished.is_known
     role = roles.assign(reader.name, image, variables, start, family, _is_bare(reader), awaited)
+    if is_collector and role.name in ("", "client"):
+        role = role._replace(name="collector")
     if not role.name and not in_files:
         return None
     texts = (*variables, *(scalar.text for _, scalar in reader.command_line()))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from kafkalint.core.hosts import is_address
 from kafkalint.readers.containers.compose.projects.merge import scalars
 from kafkalint.readers.containers.compose.projects.project import Project
 from kafkalint.readers.containers.compose.service_options import Reader
@@ -40,7 +41,9 @@ def names(reader: Reader) -> Iterator[str]:
     """Yield the host names and static addresses by which other containers reach the service."""
     node, plain = reader.node, reader.project.plain
     hostname, domain = plain(node.get("hostname")), plain(node.get("domainname"))
-    yield from (reader.name, plain(node.get("container_name")), hostname)
+    yield from (reader.name, plain(node.get("container_name")))
+    if not is_address(hostname):  # clients never look up an address as a name
+        yield hostname
     if hostname and domain:
         yield f"{hostname}.{domain}"
     for entry in node.mapping("networks") or ():

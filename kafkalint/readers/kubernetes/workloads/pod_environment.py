@@ -13,6 +13,7 @@ from typing import NamedTuple
 from kafkalint.core.regex import regex
 from kafkalint.core.values import Origin, Value, known, unknown
 from kafkalint.model.kubernetes.fields import Field
+from kafkalint.readers.containers.described_container import UNRENDERED_VARIABLES
 from kafkalint.readers.kubernetes.workloads.pods import GENERATED_NAME_REASON, Pod
 from kafkalint.readers.kubernetes.workloads.resources import Resources
 from kafkalint.syntax.placeholders import placeholder
@@ -96,7 +97,7 @@ def read(container: Field, pod: Pod, resources: Resources) -> Environment:
     known_to_shell = {"HOSTNAME", *(item.get("name").word for item in listed.items())}
     room = MAX_TEXT
     if listed.is_open:
-        missing = missing or "a template adds variables"
+        missing = UNRENDERED_VARIABLES
     for item in listed.items():
         name = item.node.word("name").strip() if item.node else ""
         if name and placeholder(name) is None:
@@ -130,7 +131,7 @@ def _shell_reference(value: Value[str], names: Collection[str]) -> str:
 
 def _env_from(field: Field, pod: Pod, resources: Resources) -> tuple[dict[str, Value[str]], str]:
     variables: dict[str, Value[str]] = {}
-    missing = "a template adds variables" if field.is_open else ""
+    missing = "a template adds sources of variables" if field.is_open else ""
     room = MAX_SHARED
     for item in field.items():
         prefix = item.get("prefix").word

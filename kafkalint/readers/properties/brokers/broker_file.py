@@ -128,6 +128,7 @@ class BrokerFile(Member):
             patch_release=release,
             partial=self.file.partial,
             open_keys=None if self._is_completed_elsewhere else self.file.open_keys,
+            unread=self.file.unread,
             host=self._host(),
             replicas=self._replicas(),
             jvm_options=beside.jvm_options(self.folder),

@@ -11,6 +11,7 @@ from kafkalint.model import Cluster, Node, RelatedService
 from kafkalint.readers.interface import Reading, SourceFile, Workspace
 from kafkalint.readers.properties import file_grouping
 from kafkalint.readers.properties.brokers import detection as server_properties_files
+from kafkalint.readers.properties.brokers import start_scripts
 from kafkalint.readers.properties.brokers.broker_file import BrokerFile
 from kafkalint.readers.properties.brokers.host_files import HostFiles
 from kafkalint.readers.properties.clients import services
@@ -70,6 +71,7 @@ def broker_files(
     if verdict.reason:
         notices.append(Notice("skipped", file.path, 0, verdict.reason))
     if verdict.is_broker:
+        start_scripts.record_edits(settings, workspace)
         yield BrokerFile(settings)
 
 

@@ -76,6 +76,7 @@ class Server(Member):
             settings=dict(self.file.settings),
             partial=self.file.partial,
             open_keys=self.file.open_keys,
+            unread=self.file.unread,
             host=self._host(),
             replicas=self._replicas(),
             files=self.files,

@@ -19,6 +19,7 @@ from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar
 _BROKER = regex(r"(?i)KAFKA_|image[\"']?\s*:.{0,200}(?:kafka|zookeeper)")
 _SERVICES = regex(r"(?m)^(?:[{?!&]\S{0,99}\s{0,9})?[\"']?services[\"']?\s*:")
 _NO_SERVICE = frozenset({"script", "stage", "steps", "apiVersion", "kind", "runs-on", "hosts"})
+_TOP_LEVEL = frozenset("version name services volumes networks secrets configs".split())
 _STARTED_BY = ("image", "build", "extends")
 _OLD_OPTIONS = frozenset(
     "build cap_add cap_drop cgroup_parent command container_name cpu_quota cpu_shares cpuset"
@@ -150,7 +151,9 @@ def _shape(root: Mapping) -> Mapping | None:
         return root if all(_is_service(entry) for entry in services) else None
     if services is None and "include" in root and not {"jobs", "stages"} & root.entries.keys():
         return root
-    return None
+    sections = {key for key in root.entries if not key.startswith("x-")}
+    is_empty = services is None or (isinstance(services, Scalar) and services.is_null)
+    return root if is_empty and sections and sections <= _TOP_LEVEL else None
 
 
 def _is_service(entry: Entry) -> bool:

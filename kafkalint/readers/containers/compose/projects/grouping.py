@@ -6,15 +6,19 @@ import posixpath
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.errors import InputError
 from kafkalint.core.regex import regex
+from kafkalint.core.values import Span
 from kafkalint.readers.containers.compose.projects import neighbours
 from kafkalint.readers.containers.compose.projects.documents import Documents
 from kafkalint.readers.containers.compose.projects.files import mentions_kafka
+from kafkalint.readers.containers.compose.projects.interpolation import VariableValue, interpolate
 from kafkalint.readers.containers.compose.projects.merge import dependencies, scalars
 from kafkalint.readers.containers.files import join
 from kafkalint.readers.interface import SourceFile
 from kafkalint.syntax import dotenv
+from kafkalint.syntax.text import Text
 from kafkalint.syntax.tree_node import Entry, Mapping, Scalar
 
 _DEFAULT = ("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml")
@@ -25,6 +29,7 @@ _OVERRIDE = (
     "docker-compose.override.yaml",
 )
 _STARTED_BY = ("image", "build", "extends", "provider")
+_CONTENT = regex(r"(?m)^[ \t]*(?!---)[^#\s]")
 _WORD = regex(r"[a-z0-9]+")
 
 
@@ -37,12 +42,16 @@ class Stack(NamedTuple):
         touched: The services that the overlay changes, or None to audit all services.
         own_folders: Whether paths are relative to each file, as for separately started files
             that connect to each other.
+        env_file: The `.env` whose COMPOSE_FILE lists the files, or "".
+        is_incomplete: Whether a listed file could not be loaded.
     """
 
     layers: list[tuple[str, Mapping]]
     overlay: str = ""
     touched: frozenset[str] | None = None
     own_folders: bool = False
+    env_file: str = ""
+    is_incomplete: bool = False
 
 
 def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
@@ -59,10 +68,10 @@ def stacks(files: Sequence[SourceFile], documents: Documents) -> list[Stack]:
     result: list[Stack] = []
     alone: list[neighbours.Layers] = []
     imported = _imported_files(roots)
-    for paths in projects(roots, documents):
-        layers = [(path, root) for path in paths if (root := documents.load(path)) is not None]
-        if len(layers) == len(paths) and not imported.issuperset(roots.keys() & {*paths}):
-            result.append(Stack(layers))
+    for stack in _listed_stacks(roots, documents):
+        paths = {path for path, _ in stack.layers}
+        if not imported.issuperset(roots.keys() & paths):
+            result.append(stack)
             imported.update(paths)
     overrides = {override for path in roots if (override := _override_of(path, documents))}
     for path, root in roots.items():
@@ -209,21 +218,42 @@ def _extended(entry: Entry) -> tuple[str, str]:
     return "", ""
 
 
-def projects(paths: Iterable[str], documents: Documents) -> Iterator[list[str]]:
-    """Yield the COMPOSE_FILE list of each `.env` in or above the directories of `paths`."""
+def _listed_stacks(paths: Iterable[str], documents: Documents) -> Iterator[Stack]:
+    """Yield the project that COMPOSE_FILE defines in each `.env` in or above `paths`."""
     folders = {folder for path in paths for folder in _parent_directories(path)}
     for folder in sorted(folders):
         path = join(folder, ".env")
         text = documents.perhaps(path) if documents.has(path) else None
         if text is None or "COMPOSE_FILE" not in text.content:
             continue
-        try:
-            variables = {entry.key: entry.value for entry in dotenv.read(text) if entry.is_set}
-        except InputError:
-            continue
-        separator = variables.get("COMPOSE_PATH_SEPARATOR") or ":"
-        listed = variables.get("COMPOSE_FILE", "").split(separator)
-        yield [join(folder, name.strip()) for name in listed if name.strip()]
+        listed = tuple(join(folder, name) for name in _compose_files(text))
+        roots = {file: _listed_root(file, documents) for file in listed}
+        layers = [(file, root) for file, root in roots.items() if root is not None]
+        if layers:
+            yield Stack(layers, env_file=path, is_incomplete=len(layers) < len(roots))
+
+
+def _compose_files(env_file: Text) -> list[str]:
+    """Return the entries of COMPOSE_FILE, which may refer to earlier lines and to itself."""
+    variables, budget = {"PWD": VariableValue(".")}, Budget()
+    try:
+        for entry in dotenv.read(env_file):
+            if entry.quote == "'":
+                variables[entry.key] = VariableValue(entry.value)
+            elif entry.is_set:
+                variables[entry.key] = interpolate(entry.value, variables, budget)
+    except (InputError, BudgetExceeded):
+        return []
+    texts = {name: value.text for name, value in variables.items()}
+    listed = texts.get("COMPOSE_FILE", "").split(texts.get("COMPOSE_PATH_SEPARATOR") or ":")
+    return [name.strip() for name in listed if name.strip()]
+
+
+def _listed_root(path: str, documents: Documents) -> Mapping | None:
+    text = documents.perhaps(path)
+    if text is not None and not _CONTENT.search(text.content):
+        return Mapping(path, Span(1, 1, 1, 1))
+    return documents.load(path)
 
 
 def _parent_directories(path: str) -> Iterator[str]:

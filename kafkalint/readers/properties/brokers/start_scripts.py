@@ -1,0 +1,58 @@
+"""Scripts near a broker's property file that change it before Kafka loads it."""
+
+from __future__ import annotations
+
+import re
+from posixpath import basename, dirname, join, normpath
+
+from kafkalint.core.regex import regex
+from kafkalint.knowledge.definitions.settings import exists_in_any_version
+from kafkalint.model.unread import UnreadInput
+from kafkalint.readers.interface import Workspace, read_or_none
+from kafkalint.readers.properties.file import PropertyFile
+from kafkalint.syntax.text import Text
+
+_NEAR = (".", "..", "bin", "scripts", "../bin", "../scripts")
+_SCRIPT = regex(r"(?i)\.(?:sh|bash)(?:\.j2)?\Z|(?:\A|[/.-])(?:entrypoint|Dockerfile)\Z")
+_COMMENT = regex(r"(?m)^[ \t]*#.*")
+_KEY = regex(r"(?<![\w.-])([a-z][a-z\d.]{3,80}) ?=")
+_PATH = r"[\"']?(?:[^\s;&|<>]{0,200}/)?"
+_MAX_ALIASES = 10
+
+
+def record_edits(file: PropertyFile, workspace: Workspace) -> None:
+    """Record that a nearby script can override the settings and add those that it spells out."""
+    script = _editing_script(file.path, workspace)
+    if script is None:
+        return
+    reason = f"{script.path} changes the settings before Kafka starts"
+    file.script = UnreadInput(reason, "check the resulting file or use `kafkalint live`")
+    keys = sorted({*_KEY.findall(script.content)} - file.settings.keys())
+    if added := [key for key in keys if exists_in_any_version(key)]:
+        file.partial = file.partial or reason
+        file.prefixes += added
+
+
+def _editing_script(path: str, workspace: Workspace) -> Text | None:
+    """Return a nearby script that edits or overrides the file at `path`, without its comments."""
+    name = basename(path)
+    for folder in dict.fromkeys(normpath(join(dirname(path), near)) for near in _NEAR):
+        for candidate in filter(_SCRIPT.search, workspace.list(folder)):
+            script = read_or_none(workspace, candidate)
+            if script is not None and name in script.content:
+                code = _COMMENT.sub("", script.content).replace("\\\n", " ")
+                if _edits(code, re.escape(name)):
+                    return script._replace(content=code)
+    return None
+
+
+def _edits(code: str, name: str) -> bool:
+    aliases = re.findall(rf"\b(\w{{1,80}})={_PATH}{name}", code)[:_MAX_ALIASES]
+    spellings = "|".join([name, *(rf"\$\{{?{alias}\}}?" for alias in aliases)])
+    file = rf"(?:{spellings})(?![\w.-])"
+    patterns = (
+        rf"(?:>|\btee(?: -a)?) {{0,9}}{_PATH}{file}",
+        rf"\bsed\b.{{0,500}}[\s/\"']{file}",
+        rf"{file}[\"']?\s+--override",
+    )
+    return any(re.search(pattern, code) for pattern in patterns)
