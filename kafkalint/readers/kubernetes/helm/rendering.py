@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from kafkalint.core.record import replace
 from kafkalint.model import Cluster, Unit
+from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.interface import Reading, SourceFile
 from kafkalint.readers.kubernetes import helm
 from kafkalint.workspace.discovery import Claims, Discovery
@@ -46,6 +47,7 @@ class Output:
         reading: The clusters of known public charts, and all notices.
         values_files: The files that belong to a release and are not standalone values.
         defaults: The units of the charts that are rendered with their defaults, by template.
+        unread: The unavailable values of the units that were evaluated without them.
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
@@ -53,6 +55,7 @@ class Output:
     reading: Reading = field(default_factory=Reading)
     values_files: set[str] = field(default_factory=set)
     defaults: dict[str, Unit] = field(default_factory=dict)
+    unread: dict[Unit, UnreadInput] = field(default_factory=dict)
 
     def remaining(self, discovered: Discovery) -> Discovery:
         """Return the discovered files without the claims that the releases replace."""
@@ -66,7 +69,9 @@ class Output:
         return discovered._replace(files=files)
 
     def completed(self, cluster: Cluster) -> Cluster:
-        """Return the cluster with the unit of a chart's defaults, if they define it."""
+        """Return the cluster with its unavailable values or the unit of a chart's defaults."""
+        if cluster.unit and (unread := self.unread.get(cluster.unit)):
+            return replace(cluster, unread=(*cluster.unread, unread))
         paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
         if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
             return replace(cluster.in_unit(unit), id=cluster.id)

@@ -13,6 +13,7 @@ from kafkalint.core import crashes
 from kafkalint.core.budget import Budget, BudgetExceeded
 from kafkalint.core.regex import regex
 from kafkalint.model import Unit
+from kafkalint.model.unread import UnreadInput
 from kafkalint.readers.interface import SourceFile, read_or_none
 from kafkalint.readers.kubernetes import helm
 from kafkalint.readers.kubernetes.helm import (
@@ -294,8 +295,11 @@ class Units:
         for path, reason in problems:
             self._report(path, reason)
         if release.missing and not known and result.fingerprint():
-            reason = f"the values of {release.missing} are unavailable; pass them with --values"
-            self._report(release.origin.path, reason)
+            reason = f"the values of {release.missing} are unavailable"
+            unread = self._output.unread[release.unit] = UnreadInput(
+                reason, "pass them with --values"
+            )
+            self._report(release.origin.path, f"{reason}; {unread.hint}")
         self._files.charts.append(chart)
         self._output.charts.append(chart)
         self._installed.update(chart.texts)

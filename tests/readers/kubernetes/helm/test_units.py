@@ -225,3 +225,11 @@ def test_script_combines_the_values_of_a_public_chart() -> None:
     write(Path("kafka"), files)
     names = [f"kafka/all.yaml + kafka/in-{site}.yaml" for site in ("eu", "us")]
     assert replicas() == {names[0]: 3, names[1]: 5}
+
+
+def test_missing_values_of_a_rendered_chart_are_an_unread_input() -> None:
+    write(Path("events"), {**CHARTS["templates"], "values.yaml": size(1)})
+    write(Path(), {"helmfile.yaml": "releases: [{name: a, chart: events, values: [site.yaml]}]"})
+    report = audit_paths(["."], Options())
+    assert report.incomplete
+    assert "site.yaml" in report.clusters[0].unread[0].reason
