@@ -159,6 +159,7 @@ def test_role_without_inventory_uses_its_defaults_and_facts(read):
         ({HOSTS: "[kafka]\nk[0:999999999]\n"}, "too many hosts"),
         ({HOSTS: "[kafka]\nk1\n[kafka:children]\nkafka\n"}, "circular"),
         ({TASKS: "- lineinfile: path=/opt/kafka/server.properties line=a=1\n"}, "edits"),
+        ({TASKS: "- lineinfile: {dest: '{{ config }}', line: log.dirs=/data}\n"}, "edits"),
         ({"site.yml": "- hosts: kafka\n  roles: [acme.apache-kafka]\n"}, "not in these files"),
     ],
 )

@@ -17,7 +17,7 @@ from kafkalint.readers.properties.ansible import confluent, is_confluent_file, i
 from kafkalint.readers.properties.ansible.hosts import Host, Site
 from kafkalint.readers.properties.ansible.inventory import Inventory
 from kafkalint.readers.properties.ansible.projects import Projects
-from kafkalint.readers.properties.ansible.tasks import EDITS
+from kafkalint.readers.properties.ansible.tasks import EDITS, Step
 from kafkalint.readers.properties.ansible.variables import definitions
 from kafkalint.readers.properties.brokers.broker_file import BrokerFile
 from kafkalint.readers.properties.brokers.clusters import MAX_NODES
@@ -31,6 +31,7 @@ from kafkalint.syntax import yaml
 _KAFKA = regex(r"(?i)kafka|broker|zookeeper")
 _KAFKA_GROUP = regex(r"(?im)^\[kafka|^ *+kafka[\w-]*:\s+(?:hosts|children|vars):")
 _KAFKA_ROLE = regex(r"(?i)kafka(?:[-_](?:broker|server|cluster|kraft|role))?\Z")
+_BROKER_SETTING = regex(r"(?m)^(?:broker\.id|log\.dirs|advertised\.listeners|process\.roles)\b")
 _ENVIRONMENT_VARIABLES = ("env", "deploy_env", "env_name", "environment_name", "stage")
 _WAY_OUT = "check the rendered server.properties, or use `kafkalint live`"
 
@@ -103,14 +104,20 @@ def _rendered_files(site: Site) -> Iterator[_Placed]:
 def _unevaluated(site: Site) -> Iterator[Notice]:
     for play in (play for playbook in site.project.playbooks for play in playbook):
         for step in play.steps if site.hosts(play) else ():
-            name, target = step.argument(""), step.argument("path", "dest")
+            name = step.argument("")
             if step.action == "missing_role" and _KAFKA_ROLE.search(name):
                 message = f"role {name} is not in these files; install it in roles/, {_WAY_OUT}"
                 yield Notice("unreadable", site.inventory.path, 0, message)
-            is_broker = target.endswith("/server.properties") and "kafka" in target + step.task.path
-            if step.action in EDITS and is_broker:
+            if step.action in EDITS and _edits_broker(step):
                 message = f"{step.task.path} edits server.properties on the hosts; {_WAY_OUT}"
                 yield Notice("unreadable", site.inventory.path, 0, message)
+
+
+def _edits_broker(step: Step) -> bool:
+    target = step.argument("path", "dest")
+    if "{{" in basename(target):
+        return bool(_BROKER_SETTING.search(step.argument("line", "block", "replace", "option")))
+    return target.endswith("/server.properties") and "kafka" in target + step.task.path
 
 
 def _kind(file: PropertyFile) -> str:
