@@ -86,7 +86,11 @@ def _needs_audit_without_brokers(
     """
     targets = related_services.addresses(client)
     is_alone = platform == "compose" and any(
-        is_loopback(target.host) or names.find(target, client) not in ([], [client])
+        is_loopback(target.host)
+        or any(
+            other is not client and other.described.role not in ("client", "ui")
+            for other in names.find(target, client)
+        )
         for target in targets
     )
     is_alone = is_alone or any(

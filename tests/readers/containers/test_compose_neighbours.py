@@ -47,3 +47,12 @@ def test_compose_file_variable_lists_the_files(read):
     assert names(reading) == [["broker", "zk"]]
     (mount,) = reading.clusters[0].nodes[0].container.mounts
     assert mount.source.data == "conf/a.env"
+
+
+def test_applications_that_call_each_other_are_no_cluster(read):
+    text = """\
+services:
+  api: {image: shop/api, environment: {KAFKA_BROKERS: "${BROKERS}"}}
+  web: {image: shop/web, environment: {KAFKA_TOPIC: orders, API: "http://api:8080"}}
+"""
+    assert names(read({"compose.yml": text})) == []
