@@ -38,10 +38,11 @@ class _Format:
     way_out: str = "use `kafkalint live`"
     kind: str = "unreadable"
     outputs: tuple[tuple[str, str], ...] = ()
+    action: str = "runs Kafka"
 
     @property
     def message(self) -> str:
-        return f"runs Kafka, but {self.title} are not read; {self.way_out}"
+        return f"{self.action}, but {self.title} are not read; {self.way_out}"
 
 
 _YAML = r"\.ya?ml\Z"
@@ -155,6 +156,13 @@ _FORMATS = (
             r"^apiVersion: {1,9}[\"']?(?:aiven\.io|kafka\.stackable\.tech|kubedb\.com"
             r"|managedkafka\.cnrm\.cloud\.google\.com|clusters\.instaclustr\.com)/",
         ),
+    ),
+    _Format(
+        "Jikkou templates",
+        r"\.jinja2?\Z",
+        (r"^kind: {1,9}[\"']?KafkaTopic", r"kafka\.jikkou\.io/"),
+        "check the output of `jikkou prepare`",
+        action="declares topics",
     ),
     _Format("ECS task definitions", r"\.json\Z", (_BROKER, r"^\s{0,4}\"containerDefinitions\"")),
     _Format("Podman units", r"\.container\Z", (_IMAGE,)),

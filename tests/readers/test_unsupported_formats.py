@@ -62,6 +62,15 @@ def test_a_broker_in_another_form_is_named(
     ] == expected
 
 
+def test_template_of_topics_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    topic = "---\napiVersion: kafka.jikkou.io/v1beta2\nkind: KafkaTopic\n"
+    write(tmp_path, {"topics.jinja": "{% for name in values.names %}\n" + topic + "{% endfor %}"})
+    (notice,) = audit_paths(["."], Options()).notices
+    assert (notice.kind, notice.line) == ("unreadable", 4)
+    assert notice.message.startswith("declares topics, but Jikkou templates")
+
+
 def test_unit_beside_the_settings_of_its_broker_is_checked(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
