@@ -126,3 +126,16 @@ def test_plaintext_does_not_depend_on_the_version() -> None:
     )
     files = compose(image="shop/broker:1", environment={}, command=command)
     assert "client-listener-plaintext" in failed(check(files))
+
+
+@pytest.mark.parametrize(("image", "count"), [("nginx:1", 0), ("apache/kafka:4.1.0", 1)])
+def test_env_file_on_the_host_is_only_reported_for_kafka(image: str, count: int) -> None:
+    files = compose({"edge": {"image": image, "env_file": "/srv/edge.env"}})
+    assert [notice.path for notice in check(files).notices] == ["/srv/edge.env"] * count
+
+
+@pytest.mark.parametrize(
+    ("image", "is_missing"), [("${IMAGE}", False), ("apache/kafka:${V}", True)]
+)
+def test_unresolved_image_may_expose_metrics(image: str, is_missing: bool) -> None:
+    assert ("no-metrics-pipeline" in failed(check(compose(image=image)))) is is_missing

@@ -53,6 +53,10 @@ def exposes_metrics(node: Node) -> Value[bool]:
         return unknown("property files do not contain the Java options", node.anchor)
     if container is not None and container.partial:
         return unknown(container.partial, node.anchor)
+    if container is not None and container.image is not None:
+        reference = container.image.reference
+        if reference.is_unknown and not container.image.repository:
+            return unknown("the image has no value in these files", *reference.origins)
     return known(False, node.settings_anchor or node.anchor)
 
 

@@ -16,6 +16,7 @@ from kafkalint.readers.containers.compose.scalars import boolean, stringified
 from kafkalint.syntax.placeholders import placeholder
 from kafkalint.syntax.tree_node import Entry, Mapping, Node, Scalar, Sequence
 
+_SERVER_HINT = regex(r"(?i)kafka|broker|controller|zoo|zk|confluent|cp-")
 _REFERENCE = regex(r"\$(?:\{[^${}]*+\}|\w+)")
 
 
@@ -120,6 +121,17 @@ def _as_variables(values: dict[str, Value[str]]) -> Variables:
     }
 
 
+def _is_unrelated_host_file(project: Project, service: str, path: str) -> bool:
+    """Return whether `path` is on the target host and nothing links its service to Kafka."""
+    if not path.startswith("/") or project.documents.has(path):
+        return False
+    node = project.services[service].value
+    words = (service, path, project.plain(node.get("image")))
+    if any(_SERVER_HINT.search(item.key.text) for item in pairs(node.get("environment"))):
+        return False
+    return node.get("build") is None and not any(map(_SERVER_HINT.search, words))
+
+
 def _load_env_file(
     project: Project,
     service: str,
@@ -135,7 +147,7 @@ def _load_env_file(
     """
     written = project.plain(path)
     name = project.path(written, path)
-    text = project.documents.text(name)
+    text = None if _is_unrelated_host_file(project, service, name) else project.documents.text(name)
     if text is None:
         optional = (
             isinstance(item, Mapping) and boolean(project.plain(item.get("required"))) is False
