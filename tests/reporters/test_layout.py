@@ -109,6 +109,7 @@ def test_suggestions_are_shown_only_if_they_fail_the_check(form: str, checkout: 
 
 def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> None:
     shutil.copytree(checkout / "examples/msk", "prod/msk")
+    Path("prod/msk/provider.tf").write_text('provider "aws" {}\n')
 
     text = written({"prod/compose.yml": SINGLE, "laptop/compose.yml": LOCAL})
 
@@ -120,6 +121,12 @@ def test_several_clusters_are_a_matrix_with_the_worst_first(checkout: Path) -> N
         "  ✓ prod/msk           ✓      ✓   ✓   ✓   ✓   ✓    ✓   ✓     ✓\n"
     )
     assert "  development: 1 cluster, no serious problems" in text
+
+
+def test_module_that_nothing_uses_is_marked(checkout: Path) -> None:
+    shutil.copytree(checkout / "examples/msk", "modules/msk")
+
+    assert "modules/msk (with its defaults)" in written({})
 
 
 def test_long_names_follow_the_statuses() -> None:

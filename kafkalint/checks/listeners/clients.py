@@ -79,7 +79,7 @@ def _has_known_network(client: RelatedService, container: Container) -> bool:
 
 
 def _bootstrap_addresses(client: RelatedService, container: Container) -> Iterator[Problem]:
-    # Whoever installs a chart without brokers supplies their address.
+    # The user who installs a chart without brokers supplies their address.
     is_placeholder = client.cluster.unit is not None and client.cluster.unit.uses_defaults
     for name, value, match, listed in named_addresses(container):
         variable, written, addresses = Variable(name, value), match["servers"], servers(listed)[0]

@@ -128,7 +128,7 @@ class ChartIndex:
             return None
         around = parent
         for _ in range(_SEARCH_LEVELS):
-            found = [
+            located = [
                 folder
                 for folder in self._by_name(around).get(dependency.word("name"), ())
                 if posixpath.abspath(folder) != posixpath.abspath(parent)
@@ -136,8 +136,8 @@ class ChartIndex:
                     constraint.replace(" - ", " "), self._word(folder, "version").split("-")[0]
                 )
             ]
-            if found:
-                return found[0] if len(found) == 1 else None
+            if located:
+                return located[0] if len(located) == 1 else None
             around = _join(around, "..")
         return None
 

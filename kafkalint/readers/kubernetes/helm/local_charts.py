@@ -153,9 +153,9 @@ def render(
     """
     index = chart_index(load, below)
     paths = frozenset(path for path in index.below(folder) if _TEMPLATE.search(f"/{path}"))
-    given = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
+    supplied = {key: value for key, value in (("Name", name), ("Namespace", namespace)) if value}
     try:
-        renderer = _Renderer(_sources(index, folder), given, cut_short)
+        renderer = _Renderer(_sources(index, folder), supplied, cut_short)
         texts = renderer.texts(folder, values)
     except BudgetExceeded as problem:
         cut_short(folder, f"this chart {problem}: only the literal parts of its templates are read")
@@ -246,7 +246,7 @@ class _Renderer:
         self._sources = sources
         self._index = sources.index
         self._marks = sources.marks
-        self._given = release
+        self._supplied = release
         self._cut_short = cut_short
         self._budget = Budget()
         self._tags: Any = None
@@ -398,7 +398,7 @@ class _Renderer:
         return {
             "Values": chart.values,
             "Chart": names,
-            "Release": {**release, **self._given},
+            "Release": {**release, **self._supplied},
             "Subcharts": {
                 inner.description["name"]: self._data(inner, release) for inner in chart.inner
             },

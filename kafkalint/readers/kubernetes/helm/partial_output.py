@@ -58,7 +58,9 @@ def with_open_blocks(marked: str) -> str:
     lines = marked.split("\n")
     plain = [without_marks(line) for line in lines]
     blocks = {
-        row: len(found[1]) for row, line in enumerate(plain) if (found := _BLOCK.fullmatch(line))
+        row: len(located[1])
+        for row, line in enumerate(plain)
+        if (located := _BLOCK.fullmatch(line))
     }
     if 0 in blocks.values():
         raise TemplateError("whole resources are unresolved")
@@ -72,7 +74,7 @@ def with_open_blocks(marked: str) -> str:
 
 def _beside_items(rows: list[int], lines: list[str], blocks: dict[int, int]) -> set[int]:
     """Return the unresolved rows whose previous sibling, in the order given, is a list item."""
-    found = set()
+    located = set()
     levels: list[tuple[int, bool]] = []
     for row in rows:
         text = lines[row].lstrip(" ")
@@ -82,5 +84,5 @@ def _beside_items(rows: list[int], lines: list[str], blocks: dict[int, int]) -> 
         if row not in blocks:
             levels.append((indent, text.startswith("- ")))
         elif levels[-1:] == [(indent, True)]:
-            found.add(row)
-    return found
+            located.add(row)
+    return located

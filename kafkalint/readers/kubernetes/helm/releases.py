@@ -85,7 +85,7 @@ def with_distinct_paths(releases: Sequence[Release]) -> Iterator[Release]:
 
 
 def empty_values(path: str) -> Mapping:
-    """Return values that set nothing."""
+    """Return values without values."""
     return Mapping(path, Span(1, 1, 1, 1))
 
 

@@ -238,8 +238,8 @@ class Units:
         ]
         if self._selection.values:
             self._output.values_files.update(self._selection.values)
-            given = [releases.load_layer(path, self._files) for path in self._selection.values]
-            chosen = [] if is_dependency else [self._release(folder, given)]
+            supplied = [releases.load_layer(path, self._files) for path in self._selection.values]
+            chosen = [] if is_dependency else [self._release(folder, supplied)]
         elif declared or is_dependency:
             chosen += [
                 self._release(folder, stack)

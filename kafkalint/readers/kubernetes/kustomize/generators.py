@@ -35,24 +35,24 @@ def generate(
     its values unknown.
     """
     new = Resource(_header(kind, item))
-    found = build.find(lambda resource: resource.is_same(new))
+    located = build.find(lambda resource: resource.is_same(new))
     texts = {name: text for name in inputs(item) if (text := load(name)) is not None}
     if texts.keys() != set(inputs(item)):
         build.unread.append(item)
-        for index in reversed(found):
+        for index in reversed(located):
             del build.resources[index]
         return
     behavior = item.word("behavior")
     if behavior not in ("merge", "replace"):
-        if found:
+        if located:
             raise BuildError(f"{kind} {new.name} exists, so its generator needs a behavior", item)
-        found = [len(build.resources)]
+        located = [len(build.resources)]
         build.resources.append(new)
-    elif not found:
+    elif not located:
         build.miss(f"there is no {kind} {new.name} to {behavior}", item)
         return
     build.budget.write(sum(len(texts[name].content) for name in inputs(item)))
-    root = build.resources[found[0]].root
+    root = build.resources[located[0]].root
     data = [_encoded(entry) if kind == "Secret" else entry for entry in _data(item, texts)]
     if behavior == "merge":
         data = [*(root.mapping("data") or ()), *data]
@@ -63,7 +63,7 @@ def generate(
                 root = trees.update(root, f"metadata/{key}", add_entries(pairs), create=True)
         if source.word("immutable") == "true":
             root = trees.with_field(root, "immutable", source.get("immutable"))
-    build.set(found[0], root)
+    build.set(located[0], root)
 
 
 def _header(kind: str, item: Node) -> Mapping:

@@ -62,8 +62,8 @@ def _source(build: Build, replacement: Node) -> Node:
     source = replacement.mapping("source")
     if source is None:
         raise BuildError("a replacement has no source", replacement)
-    found, path = build.find(lambda resource: resource.has_id(source)), source.word("fieldPath")
-    value = lookup(build.resources[found[0]].root, path) if len(found) == 1 else None
+    located, path = build.find(lambda resource: resource.has_id(source)), source.word("fieldPath")
+    value = lookup(build.resources[located[0]].root, path) if len(located) == 1 else None
     if value is None:
         build.miss("the source of a replacement is missing or ambiguous", source)
         return trees.string("${replacement}", source)

@@ -228,12 +228,12 @@ def add_metadata(build: Build, kustomization: Node) -> None:
 
 def set_replicas(build: Build, item: Node, more: Iterable[FieldSpec]) -> None:
     """Apply an item of `replicas` to workloads and to `more` fields."""
-    name, is_found = item.word("name"), False
+    name, is_matched = item.word("name"), False
     for index, resource, spec in _fields(build, [FieldSpec("spec/replicas", _SCALED, True), *more]):
         if name in dict(resource.names):
-            is_found = True
+            is_matched = True
             build.set(index, trees.put(resource.root, spec.path, item.get("count"), spec.create))
-    if not is_found:
+    if not is_matched:
         build.miss(f"there is no workload {name} whose replicas could be set", item)
 
 
