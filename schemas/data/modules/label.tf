@@ -15,6 +15,9 @@ variable "id_length_limit" { default = null }
 variable "tags" { default = {} }
 variable "context" { default = {} }
 
+# Always unknown. A label without any part gets its parts from elsewhere, such as an Atmos stack.
+variable "supplied_id" {}
+
 locals {
   enabled = var.enabled != null ? var.enabled : try(var.context.enabled != null ? var.context.enabled : true, true)
   parts = {
@@ -31,7 +34,8 @@ locals {
   case       = try(coalesce(var.label_value_case), coalesce(var.context.label_value_case), "lower")
   plain      = merge({ for key, part in local.parts : key => part == null ? "" : replace(part, local.dropped, "") }, { attributes = join(local.between, local.attributes) })
   labels     = { for key, part in local.plain : key => local.case == "none" ? part : local.case == "upper" ? upper(part) : local.case == "title" ? title(lower(part)) : lower(part) }
-  id         = join(local.between, [for key in local.order : local.labels[key] if local.labels[key] != ""])
+  joined     = join(local.between, [for key in local.order : local.labels[key] if local.labels[key] != ""])
+  id         = local.joined != "" ? local.joined : var.supplied_id
 }
 
 output "enabled" { value = local.enabled }

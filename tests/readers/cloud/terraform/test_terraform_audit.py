@@ -421,3 +421,25 @@ def test_a_file_in_json_is_named_as_unread(audit: Audit) -> None:
     assert (notice.kind, notice.path) == ("unreadable", "main.tf.json")
     assert "`terraform show -json PLANFILE`" in notice.message
     assert not report.findings
+
+
+COMPONENT = """\
+module "kafka" {
+  source        = "cloudposse/msk-apache-kafka-cluster/aws"
+  kafka_version = "3.8.x"
+  subnet_ids    = ["subnet-1", "subnet-2", "subnet-3"]
+}
+"""
+
+
+def test_label_without_parts_is_an_unknown_name(audit: Audit) -> None:
+    (cluster,) = audit({"main.tf": COMPONENT}).clusters
+
+    assert cluster.managed.name.is_unknown
+    assert cluster.managed.configuration_name.is_unknown
+
+
+def test_disabling_every_access_method_does_not_prove_authentication(audit: Audit) -> None:
+    (cluster,) = audit({"main.tf": COMPONENT}).clusters
+
+    assert cluster.managed.authentication["unauthenticated"].is_unknown

@@ -65,13 +65,16 @@ def _authentication_methods(cluster: Resource) -> dict[str, Value[bool]]:
             certificates = unknown(authorities.reason, *authorities.origins)
     kinds["mtls"] = certificates
     anonymous = boolean(cluster.value("client_authentication", "unauthenticated"))
+    others = any_of(list(kinds.values()))
     if anonymous.is_absent:
-        others = any_of(list(kinds.values()))
         anonymous = others.map(lambda _: False)
         if others.is_known and not others.data:
             place = cluster.value("client_authentication").origins or cluster.places
             reason = "without client_authentication, MSK accepts all clients"
             anonymous = _kafka.by_platform(True, reason, *place)
+    elif not anonymous.or_else(True) and not others.or_else(True):
+        reason = "no authentication method is enabled, and neither is unauthenticated access"
+        anonymous = unknown(reason, *anonymous.origins)
     return {**kinds, "unauthenticated": anonymous}
 
 
