@@ -40,6 +40,7 @@ _OVERWRITTEN = (
     "differs from what Git tracks and is new, so it is judged without the files around it: "
     "check before steps change it"
 )
+_SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
 _PACKED = "packed charts are not read: check the output of `helm template`"
 
 
@@ -123,11 +124,11 @@ def read_clusters(
     if options.standalone != readings.standalone:
         return read_clusters(paths, options, files.tracked)
     judged_files = {path for cluster in clusters for path in cluster.files}
-    notices += [
-        Notice("skipped", path, 0, _PACKED)
-        for path in discovered.packed_charts
-        if f"{path.rpartition('charts/')[0]}Chart.yaml" not in judged_files
-    ]
+    for path in discovered.packed_charts:
+        parent = path.rpartition("charts/")[0]
+        if f"{parent}Chart.yaml" not in judged_files:
+            is_off = parent.rstrip("/") in releases.switched_off
+            notices.append(Notice("skipped", path, 0, _SWITCHED_OFF if is_off else _PACKED))
     left_out = {notice for notice in files.left_out if not excluded.ignores(notice.path)}
     all_notices = sorted(boundary.notices({*notices, *readings.notices(clusters), *left_out}))
     # Escape line breaks, so that quoted text cannot pass for advice.

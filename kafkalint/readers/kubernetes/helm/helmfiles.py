@@ -28,7 +28,7 @@ _DEFAULT = "default"
 _MAX_DEPTH = 8
 _PART_START = regex(r"(?m)^(?=---[ \t\r]*$)")
 _ENVIRONMENTS = regex(r"(?m)^(?:environments|bases):.*\n(?:[ \t#-].*\n?|\r?\n)*+")
-_KAFKA_CHART = regex(r"(?m)^[ -]{0,20}(?:chart|name):.{0,200}kafka(?:-cluster)?(?![\w-])")
+_KAFKA_CHART = regex(r"(?m)^[ {-]{0,20}(?:chart|name):.{0,200}kafka(?:-cluster)?(?![\w-])")
 _EXTERNAL = ("requiredEnv", "exec", "envExec", "fetchSecretValue")
 _PATCHES = ("jsonPatches", "strategicMergePatches", "transformers", "postRenderer")
 _ERRORS = (TemplateError, InputError, BudgetExceeded, RecursionError)
@@ -41,6 +41,7 @@ class Helmfile:
         releases: The releases of the charts for which `is_wanted` is true.
         included: The paths of its bases and nested helmfiles.
         failures: The environments that could not be rendered.
+        missing: The first base or nested helmfile that does not exist, or "".
         names_kafka: Whether its source has a release or chart that is named after Kafka.
     """
 
@@ -51,6 +52,7 @@ class Helmfile:
         self.workspace = workspace
         self.is_wanted = is_wanted
         self.names_kafka = False
+        self.missing = ""
         self.budget = Budget()
         self.included: set[str] = set()
         self.environments: dict[str, None] = {}
@@ -145,6 +147,8 @@ class _State:
 
     def _load(self, path: str, depth: int) -> None:
         text = self._helmfile.workspace.read(path)
+        if text is None:
+            self._helmfile.missing = self._helmfile.missing or path
         if text is None or depth > _MAX_DEPTH:
             raise TemplateError(f"{path} is missing or includes itself")
         self._helmfile.names_kafka |= _KAFKA_CHART.search(text.content) is not None

@@ -42,7 +42,9 @@ _RESOURCE = regex(r"(?m)^apiVersion:.{0,40}(?:argoproj|fluxcd)\.io/")
 _VARIABLE = regex(r"(?<=[-_.])\$(?:\{\w+\}|\(\w+\)|\w+)")
 _PRIVATE = charts.chart(charts.PRIVATE)
 _CP_KAFKA = "cp-kafka"
-_CP_BROKER_KEYS = ("enabled", "brokers", "configurationOverrides")
+_BROKER_CHARTS = ("kafka", _CP_KAFKA)
+_OVERRIDES = "configurationOverrides"
+_CP_BROKER_KEYS = ("enabled", "brokers", _OVERRIDES)
 """Keys that configure cp-kafka brokers rather than a connection to them."""
 
 
@@ -87,7 +89,7 @@ def is_kafka(reference: ChartReference) -> bool:
     """Return whether a chart of a chart repository installs Kafka."""
     parts = reference[:3]
     is_known = reference.name and (chart_values.recognise(*parts) or bundled_charts.find(*parts))
-    return reference.name == "kafka" or bool(is_known)
+    return reference.name in _BROKER_CHARTS or bool(is_known)
 
 
 def bind(
@@ -104,7 +106,7 @@ def bind(
     if chart is None and name == "kafka":
         chart = _infer_chart(written, version)  # a mirror of the chart
     bound = list(values_for(chart, written, place, *beside))
-    if name == "kafka" and not bound:
+    if name in _BROKER_CHARTS and not bound:
         notices.append(unknown_chart(place))
     return bound
 
@@ -156,7 +158,7 @@ def _infer_chart(written: Mapping, version: str = "") -> Chart | None:
 @cache
 def _marks() -> re.Pattern[str]:
     marks = (mark for _, names in charts.generations().values() for mark in names)
-    keys = "|".join(sorted({_CP_KAFKA, *(mark.rpartition(".")[2] for mark in marks)}))
+    keys = "|".join(sorted({_CP_KAFKA, _OVERRIDES, *(mark.rpartition(".")[2] for mark in marks)}))
     return regex(rf"(?m)^\s*[\"']?(?:{keys})[\"']?:")
 
 
@@ -184,8 +186,16 @@ class _Folder:
         for path, text in pending.items():
             written = yaml.mapping(text) if self._scripts or _marks().search(text.plain) else None
             if written is not None:
-                chart = _PRIVATE if self._has_local_chart_for(written) else _infer_chart(written)
-                yield from _stacked(chart, [Layer(path, written)], releases.empty_values(path))
+                yield from self._standalone(path, written)
+
+    def _standalone(self, path: str, written: Mapping) -> list[ChartValues]:
+        is_local = self._has_local_chart_for(written)
+        chart = _PRIVATE if is_local else _infer_chart(written)
+        bound = list(_stacked(chart, [Layer(path, written)], releases.empty_values(path)))
+        overrides = written.mapping(_OVERRIDES) if not bound and not is_local else None
+        if overrides and any(map(private_charts.is_broker_only, overrides.entries)):
+            self._notices.append(unknown_chart(written.origin))
+        return bound
 
     def _has_local_chart_for(self, written: Mapping) -> bool:
         """Return whether a local chart defines all top-level keys of these values."""

@@ -35,6 +35,7 @@ class KnownCharts:
         self.may_install = cache(self._may_install)
         self._source = cache(self._load_source)
         self.enabled: set[str] = set()  # the local dependencies that some release enables
+        self.switched_off: set[str] = set()  # the charts in which some release disables Kafka
 
     def installed(
         self, folder: str, over: Mapping, rendered: RenderedChart, budget: Budget, depth: int = 0
@@ -50,6 +51,10 @@ class KnownCharts:
         enabled = [
             d for d in self._index.dependencies(folder) if is_enabled(d, data, data.get("tags"))
         ]
+        if any(map(_is_kafka, self._index.dependencies(folder))) and not any(
+            map(_is_kafka, enabled)
+        ):
+            self.switched_off.add(folder)
         for dependency in enabled:
             local = dependency.folder
             if local is None or (
@@ -115,12 +120,15 @@ class KnownCharts:
     def _may_install(self, folder: str) -> bool:
         for chart in (folder, *self._index.used_by(folder)):
             described = self._index.description(chart)
-            references = map(_reference, self._index.dependencies(chart))
             if (described and "kafka" in described.word("name")) or any(
-                installations.is_kafka(releases.ChartReference(*parts)) for parts in references
+                map(_is_kafka, self._index.dependencies(chart))
             ):
                 return True
         return False
+
+
+def _is_kafka(dependency: Dependency) -> bool:
+    return installations.is_kafka(releases.ChartReference(*_reference(dependency)))
 
 
 def _reference(dependency: Dependency) -> tuple[str, str, str]:

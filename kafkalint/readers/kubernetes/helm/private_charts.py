@@ -105,10 +105,15 @@ def _listeners(field: Field) -> dict[str, Value[str]]:
 
 def _count_broker_only_keys(mapping: Mapping) -> int:
     keys = (_names().get(name.lower()) for name in mapping.entries)
-    return sum(
-        not any(kafka_settings.exists_in_any_version(key, scope) for scope in _OTHERS)
-        for key in keys
-        if key
+    return sum(is_broker_only(key) for key in keys if key)
+
+
+def is_broker_only(key: str) -> bool:
+    """Return whether a dotted setting exists for brokers, but not for topics or clients."""
+    return (
+        "." in key
+        and kafka_settings.exists_in_any_version(key, "broker")
+        and not any(kafka_settings.exists_in_any_version(key, scope) for scope in _OTHERS)
     )
 
 

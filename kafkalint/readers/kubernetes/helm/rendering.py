@@ -47,6 +47,7 @@ class Output:
         reading: The clusters of known public charts, and all notices.
         values_files: The files that belong to a release and are not standalone values.
         defaults: The units of the charts that are rendered with their defaults, by template.
+        switched_off: The directories of the charts whose values disable their Kafka dependency.
         unread: The unavailable values of the units that were evaluated without them.
     """
 
@@ -55,6 +56,7 @@ class Output:
     reading: Reading = field(default_factory=Reading)
     values_files: set[str] = field(default_factory=set)
     defaults: dict[str, Unit] = field(default_factory=dict)
+    switched_off: set[str] = field(default_factory=set)
     unread: dict[Unit, UnreadInput] = field(default_factory=dict)
 
     def remaining(self, discovered: Discovery) -> Discovery:

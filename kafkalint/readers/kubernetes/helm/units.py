@@ -100,6 +100,7 @@ class Units:
                 self._report(
                     path, "no local Kafka chart takes these values; pass its directory as PATH"
                 )
+        self._output.switched_off.update(self._known.switched_off)
         return self._output
 
     def _is_wanted(self, chart: ChartReference) -> bool:
@@ -179,6 +180,7 @@ class Units:
                 and self._selection.includes(helmfile.path)
             ):
                 reason = f"its environment '{helmfile.failures[0]}' cannot be rendered"
+                reason += f" without {helmfile.missing}" if helmfile.missing else ""
                 self._report(helmfile.path, f"{reason}; check the output of `helmfile template`")
             for release in helmfile.releases:
                 if release.chart.folder is not None:

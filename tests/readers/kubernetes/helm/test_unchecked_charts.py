@@ -1,0 +1,55 @@
+"""Kafka charts that are not evaluated are reported with the reason."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from folders import write
+
+from kafkalint.cli.pipeline.audit import Options, audit_paths
+
+RELEASES = "releases:\n- {name: bus, chart: fork/cp-kafka}\n"
+OPTIONAL = """\
+name: app
+dependencies:
+- name: kafka
+  version: 20.0.0
+  repository: https://charts.bitnami.com/bitnami
+  condition: kafka.enabled
+"""
+
+
+@pytest.fixture(autouse=True)
+def _in_tmp_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("path", "content", "reason"),
+    [
+        ("helmfile.yaml", RELEASES, "not in the repository"),
+        ("helmfile.yaml", f"bases: [sites.yaml]\n---\n{RELEASES}", "without sites.yaml"),
+        ("kafka.yaml", "configurationOverrides: {log.retention.hours: 4}\n", "not in the repo"),
+    ],
+)
+def test_unavailable_chart_is_reported(
+    tmp_path: Path, path: str, content: str, reason: str
+) -> None:
+    write(tmp_path, {path: content})
+    (notice,) = audit_paths(["."], Options()).notices
+    assert (notice.kind, notice.path) == ("unreadable", path)
+    assert reason in notice.message
+
+
+def test_values_of_a_client_chart_are_not_reported(tmp_path: Path) -> None:
+    overrides = "configurationOverrides: {plugin.path: /opt, ssl.keystore.type: PEM}\n"
+    write(tmp_path, {"kafka-connect.yaml": overrides})
+    assert not audit_paths(["."], Options()).notices
+
+
+def test_disabled_packed_chart_says_how_to_enable_it(tmp_path: Path) -> None:
+    write(tmp_path / "app", {"Chart.yaml": OPTIONAL, "values.yaml": "kafka: {enabled: false}\n"})
+    write(tmp_path / "app/charts", {"kafka-20.0.0.tgz": ""})
+    (notice,) = audit_paths(["."], Options()).notices
+    assert "--values" in notice.message
