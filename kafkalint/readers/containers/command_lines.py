@@ -56,7 +56,8 @@ _NOTHING = regex(r"^(?:echo|true|/bin/true|exit 0|:)(?:\s[^;&|]*)?$")
 _SCRIPT = regex(r"(?<![\w./-])((?:/[\w.-]+){2,}|(?:\.{0,2}/)?[\w./-]+\.(?:sh|bash))(?![\w/])")
 _INTERPRETER = regex(r"^/(?:usr/)?(?:local/)?s?bin/|^/dev/|^/tmp/[^/]*\.(?:txt|log)$|\.properties$")
 _PROPERTIES = regex(
-    r"(?:kafka|zookeeper)-server-start(?:\.sh)?[\"']?\s+(?:-daemon\s+)?[\"']?([^\s\"';&|]+)"
+    r"(?:kafka|zookeeper)-server-start(?:\.sh)?[\"']?\s+(?:-daemon\s+)?"
+    r"[\"']?((?:[^\s\"';&|]|[\"'](?=/))+)"
 )
 _OVERRIDE = regex(
     r"--override[\s=]+(?:\"([^\"]*)\"|'([^']*)'|([^\s;&|\"']+(?:\"[^\"]*\"|'[^']*')?))"
@@ -202,7 +203,8 @@ def sourced_files(start: Start) -> Iterator[str]:
 def properties_file(text: str) -> str:
     """Return the path of the properties file passed to a server's start script, or ""."""
     match = _PROPERTIES.search(text)
-    return match[1] if match and not match[1].startswith("--") else ""
+    path = match[1].replace('"', "").replace("'", "") if match else ""
+    return "" if path.startswith("--") else path
 
 
 def overrides(start: Start) -> Iterator[tuple[str, Value[str]]]:

@@ -97,7 +97,9 @@ def assign(
         and not _is_server(environment, "broker")
     ):
         return Role(related_service, family, start)
-    if start.runs == "unknown" and (
+    # Strimzi's image has no command of its own, and is also the base of Kafka Connect images.
+    lacks_command = start.runs == "image" and family.name == "strimzi-kafka"
+    if (start.runs == "unknown" or lacks_command) and (
         (is_awaited and not is_configured) or not _may_serve(service, environment, family.role)
     ):
         return Role("init", family, start)

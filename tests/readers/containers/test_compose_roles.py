@@ -6,6 +6,8 @@ from textwrap import indent
 
 import pytest
 
+from kafkalint.readers.containers.command_lines import properties_file
+
 KAFKA = """\
 services:
   kafka:
@@ -47,6 +49,7 @@ class TestImages:
             ("obsidiandynamics/kafdrop", "ui"),
             ("danielqsj/kafka-exporter:v1.7.0", "exporter"),
             ("edenhill/kcat:1.7.1", "client"),
+            ("quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", "init"),
             ("postgres:16", ""),
             ("example.com/shop/kafka-consumer:1", ""),
         ],
@@ -389,3 +392,8 @@ def test_an_unknown_image_of_a_service_called_kafka_is_named(read, service, imag
     text = f"services:\n  {service}:\n    image: {image}\n    command: ./run_kafka.sh\n"
     messages = [notice.message for notice in read({"compose.yml": text}).notices]
     assert any("may be a broker" in message for message in messages) is is_named
+
+
+@pytest.mark.parametrize("word", ['"$HOME"/a.properties', '"$HOME/a.properties"'])
+def test_quotes_are_not_part_of_the_configuration_path(word):
+    assert properties_file(f"kafka-server-start.sh {word} --override a=b") == "$HOME/a.properties"
