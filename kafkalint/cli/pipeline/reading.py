@@ -166,6 +166,16 @@ def _unread_notice(
     return Notice(kind, file.path, problem.line, problem.message)
 
 
+def _scope(reader: str, file: SourceFile) -> Unit | tuple[str, str] | None:
+    """Return the key of the files that a reader gets together with this one.
+
+    Strimzi's topics, users and operator are often in other overlays or releases than their Kafka.
+    """
+    if reader != strimzi.NAME:
+        return file.unit
+    return None if file.text.built else helm.helmfile_environment(file) or file.unit
+
+
 class _Readings:
     """The results of all readers. A file that one reader consumes is withheld from the others."""
 
@@ -251,10 +261,9 @@ class _Readings:
         return [notice for notice in notices if notice.path not in beside] + self.crashes
 
     def _read(self, name: str, claimed_files: Sequence[SourceFile]) -> Reading:
-        groups: dict[tuple[str, Unit | None], list[SourceFile]] = {}
+        groups: dict[tuple[str, Unit | tuple[str, str] | None], list[SourceFile]] = {}
         for file in claimed_files:
-            # Topics, users and the operator are often in other overlays than their Kafka.
-            unit = None if name == strimzi.NAME and file.text.built else file.unit
+            unit = _scope(name, file)
             groups.setdefault((self.files.trust_group(file.path), unit), []).append(file)
         whole = Reading()
         for path in {group for group, _ in groups} & {file.path for file in claimed_files}:
@@ -262,7 +271,7 @@ class _Readings:
         for (group, unit), together in groups.items():
             self.files.is_private = bool(group)
             reading = self._read_together(name, together)
-            if unit is not None:
+            if isinstance(unit, Unit):
                 reading.clusters[:] = [cluster.in_unit(unit) for cluster in reading.clusters]
             whole.add(reading)
         self.files.is_private = False

@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 
 from kafkalint.model.kubernetes.objects import KubernetesObject
 from kafkalint.readers.interface import Reading, SourceFile
-from kafkalint.readers.kubernetes import objects
+from kafkalint.readers.kubernetes import helm, objects
 
 
 def read(
@@ -20,8 +20,9 @@ def read(
     for file in files:
         manifest = objects.read(file.text)
         reading.notices.extend(manifest.problems(file.path, lambda text: group in text))
+        mixes_units = file.text.built or helm.helmfile_environment(file)
         by_folder[file.folder] += [
-            resource._replace(unit=file.unit) if file.text.built else resource
+            resource._replace(unit=file.unit) if mixes_units else resource
             for resource in manifest.objects
             if resource.group == group or resource.kind in kinds
         ]

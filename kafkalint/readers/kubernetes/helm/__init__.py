@@ -26,6 +26,13 @@ def is_helmfile(path: str) -> bool:
     return "helmfile" in path and _HELMFILE.search(path) is not None
 
 
+def helmfile_environment(file: SourceFile) -> tuple[str, str] | None:
+    """Return the helmfile and the environment that a manifest was rendered for, if any."""
+    if file.unit and is_helmfile(path := file.unit.path.partition(":")[0]):
+        return path, file.unit.environment
+    return None
+
+
 def _may_deploy_local_chart(content: bytes) -> bool:
     is_argo = b"argoproj.io/" in content and b"repoURL" in content and b"path:" in content
     return is_argo or (b"HelmRelease" in content and b"GitRepository" in content)

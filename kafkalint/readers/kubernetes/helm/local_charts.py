@@ -297,9 +297,16 @@ class _Renderer:
             return "", "it is not a valid template"
         try:
             output = first.render(template, data)
+            missing = next(iter(first.missing), "")
             with suppress(RefusedError):
-                output = partial_output.common_output(output, later.render(template, next_data))
-            return partial_output.with_open_blocks(output), next(iter(first.missing), "")
+                upgraded = later.render(template, next_data)
+                kept = partial_output.resources(upgraded)
+                if len(kept) < len(partial_output.resources(output)):
+                    # Keep the resources that are created unless `lookup` finds them.
+                    created = first.render(template, next_data)
+                    upgraded = created if kept < partial_output.resources(created) else upgraded
+                output = partial_output.common_output(output, upgraded)
+            return partial_output.with_open_blocks(output), missing
         except (TemplateError, RecursionError) as problem:
             self.failed.add(path)
             return "", next(iter(first.missing), str(problem))

@@ -17,7 +17,14 @@ _DEFAULTS = {"qzjxwvk": "release", "QZJXWVK": "RELEASE", OTHER_NAMESPACE: "defau
 _NAMESPACE = regex(rf" {{2,4}}namespace: *[\"']?{OTHER_NAMESPACE}[\"']?\s*")
 _ASSIGNMENT = regex(r" *(?:- +)?(?:[\w./\"'-]+: |(?:export )?[\w.-]+=)")
 _BLOCK = regex(r"( *)\$\{unresolved\.[\w.-]*\}\s*")
+_SEPARATOR = regex(r"(?m)^---")
+_KIND = regex(r"(?m)^kind:")
 _DEPENDS = "its structure depends on the release or on the Kubernetes cluster"
+
+
+def resources(marked: str) -> set[str]:
+    """Return the text of each Kubernetes resource in marked output."""
+    return {text.strip() for text in _SEPARATOR.split(without_marks(marked)) if _KIND.search(text)}
 
 
 def common_output(installed: str, upgraded: str) -> str:

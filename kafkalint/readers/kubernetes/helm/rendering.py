@@ -48,7 +48,7 @@ class Output:
         values_files: The files that belong to a release and are not standalone values.
         defaults: The units of the charts that are rendered with their defaults, by template.
         switched_off: The directories of the charts whose values disable their Kafka dependency.
-        unread: The unavailable values of the units that were evaluated without them.
+        unread: The unavailable values or incompletely rendered template of a unit.
     """
 
     charts: list[RenderedChart] = field(default_factory=list)
@@ -71,12 +71,12 @@ class Output:
         return discovered._replace(files=files)
 
     def completed(self, cluster: Cluster) -> Cluster:
-        """Return the cluster with its unavailable values or the unit of a chart's defaults."""
-        if cluster.unit and (unread := self.unread.get(cluster.unit)):
-            return replace(cluster, unread=(*cluster.unread, unread))
+        """Return the cluster with its unread input and the unit of a chart's defaults."""
         paths = (path for path in (cluster.path, *cluster.files[:1]) if path in self.defaults)
         if cluster.unit is None and (unit := self.defaults.get(next(paths, ""))):
-            return replace(cluster.in_unit(unit), id=cluster.id)
+            cluster = replace(cluster.in_unit(unit), id=cluster.id)
+        if cluster.unit and (unread := self.unread.get(cluster.unit)):
+            return replace(cluster, unread=(*cluster.unread, unread))
         return cluster
 
 

@@ -296,6 +296,9 @@ class Units:
         self._add_clusters(release, known)
         for path, reason in problems:
             self._report(path, reason)
+            self._output.unread[release.unit] = UnreadInput(
+                f"{path} is not fully rendered", "check the output of `helm template`"
+            )
         if release.missing and not known and result.fingerprint():
             reason = f"the values of {release.missing} are unavailable"
             unread = self._output.unread[release.unit] = UnreadInput(

@@ -215,7 +215,8 @@ def test_label_is_wrong_only_if_no_release_name_fits(label: str, is_wrong: bool)
     ],
 )
 def test_unknown_names_cause_no_findings(old: str, new: str) -> None:
-    template = BROKERS + EXPORTER % "shop-headless"
+    offsets = '            - {name: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR, value: "1"}\n'
+    template = BROKERS + offsets + EXPORTER % "shop-headless"
     expected = rules(audit(template.replace("{{ .Release.Name }}", "shop")))
     found = rules(audit(template.replace(old, new)))
     assert "client-listener-plaintext" in found
@@ -267,3 +268,36 @@ def test_label_from_the_unknown_namespace_selects_the_only_kafka() -> None:
 def test_dependency_cycle_is_reported() -> None:
     report = audit(KAFKA, f"{CHART}dependencies: [{{name: events, repository: 'file://.'}}]")
     assert "nests its dependencies too deeply" in str(report.notices)
+
+
+def test_partly_rendered_chart_is_not_reported_as_broken() -> None:
+    template = f"{KAFKA}    config:\n      offsets.topic.replication.factor: 9\n"
+    assert "broken" in {finding.impact for finding in audit(template).findings}
+    report = audit(template + '{{- include "lib.more" . | nindent 6 }}\n')
+    assert "broken" not in {finding.impact for finding in report.findings}
+    assert "not fully rendered" in report.clusters[0].unread[0].reason
+
+
+@pytest.mark.parametrize(
+    ("condition", "is_known"),
+    [('not (lookup "v1" "KafkaTopic" "" "a")', True), ('eq .Release.Namespace "default"', False)],
+)
+def test_resource_that_is_created_unless_it_exists(condition: str, is_known: bool) -> None:
+    report = audit(f"{KAFKA}{{{{ if {condition} }}}}\n---\n{TOPIC % 'shop-events'}{{{{ end }}}}")
+    assert bool(report.incomplete) is not is_known
+    assert not is_known or len(report.clusters[0].declared_topics) == 1
+
+
+def test_topics_join_the_kafka_of_another_release_in_their_environment() -> None:
+    charts = {"shop": KAFKA, "orders": TOPIC % "shop-events", "bills": TOPIC % "elsewhere"}
+    for name, template in charts.items():
+        write(Path(name), {"Chart.yaml": CHART, "templates/all.yaml": template})
+    helmfile = {
+        "environments": {"eu": {}, "us": {}},
+        "releases": [{"name": name, "chart": f"./{name}"} for name in charts],
+    }
+    write(Path(), {"helmfile.yaml": yaml.safe_dump(helmfile)})
+    clusters = audit_paths(["."], Options()).clusters
+    assert {item.unit.name: len(item.declared_topics) for item in clusters if item.unit} == {
+        f"helmfile.yaml:{site}/{name}": 1 for site in ("eu", "us") for name in ("shop", "bills")
+    }
