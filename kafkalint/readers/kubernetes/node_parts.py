@@ -162,9 +162,9 @@ def supplied(data: Any, place: Origin, reason: str) -> Value[Any]:
     return Value(data, (place,), Provenance.PLATFORM, reason)
 
 
-def probe_timeout(probe: Field, delay: int = 0) -> Value[int]:
-    """Return the seconds until a failing probe kills a container; `delay` is the default delay."""
-    parts = (("initialDelaySeconds", delay), ("failureThreshold", 3), ("periodSeconds", 10))
+def probe_timeout(probe: Field, delay: int = 0, threshold: int = 3) -> Value[int]:
+    """Return the seconds until a failing probe kills a container, given its defaults."""
+    parts = (("initialDelaySeconds", delay), ("failureThreshold", threshold), ("periodSeconds", 10))
     numbers = [probe.get(key).integer() for key, _ in parts]
     timings = [
         known(default, probe.place) if number.is_absent else number

@@ -109,7 +109,7 @@ def _startup_timeout(values: ChartValues, role: str) -> Value[int]:
     ):
         return absent(probe.place)
     if first.get("enabled").boolean().or_else(False):
-        return node_parts.probe_timeout(first, 30)
+        return node_parts.probe_timeout(first, 30, threshold=15)
     return node_parts.probe_timeout(probe, 10)
 
 

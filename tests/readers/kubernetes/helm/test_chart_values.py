@@ -333,3 +333,10 @@ def test_data_outside_the_volume_is_lost(check: Check, folder: str, expected: in
     values = f"kafka: {{overrideConfiguration: {{log.dirs: {folder}}}}}\n"
     files = {"Chart.yaml": chart("32.4.3"), "values.yaml": values}
     assert len(check(files, "data-not-persistent").findings) == expected
+
+
+def test_startup_probe_has_the_failure_threshold_of_the_chart(check: Check) -> None:
+    values = "kafka: {startupProbe: {enabled: true}}\n"
+    cluster = only(check({"Chart.yaml": chart("15.5.1"), "values.yaml": values}))
+
+    assert cluster.nodes[0].pod.patience.data == 180
