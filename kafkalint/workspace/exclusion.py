@@ -41,8 +41,8 @@ BUILT = frozenset({"build", "target"})
 """Directories of build output, which are skipped only if Git does not track them."""
 
 _MARKERS = {
-    "CACHEDIR.TAG": re.compile(rb"\ASignature: 8a477f597d28d172789f06886806bc55"),
-    "pyvenv.cfg": re.compile(rb"(?m)^\s*home\s*="),
+    "CACHEDIR.TAG": regex(rb"\ASignature: 8a477f597d28d172789f06886806bc55"),
+    "pyvenv.cfg": regex(rb"(?m)^\s*home\s*="),
 }
 """The marker files of a cache (bford.info/cachedir) and of a virtualenv (PEP 405)."""
 

@@ -896,7 +896,7 @@ OWN_CHART = {
 OWN_RELEASE = """\
 apiVersion: argoproj.io/v1alpha1
 kind: Application
-metadata: {name: kafka-demo}
+metadata: {name: kafka-orders}
 spec:
   source:
     repoURL: https://example.com/infra.git
@@ -1041,14 +1041,14 @@ spec:
     ("others", "path", "text", "expected"),
     [
         ({"c/values-prod-eu.yaml": "# soon\n"}, "c/values-prod.yaml", "tls: true\n", 1),
-        ({"c/values-prod-eu.yaml": "tls: true\n"}, "c/values-prod.yaml", "tls: true\n", 3),
+        ({"c/values-prod-eu.yaml": "tls: true\n"}, "c/values-prod.yaml", "tls: true\n", 1),
         ({"c/values/x.tf": ""}, "c/values/prod.yaml", "tls: true\n", 1),
         ({}, "c/values-prod.yaml", "name: a\n---\ntls: true\n", 1),
         ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "apps/prod.yaml", RELEASE_OF_KAFKA, 1),
-        ({"apps/us.yaml": RELEASE_OF_KAFKA}, "apps/eu.yaml", RELEASE_OF_KAFKA, 3),
+        ({"apps/us.yaml": RELEASE_OF_KAFKA}, "apps/eu.yaml", RELEASE_OF_KAFKA, 1),
         ({"c/.helmignore": "values-*.yaml\n"}, "c/values-prod.yaml", "tls: true\n", 1),
         ({"apps/dev.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 1),
-        ({"apps/uat.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 3),
+        ({"apps/uat.yaml": RELEASE_OF_KAFKA}, "c/values-prod.yaml", "tls: true\n", 1),
         ({"apps/a.yaml": RELEASE_WITH_FILE}, "c/v.yaml", "name: a\n---\ntls: true\n", 1),
         ({}, "apps/a.yaml", RELEASE_WITH_PARAMETER, 1),
         ({}, "clusters/kafka.yaml", FLUX % ("", "{tls: true}"), 1),

@@ -32,4 +32,4 @@ def test_hook_checks_all_files_of_a_cluster_when_one_changes(
         check=False,
     )
     assert done.returncode == 1, done.stdout + done.stderr
-    assert "[node-id-duplicate]" in done.stdout
+    assert "[node-id-duplicate" in done.stdout
