@@ -150,6 +150,7 @@ class _Builder:
         self.shifted = not text.is_whole
         self.masked = text.masked
         self.returns = "\r" in content
+        self.may_have_properties = "&" in content or "!" in content  # anchors or tags
         self.anchors = Anchors(text)
         self.refined = 0
 
@@ -171,7 +172,7 @@ class _Builder:
         """
         new = object.__new__
         path, shifted = self.text.path, self.shifted
-        named = "&" in self.content or "!" in self.content
+        named = self.may_have_properties
         always = shifted or self.masked
         open_ended = not self.content.endswith(("\n", "\r"))
         stack: list[tuple[Any, Scalar | None, list[Merge] | None, Any]] = []
