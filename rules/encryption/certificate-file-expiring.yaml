@@ -11,7 +11,7 @@ escalate:
 for: certificate
 require: certificate.days_left >= 30
 message: >-
-  The certificate in {certificate.name} of {certificate.node.name} has the expiry date
+  The certificate in {certificate.name} of {certificate.node.name} expired or will expire on
   {certificate.last_day}.
 guide: "6"
 references:
