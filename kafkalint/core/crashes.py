@@ -53,11 +53,6 @@ def notice(error: BaseException, part: str, path: str = "", line: int = 0) -> No
     )
 
 
-def is_crash(notice: Notice) -> bool:
-    """Return whether a notice reports a crash or exhausted memory."""
-    return notice.kind == "bug" or notice.message == _OUT_OF_MEMORY
-
-
 def _frame(error: BaseException) -> str:
     """Return the innermost "module.py:line" of kafkalint in the traceback."""
     place, trace = "an unknown place", error.__traceback__

@@ -110,28 +110,28 @@ def evaluate(
 
     If `environment_name` is AUTO, the `configured` environment takes precedence over detection.
     """
-    judgement = Evaluation([], [], [], [], [], {})
+    results = Evaluation([], [], [], [], [], {})
     suppressions = suppressions or Suppressions()
     for cluster in clusters:
         is_auto = environment_name == AUTO
         decided = configured(cluster) if is_auto else Environment(environment_name, "")
         chosen = environments.of_workflow(cluster) or decided or environments.choose(cluster)
         if is_auto:
-            judgement.environments[id(cluster)] = chosen
-        with crashes.contained(judgement.notices, "judging it", cluster.anchor.path):
-            own = _ClusterEvaluator(cluster, chosen.name, judgement.notices, is_shown)
+            results.environments[id(cluster)] = chosen
+        with crashes.contained(results.notices, "checking it", cluster.anchor.path):
+            own = _ClusterEvaluator(cluster, chosen.name, results.notices, is_shown)
             own.evaluate_all(rules)
             other = _with_other(chosen, own, rules) if is_auto and not decided else chosen
-            judgement.passed.extend(own.passed)
-            judgement.findings.extend(own.findings(suppressions))
-            judgement.implied.extend(own.findings(suppressions, implied=True))
-            judgement.undecided.extend(own.undecided())
+            results.passed.extend(own.passed)
+            results.findings.extend(own.findings(suppressions))
+            results.implied.extend(own.findings(suppressions, implied=True))
+            results.undecided.extend(own.undecided())
             if is_auto:
-                judgement.environments[id(cluster)] = other
-    judgement.findings[:] = causes.report_order(
-        _merged(sorted(judgement.findings, key=causes.sort_key))
+                results.environments[id(cluster)] = other
+    results.findings[:] = causes.report_order(
+        _merged(sorted(results.findings, key=causes.sort_key))
     )
-    return judgement
+    return results
 
 
 def _with_other(

@@ -192,7 +192,7 @@ def _report(
         configuration.path,
     )
     is_shown = context_file_filter(files.beside)
-    judgement = evaluation.evaluate(
+    results = evaluation.evaluate(
         clusters,
         rules,
         options.environment,
@@ -201,16 +201,16 @@ def _report(
         configuration.environment,
     )
     declared = configuration.values.get("declared", {})
-    checklists = {id(x): readiness.checklist(x, declared, judgement.notices) for x in clusters}
-    places = [finding.locations for finding in judgement.findings]
-    places += [undecided.locations for undecided in judgement.undecided]
+    checklists = {id(x): readiness.checklist(x, declared, results.notices) for x in clusters}
+    places = [finding.locations for finding in results.findings]
+    places += [undecided.locations for undecided in results.undecided]
     shown = {origin.path for origins in places for origin in origins if origin.path}
     shown.difference_update(map(report_path, options.var_files))
     about_suppressions = {*suppressions.notices, *configuration.notices}
     paths = {path for cluster in clusters for path in cluster.files}
     about_suppressions.update(suppressions.invalid(paths, partial(_rule_names, options)))
     if not files.is_excerpt:
-        decided = _decided(rules, judgement, options)
+        decided = _decided(rules, results, options)
         about_suppressions.update(suppressions.unused(paths, decided))
         if configuration.is_all_checked:
             about_suppressions.update(configuration.unmatched(paths))
@@ -219,14 +219,14 @@ def _report(
     report = Report(
         environment=options.environment,
         chosen_by=options.environment_chosen_by,
-        environments=judgement.environments,
+        environments=results.environments,
         clusters=clusters,
         checklists=checklists,
-        findings=tuple(judgement.findings),
-        implied=tuple(judgement.implied),
-        undecided=tuple(judgement.undecided),
-        passed=tuple(judgement.passed),
-        notices=[*notices, *sorted(about_suppressions), *judgement.notices],
+        findings=tuple(results.findings),
+        implied=tuple(results.implied),
+        undecided=tuple(results.undecided),
+        passed=tuple(results.passed),
+        notices=[*notices, *sorted(about_suppressions), *results.notices],
         rules=tuple(rule.id for rule in rules),
         texts={path: text for path in sorted(shown) if (text := files.content(path)) is not None},
     )
@@ -246,11 +246,11 @@ def _rule_names(options: Options, names: Iterable[str]) -> set[str]:
 
 
 def _decided(
-    rules: Iterable[Rule], judgement: evaluation.Evaluation, options: Options
+    rules: Iterable[Rule], results: evaluation.Evaluation, options: Options
 ) -> frozenset[str]:
     """Return the rules and groups that were evaluated without any undecided check."""
-    environments = {env.name for env in judgement.environments.values()} or {options.environment}
-    open_rules = {undecided.rule.id for undecided in judgement.undecided}
+    environments = {env.name for env in results.environments.values()} or {options.environment}
+    open_rules = {undecided.rule.id for undecided in results.undecided}
     open_rules.update(rule.id for rule in rules if rule.disabled_codes)
     left_out = {rule.group for rule in rules if rule.id in open_rules}
     names = {

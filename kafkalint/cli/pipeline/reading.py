@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 STANDARD_INPUT = "-"
 
 _OVERWRITTEN = (
-    "differs from what Git tracks and is new, so it is judged without the files around it: "
+    "differs from what Git tracks and is new, so it is checked without the files around it: "
     "check before steps change it"
 )
 _SWITCHED_OFF = "the parent chart's values disable it: pass values that enable it with --values"
@@ -113,20 +113,20 @@ def read_clusters(
         ),
     )
     assembled = _with_observers(assembled, readings, options)
-    judged = readings.judged(configuration.applied_to(assembled))
+    audited = readings.selected(configuration.applied_to(assembled))
     clusters = tuple(
         named_files.collapse_sample_cluster(cluster, discovered.named_files)
-        for cluster in named_files.mark_fixtures(judged, discovered.named_files)
+        for cluster in named_files.mark_fixtures(audited, discovered.named_files)
     )
     with crashes.contained(notices, "choosing the environments of mounted files"):
-        mounted = _mounted_elsewhere(claimed.get(brokers.NAME, ()), judged, options)
+        mounted = _mounted_elsewhere(claimed.get(brokers.NAME, ()), audited, options)
         options = replace(options, standalone=options.standalone | mounted)
     if options.standalone != readings.standalone:
         return read_clusters(paths, options, files.tracked)
-    judged_files = {path for cluster in clusters for path in cluster.files}
+    audited_files = {path for cluster in clusters for path in cluster.files}
     for path in discovered.packed_charts:
         parent = path.rpartition("charts/")[0]
-        if f"{parent}Chart.yaml" not in judged_files:
+        if f"{parent}Chart.yaml" not in audited_files:
             is_off = parent.rstrip("/") in releases.switched_off
             notices.append(Notice("skipped", path, 0, _SWITCHED_OFF if is_off else _PACKED))
     left_out = {notice for notice in files.left_out if not excluded.ignores(notice.path)}
@@ -236,7 +236,7 @@ class _Readings:
             for address in reading.client_bootstrap_addresses
         ]
 
-    def judged(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
+    def selected(self, clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
         """Return the clusters that use a file selected on the command line."""
         return tuple(cluster for cluster in clusters if self._is_named(cluster))
 
@@ -248,7 +248,7 @@ class _Readings:
         beside = {file.path for files in self.claimed.values() for file in files} - self.named
         beside = beside.difference(*(cluster.files for cluster in clusters))
         notices = [notice for reading in self.readings.values() for notice in reading.notices]
-        judged = {
+        audited = {
             ("skipped", node.anchor.path, node.anchor.line)
             for cluster in clusters
             for node in cluster.nodes
@@ -256,7 +256,7 @@ class _Readings:
         notices = [
             notice
             for notice in unread_forms.without_audited(notices, clusters)
-            if notice[:3] not in judged
+            if notice[:3] not in audited
         ]
         return [notice for notice in notices if notice.path not in beside] + self.crashes
 
@@ -292,7 +292,7 @@ class _Readings:
         return {
             path
             for other, reading in self.readings.items()
-            if other != name and self.judged(reading.clusters)
+            if other != name and self.selected(reading.clusters)
             if self.trusts_plans or other != plans.NAME
             for path in reading.consumed
             if name != brokers.NAME or path not in self.standalone

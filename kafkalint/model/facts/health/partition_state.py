@@ -52,8 +52,8 @@ def lagging_partitions(topic: Topic) -> Value[tuple[int, ...]]:
     down = brokers_down(topic.cluster)
 
     def lags(partition: Partition) -> bool:
-        excused = {*partition.in_sync, *partition.adding, *partition.offline} | down
-        return any(number not in excused for number in partition.replicas)
+        exempt = {*partition.in_sync, *partition.adding, *partition.offline} | down
+        return any(number not in exempt for number in partition.replicas)
 
     return _ids(topic, lags)
 
