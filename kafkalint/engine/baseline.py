@@ -290,16 +290,15 @@ def _common_suffix_length(one: str, other: str) -> int:
 def _exposures(finding: Finding) -> tuple[str, ...]:
     """Return what a finding permits: "public", port ranges, actions, weak TLS, unsafe defaults."""
     permitted = set[str]()
-    for subject in finding.subjects:
-        listener = subject.get("listener")
-        if listener is not None and exposure(listener).or_else("public") == "public":
+    for listener in finding.entities("listener"):
+        if exposure(listener).or_else("public") == "public":
             permitted.add("public")
-        if ingress := subject.get("ingress"):
-            permitted.add(f"{ingress.from_port.or_else(0) or 0}-{ingress.to_port.or_else(0) or 0}")
-        if grant := subject.get("grant"):
-            permitted.update(grant.actions.or_else(()) or ())
-        if finding.rule.id == "msk-implicit-default-config":
-            permitted.update(risky_msk_defaults(finding.cluster).or_else(()))
         if finding.rule.id == "tls-weak-protocol":
-            permitted.update(weak_tls(subject["listener"]).or_else(()) or ())
+            permitted.update(weak_tls(listener).or_else(()) or ())
+    for ingress in finding.entities("ingress"):
+        permitted.add(f"{ingress.from_port.or_else(0) or 0}-{ingress.to_port.or_else(0) or 0}")
+    for grant in finding.entities("grant"):
+        permitted.update(grant.actions.or_else(()) or ())
+    if finding.rule.id == "msk-implicit-default-config":
+        permitted.update(risky_msk_defaults(finding.cluster).or_else(()))
     return tuple(sorted(permitted))

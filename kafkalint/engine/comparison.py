@@ -187,7 +187,7 @@ def _advertised_hosts(cluster: Cluster) -> set[str]:
 
 def _is_public(finding: Finding) -> bool:
     """Return whether a finding is about a listener that may be reachable from outside."""
-    affected = filter(None, (scope.get("listener") for scope in finding.subjects))
+    affected = finding.entities("listener")
     return any(exposure(listener).or_else("public") == "public" for listener in affected)
 
 

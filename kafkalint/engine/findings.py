@@ -159,6 +159,11 @@ class Finding(NamedTuple):
             else self.rule.id
         )
 
+    def entities(self, kind: str) -> list[Any]:
+        """Return its subjects if they are of a kind. A problem's values may have the same name."""
+        is_of_kind = self.rule.kind == kind
+        return [scope[self.rule.variable] for scope in self.subjects if is_of_kind]
+
     def matches(self, selectors: Container[str]) -> bool:
         """Return whether `selectors` contain its group, its rule or its `rule/code`."""
         return any(name in selectors for name in self.rule.selectors(self.code))

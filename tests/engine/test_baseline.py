@@ -235,3 +235,23 @@ def test_sarif_and_baseline_know_a_finding_by_the_same(tree: Tree) -> None:
         if (folder / "a").exists():
             (folder / "a").rename(folder / "b")
     assert fingerprints[0] == fingerprints[1]
+
+
+def test_entry_for_a_broker_accepts_a_problem_that_mentions_its_public_listener(tree: Tree) -> None:
+    rule = "advertised-listener-unusable"
+    entry = {"place": "compose.yml", "rule": rule, "subject": "broker kafka", "severity": "high"}
+    tree(
+        {
+            "compose.yml": (
+                "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.6.1\n"
+                "    ports: ['9092:9092']\n    environment:\n"
+                "      KAFKA_ZOOKEEPER_CONNECT: zk.example.com:2181\n"
+                "      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://127.0.0.1:9092\n"
+            ),
+            FILE: json.dumps({"version": 1, "files": ["compose.yml"], "findings": [entry]}),
+        }
+    )
+
+    report = baseline.read(FILE).apply(audit_paths(["."], Options(select=(rule,))))
+
+    assert [finding.new for finding in report.findings] == [False]
