@@ -7,6 +7,7 @@ files (every fifth a broker's), 50 Terraform files. The same seed gives the same
 from __future__ import annotations
 
 import random
+from itertools import islice
 from pathlib import Path
 
 COMPOSE_BROKER = """\
@@ -137,8 +138,8 @@ def write(root: Path, seed: int = 7) -> int:
     return count
 
 
-def _put(path: Path, template: str, n: int, chance: random.Random) -> int:
-    kafka = chance.random() < 0.3
+def _put(path: Path, template: str, n: int, chance: random.Random | None = None) -> int:
+    kafka = chance is not None and chance.random() < 0.3
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(
         template.format(
@@ -154,3 +155,54 @@ def _put(path: Path, template: str, n: int, chance: random.Random) -> int:
         encoding="utf-8",
     )
     return 1
+
+
+SOURCE = """\
+def handle_{n}(request, repository):
+    order = repository.find(request.arguments["id"])
+    if order is None:
+        raise LookupError("no such order")
+    return {{"id": order.id, "total": sum(item.price for item in order.items)}}
+
+"""
+
+_ROUTE = '  {{"path": "/orders/{n}", "method": "GET", "roles": ["reader", "admin"]}},\n'
+_OVERLAY = "namespace: team-{team}\nresources:\n  - ../../base\npatches:\n  - path: replicas.yaml\n"
+_PATCH = (
+    "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\nspec: {{replicas: 2}}\n"
+)
+_TEMPLATE = "{{{{- /*\nThe workload.\n*/}}}}\n" + MANIFEST.replace(
+    "{name}", '{{{{ include "name" . }}}}'
+)
+
+SERVICE = {
+    **{f"src/part{n // 10}/handler{n}.py": SOURCE * 25 for n in range(50)},
+    **{f"tests/test_handler{n}.py": SOURCE * 15 for n in range(14)},
+    **{f"docs/page{n}.md": "{name} stores orders in PostgreSQL.\n" * 100 for n in range(8)},
+    **{f"api/routes{n}.json": f"[\n{_ROUTE * 30}  {{{{}}}}\n]\n" for n in range(4)},
+    **{f"chart/templates/{name}.yaml": _TEMPLATE for name in ("web", "worker", "admin")},
+    "chart/Chart.yaml": "apiVersion: v2\nname: {name}\nversion: 1.0.{patch}\n",
+    "chart/values.yaml": "replicaCount: {replicas}\nimage:\n  repository: example/{name}\n",
+    **{f"k8s/base/{name}.yaml": MANIFEST for name in ("web", "worker")},
+    "k8s/base/kustomization.yaml": "resources:\n  - web.yaml\n  - worker.yaml\n",
+    **{f"k8s/overlays/{name}/kustomization.yaml": _OVERLAY for name in ("dev", "prod")},
+    **{f"k8s/overlays/{name}/replicas.yaml": _PATCH for name in ("dev", "prod")},
+    "k8s/disks.yaml": "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {{name: a}}\n",
+    "k8s/alerts.yaml": "groups:\n- name: {name}\n  rules:\n  - alert: Down\n    expr: up == 0\n",
+    "terraform/main.tf": 'module "service" {{\n  source = "./service"\n}}\n',
+    **{f"terraform/service/{name}.tf": TERRAFORM for name in ("main", "logs", "network")},
+    "hosts.ini": "[web]\n{name}.example.com\n",
+    "application.properties": "server.port=8080\nlogging.level.root=INFO\n",
+    "compose.yml": COMPOSE_OTHER,
+    "Dockerfile": 'FROM python:3.13\nCOPY src /app\nCMD ["python", "/app"]\n',
+    "Makefile": "test:\n\tpytest tests\n",
+    "deploy.sh": "#!/bin/sh\nkubectl apply -k k8s/overlays/prod\n",
+}
+"""The 100 files of a service that does not use Kafka."""
+
+
+def write_without_kafka(root: Path, files: int = 10_000) -> None:
+    """Write a monorepo of services with code, documents and deployments, none about Kafka."""
+    paths = ((n, path) for n in range(files) for path in SERVICE)
+    for n, path in islice(paths, files):
+        _put(root / f"services/s{n}" / path, SERVICE[path], n)
